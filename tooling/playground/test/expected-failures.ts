@@ -1,22 +1,86 @@
 /** Nodes that must not pass their step. The tests in Node and those in browsers share them. */
+
+import type { Params } from "@gossip-glomers/diagnostics";
+import { phrase, render } from "@gossip-glomers/diagnostics";
+import { ANY_NUMBER, ANY_TEXT, ANY_WORD, regex, toPattern } from "../../diagnostics/test/patterns.ts";
+import { chooseWording } from "../src/worker/wording.ts";
 import type { Edit } from "./run-in-node.ts";
+
+const STARTER_WORDING = chooseWording({ isStarterCode: true });
+
+function describeMissingValue(params: Partial<Params["value-missing"]>): string {
+  const missing = phrase("value-missing", {
+    nodes: [ANY_TEXT],
+    nodeCount: ANY_NUMBER,
+    value: `${ANY_NUMBER}`,
+    absence: "never-received",
+    isAcknowledged: true,
+    ...params,
+  });
+  return render(missing, STARTER_WORDING);
+}
+
+/** Matches the headline for a value that exactly these nodes of five never received. */
+export function matchNeverReceived(...nodes: readonly string[]): RegExp {
+  return toPattern(describeMissingValue({ nodes, nodeCount: 5 }));
+}
+
+export const NEVER_RECEIVED: RegExp = toPattern(describeMissingValue({}));
+
+export const NEVER_READ: RegExp = toPattern(
+  describeMissingValue({ nodes: ["n0"], nodeCount: 1, value: "0", absence: "never-read" }),
+);
+
+const ANY_VALUE = { edn: ANY_TEXT };
+const THREE_NODES = ["n0", "n1", "n2"];
+
+const DUPLICATE_IDS = [[ANY_WORD], [ANY_WORD, ANY_TEXT], THREE_NODES].flatMap((nodes) =>
+  [2, ANY_NUMBER].map((count) => phrase("duplicate-id", { nodes, value: ANY_VALUE, count })),
+);
+
+const WRONG_TOTAL = toPattern(
+  phrase("wrong-total", {
+    nodes: [ANY_TEXT],
+    readCount: 1,
+    total: `${ANY_NUMBER}`,
+    min: ANY_NUMBER,
+    max: ANY_NUMBER,
+  }),
+);
+
+const PARTIAL_TRANSACTIONS = [
+  phrase("txn-intermediate-read", { node: ANY_WORD, key: ANY_WORD, value: ANY_WORD, finalValue: ANY_WORD }),
+  phrase("txn-read-skew", { node: ANY_WORD, key: ANY_WORD, missedKey: ANY_WORD }),
+];
+
+const ANY_WRITE = { f: "w", key: ANY_WORD, value: ANY_WORD } as const;
+const ALTERED_WRITES = [null, { f: "r", key: ANY_WORD, value: ANY_WORD } as const].map((returned) =>
+  phrase("txn-reply-alters-step", { node: ANY_WORD, requested: ANY_WRITE, returned }),
+);
+
+function matchUnreadWrite(node: string): RegExp {
+  return toPattern(phrase("final-write-unread", { node, key: ANY_WORD, writer: "n0" }));
+}
 
 /** The explanation of each step's starter code. */
 export const STARTER_FAILURES: Readonly<Record<string, RegExp>> = {
-  "1": /echoed .* as "hello"/,
-  "2": /gave out the same id/,
-  "3a": /never showed the number \d+, although it was acknowledged/,
-  "3b": /never heard of \d+/,
-  "3c": /never heard of \d+/,
+  "1": toPattern(phrase("echo-mismatch", { node: "n0", text: ANY_VALUE, echo: '"hello"' })),
+  "2": toPattern(phrase("duplicate-id", { nodes: THREE_NODES, value: ANY_VALUE, count: ANY_NUMBER })),
+  "3a": NEVER_READ,
+  "3b": NEVER_RECEIVED,
+  "3c": NEVER_RECEIVED,
   "3d": /messages per operation; the limit is 30\. 80 of the 178 operations added a value/,
-  "3e": /messages per operation; the limit is 20.* Each message carried one value/,
-  "4": /but the adds sum to/,
+  "3e": toPattern(
+    "messages per operation; the limit is 20",
+    render(phrase("advice-batch-values"), STARTER_WORDING),
+  ),
+  "4": WRONG_TOTAL,
   "5a": /offset/,
   "5b": /offset/,
   "5c": /messages per operation; (the limit is|you need less than) the [\d.]+ of step 5b/,
   "6a": /has no value/,
-  "6b": /n1 never showed n0's write/,
-  "6c": /half a transaction/,
+  "6b": matchUnreadWrite("n1"),
+  "6c": regex`${PARTIAL_TRANSACTIONS}`,
 };
 
 interface WrongSolution {
@@ -68,31 +132,33 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     step: "1",
     mistake: "changes the text",
     edits: [["request.echo", "request.echo.toLowerCase()"]],
-    failure: /echoed "Please/,
+    failure: toPattern(
+      phrase("echo-mismatch", { node: "n0", text: { edn: `"Please${ANY_TEXT}` }, echo: ANY_TEXT }),
+    ),
   },
   {
     step: "2",
     mistake: "uses the clock as an id",
     edits: [["`${node.id}-${count}`", "Date.now() % 10"]],
-    failure: /gave out the/,
+    failure: regex`${DUPLICATE_IDS}`,
   },
   {
     step: "3a",
     mistake: "drops the number 0",
     edits: [["seen.add", "if (message) seen.add"]],
-    failure: /never showed the number 0/,
+    failure: NEVER_READ,
   },
   {
     step: "3b",
     mistake: "tells only one neighbour",
     edits: [["of neighbours", "of neighbours.slice(0, 1)"]],
-    failure: /never heard of/,
+    failure: NEVER_RECEIVED,
   },
   {
     step: "3c",
     mistake: "retries only once",
     edits: [["node.every(", "node.after("]],
-    failure: /never heard of/,
+    failure: NEVER_RECEIVED,
   },
   {
     step: "3c",
@@ -107,19 +173,21 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
       ["[...seen]", "Array.from({ length: 300 }, (_, number) => number)"],
       ["neighbour !== src", "false"],
     ],
-    failure: /which no client ever gave/,
+    failure: toPattern(
+      phrase("unexpected-value", { node: ANY_WORD, value: ANY_VALUE, reason: "value-nobody-sent" }),
+    ),
   },
   {
     step: "3d",
     mistake: "never retries",
     edits: SEND_ONCE,
-    failure: /never heard of/,
+    failure: NEVER_RECEIVED,
   },
   {
     step: "3e",
     mistake: "never retries",
     edits: SEND_ONCE,
-    failure: /never heard of/,
+    failure: NEVER_RECEIVED,
   },
   {
     step: "3e",
@@ -147,13 +215,13 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
         'await kv.sync();\nawait kv.write("total", (await kv.readOr("total", 0)) + delta);',
       ],
     ],
-    failure: /but the adds sum to/,
+    failure: WRONG_TOTAL,
   },
   {
     step: "5a",
     mistake: "ignores commits",
     edits: [[/committed\.set.*/, ""]],
-    failure: /listed no offset for key/,
+    failure: toPattern(phrase("final-commit-unlisted", { node: ANY_WORD, key: ANY_WORD })),
   },
   {
     step: "5a",
@@ -176,31 +244,31 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     step: "5c",
     mistake: "answers polls from its own logs",
     edits: [[/if .*kafka\.poll.*/, ""]],
-    failure: /The last polls at n1 lack/,
+    failure: toPattern(phrase("final-polls-lack-record", { node: "n1", key: ANY_WORD, value: ANY_WORD })),
   },
   {
     step: "6a",
     mistake: "forgets writes after each transaction",
     edits: [["txn({ txn }) {", "txn({ txn }) {\nregisters.clear();"]],
-    failure: /n0 never showed n0's write/,
+    failure: matchUnreadWrite("n0"),
   },
   {
     step: "6b",
     mistake: "never replicates",
     edits: [[/for \(const peer.*/, ""]],
-    failure: /n1 never showed n0's write/,
+    failure: matchUnreadWrite("n1"),
   },
   {
     step: "6b",
     mistake: "ignores the writes that it is sent",
     edits: [["apply(write);\n    return {};", "return {};"]],
-    failure: /n1 never showed n0's write/,
+    failure: matchUnreadWrite("n1"),
   },
   {
     step: "6b",
     mistake: "leaves writes out of its reply",
     edits: [['results.push(["w", key, value]);', ""]],
-    failure: /answered \["w"/,
+    failure: regex`${ALTERED_WRITES}`,
   },
   {
     step: "6b",
@@ -209,7 +277,9 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
       ["txn({ txn })", "async txn({ txn })"],
       ["peers) sendUntilAcknowledged(peer, write)", "peers) await node.rpc(peer, replicate, write)"],
     ],
-    failure: /did not succeed, though every one must/,
+    failure: toPattern(
+      phrase("too-few-succeeded", { failedCount: ANY_NUMBER, totalCount: ANY_NUMBER, requiredShare: 1 }),
+    ),
   },
   {
     step: "6c",
@@ -220,6 +290,6 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
         "buffer.set(key, value);\nnode.send(node.peers[0], replicate, { writes: [[key, value]], timestamp: ++clock, writer: node.id });",
       ],
     ],
-    failure: /half a transaction/,
+    failure: regex`${PARTIAL_TRANSACTIONS}`,
   },
 ];

@@ -1,10 +1,12 @@
 /** Editing, partitioning, sharing and navigation, including by keyboard and with a screen reader. */
+
 import { createRequire } from "node:module";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { getStep } from "../src/lessons/steps.ts";
 import { decodeLink, encodeLink } from "../src/workspace/share-link.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
+import { NEVER_RECEIVED } from "./expected-failures.ts";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, waitForStatus } from "./page.ts";
 import { RELEASED_LINKS } from "./released-links.ts";
 
@@ -47,19 +49,19 @@ browserTest("a new explanation scrolls to the top, and unfinished code does not 
   expect(await panel.evaluate(({ scrollTop }) => scrollTop)).toBe(0);
 
   const headline = page.locator(".explanation h1");
-  await headline.filter({ hasText: "never heard" }).waitFor();
+  await headline.filter({ hasText: NEVER_RECEIVED }).waitFor();
   await page.locator(".cm-line", { hasText: "seen.add(message);" }).click();
   await page.keyboard.press("End");
   await page.keyboard.type("\nnode.send(other");
   await page.locator('.cm-line.has-note[data-note="other is not defined"]').waitFor();
-  expect(await headline.textContent()).toContain("never heard");
+  expect(await headline.textContent()).toMatch(NEVER_RECEIVED);
   expect(await page.locator(".pending-error").textContent()).toMatch(/^Line \d+: other is not defined/);
   await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.type("try { broadcast.");
   await page.locator(".cm-tooltip-autocomplete", { hasText: "topology" }).waitFor();
   await page.keyboard.type("read;");
   await page.locator('.cm-line.has-note[data-note*="Missing catch"]').waitFor();
-  expect(await headline.textContent()).toContain("never heard");
+  expect(await headline.textContent()).toMatch(NEVER_RECEIVED);
   await page.keyboard.press("ControlOrMeta+Enter");
   await headline.filter({ hasText: "Missing catch" }).waitFor();
 });
@@ -68,7 +70,7 @@ browserTest(
   "the keyboard alone can edit the partition, tab through the editor and undo a solution",
   async () => {
     const { page, errors } = await openPage(`${PAGE_URL}#3b`);
-    await waitForStatus(page, /never heard/);
+    await waitForStatus(page, NEVER_RECEIVED);
     await page.getByRole("button", { name: "Add partition" }).focus();
     await page.keyboard.press("Enter");
     const startSlider = page.getByRole("slider", { name: /begins/ });

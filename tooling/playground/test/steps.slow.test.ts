@@ -1,10 +1,11 @@
 /** Working through a step in a real browser. `src/lessons/steps.test.ts` covers every step without one. */
+
 import { expect } from "vitest";
 import { getStep } from "../src/lessons/steps.ts";
 import { withOption } from "../src/workspace/options.ts";
 import { encodeLink } from "../src/workspace/share-link.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
-import { AWAIT_WITHOUT_CATCH, SEND_ONCE } from "./expected-failures.ts";
+import { AWAIT_WITHOUT_CATCH, matchNeverReceived, NEVER_RECEIVED, SEND_ONCE } from "./expected-failures.ts";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, servePage, waitForStatus } from "./page.ts";
 import { editSolution } from "./run-in-node.ts";
 
@@ -12,7 +13,7 @@ browserTest(
   "a step leads from its failing node through hints and grading to its summary and the next step",
   async () => {
     const { page, errors } = await openPage(`${PAGE_URL}#3b`);
-    await waitForStatus(page, /4 of 5 nodes never heard of/);
+    await waitForStatus(page, matchNeverReceived("n1", "n2", "n3", "n4"));
     expect(await page.locator(".lesson").textContent()).not.toContain("node.send");
     for (const stage of ["A question", "The idea", "The API", "A solution"]) {
       await page.getByRole("button", { name: `of 4: ${stage}` }).click();
@@ -25,7 +26,7 @@ browserTest(
     await page.getByRole("button", { name: "(slowest)" }).click();
     await page.locator(".way", { hasText: /on all nodes after \d+ ms/ }).waitFor();
     await page.getByRole("button", { name: "Next: 3c" }).click();
-    await waitForStatus(page, /n1, n2 and n4 never heard of/);
+    await waitForStatus(page, matchNeverReceived("n1", "n2", "n4"));
     expect(await page.evaluate(() => document.activeElement?.getAttribute("aria-label"))).toBe(
       "Lesson: Survive a partition",
     );
@@ -119,7 +120,7 @@ browserTest("a slow run hides the last result, and a failed hard run is shown un
   const options = withOption(step.options, "--time-limit", "1");
   await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);
   await page.locator(".grade", { hasText: "n0 is partitioned from the other nodes" }).waitFor();
-  await page.locator(".explanation h1", { hasText: "never heard of" }).waitFor();
+  await page.locator(".explanation h1", { hasText: NEVER_RECEIVED }).waitFor();
   await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();
   await page.getByRole("button", { name: "Remove partition" }).click();
   await page.getByRole("button", { name: "Show that run" }).click();

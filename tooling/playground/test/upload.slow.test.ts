@@ -1,8 +1,10 @@
 /** The page must check an uploaded run exactly as `glomers check` does. */
+
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import type { PageData } from "@gossip-glomers/report";
@@ -11,6 +13,7 @@ import { zipSync } from "fflate";
 import { createTarGzip } from "nanotar";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
+import { ANY_TEXT, ANY_WORD, toPattern } from "../../diagnostics/test/patterns.ts";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, servePage, waitForStatus } from "./page.ts";
 
 const CORPUS = join(import.meta.dirname, "../../workbench/test/corpus");
@@ -114,7 +117,10 @@ browserTest(
     expect(await page.locator(".lesson").isVisible()).toBe(false);
     await page.getByRole("button", { name: "Back to your node" }).click();
     await page.locator(".code:focus").waitFor();
-    await waitForStatus(page, /echoed .* as "hello"/);
+    await waitForStatus(
+      page,
+      toPattern(phrase("echo-mismatch", { node: ANY_WORD, text: { edn: ANY_TEXT }, echo: '"hello"' })),
+    );
 
     const [run = "", , otherRun = ""] = runs;
     await drop(page, join(CORPUS, dirname(run)));

@@ -1,10 +1,16 @@
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { SetupError } from "@gossip-glomers/simulator";
 import { expect, test } from "vitest";
+import { regex, toPattern } from "../../../diagnostics/test/patterns.ts";
 import { explainCrash, mayBeSlowStart } from "./crash-reason.ts";
 
 const INIT_TIMEOUT = { node: "n0", problem: "timeout", type: "init", msgId: 1 } as const;
 const error = new SetupError(INIT_TIMEOUT, "did not reply to init within 10 s", []);
+
+const NO_OUTPUT = render(phrase("no-line-on-stdout"));
+const REPLY_ADVICE = render(phrase("advice-reply-to-setup", { type: "init", msgId: 1 }));
+const OUTPUT_ADVICE = regex`${[NO_OUTPUT, REPLY_ADVICE]}`;
 
 const init = { type: "init", msg_id: 1, node_id: "n0", node_ids: ["n0"] };
 const initRequest: readonly TraceEvent[] = [
@@ -18,22 +24,25 @@ test("an init_ok without in_reply_to is reported instead of the timeout", () => 
     { kind: "send", at: 1_000_000, id: 1, src: "n0", dest: "c0", body: { type: "init_ok" } },
     { kind: "recv", at: 1_000_000, id: 1 },
   ]);
+  const headline = phrase("in-reply-to-missing", { node: "n0", type: "init" });
   expect(explainCrash(error, run)).toMatch(
-    /^n0 answered an init request without in_reply_to\. .*\nIt wrote nothing to stderr\.\nReply to init with .*$/,
+    regex`^${headline} .*\nIt wrote nothing to stderr\.\n${REPLY_ADVICE}$`,
   );
 });
 
 test("a node that printed nothing is told that it must flush stdout", () => {
   expect(explainCrash(error, runOfEvents(initRequest))).toMatch(
-    /^n0 did not reply to init within 10 s\nNo whole line came from its stdout\. .* newline, and flush stdout\.\nIt wrote/,
+    regex`^n0 did not reply to init within 10 s\n${NO_OUTPUT}\nIt wrote`,
   );
 });
 
 test("a process whose log has an exception from our library gets no advice on its output", () => {
   const explain = (line: string) =>
     explainCrash(error, runOfEvents([...initRequest, { kind: "log", at: 1, node: "n0", line }]));
-  expect(explain("ERROR Uncaught exception; the node keeps running: TypeError: no")).not.toContain("flush");
-  expect(explain("starting")).toContain("and flush it.");
+  expect(explain("ERROR Uncaught exception; the node keeps running: TypeError: no")).not.toMatch(
+    OUTPUT_ADVICE,
+  );
+  expect(explain("starting")).toContain(REPLY_ADVICE);
 });
 
 test("a request that a service ignored during init is shown with its JSON, in place of general advice", () => {
@@ -44,9 +53,12 @@ test("a request that a service ignored during init is shown with its JSON, in pl
     { kind: "recv", at: 1, id: 1 },
   ]);
   const reason = explainCrash(error, run);
-  expect(reason).toMatch(/^n0 sent seq-kv a request of the unknown type "put"/);
-  expect(reason).toContain('expected: {"type":"write","msg_id":1,"key":"sum","value":0}');
-  expect(reason).not.toContain("Reply to init");
+  const headline = phrase("service-type-unknown", { node: "n0", service: "seq-kv", type: "put" });
+  expect(reason).toMatch(regex`^${headline}`);
+  expect(reason).toContain(
+    render(phrase("detail-expected-reply", { text: '{"type":"write","msg_id":1,"key":"sum","value":0}' })),
+  );
+  expect(reason).not.toContain(REPLY_ADVICE);
   expect(mayBeSlowStart(error, run)).toBe(false);
 });
 
@@ -63,7 +75,7 @@ test("the node's protocol violations are followed by the tail of its stderr", ()
     { kind: "fault", at: 2, node: "n0", fault },
   ]);
   const [, violation, stderr, first] = explainCrash(error, run).split("\n");
-  expect(violation).toMatch(/^n0 printed text to stdout/);
+  expect(violation).toMatch(regex`^${phrase("stdout-has-text", { node: "n0" })}`);
   expect([stderr, first]).toEqual(["Its last output on stderr:", "  line 8"]);
   expect(explainCrash(error, run, { isBrief: true })).toContain("stderr:\n  line 36\n");
 });
@@ -73,14 +85,14 @@ test("names only the missing newline, and does not blame the machine for it", ()
     "No newline.",
   ]);
   const run = runOfEvents(initRequest);
-  expect(explainCrash(unfinished, run)).not.toMatch(/No whole line|flush/);
+  expect(explainCrash(unfinished, run)).not.toMatch(OUTPUT_ADVICE);
   expect(mayBeSlowStart(unfinished, run)).toBe(false);
   expect(mayBeSlowStart(error, run)).toBe(true);
 });
 
 test("a node that exits for no known reason is told where nodes run", () => {
   const exit = new SetupError({ node: "n0", problem: "exit" }, "exited", []);
-  expect(explainCrash(exit, runOfEvents([]))).toContain("temporary directory, where nodes run");
+  expect(explainCrash(exit, runOfEvents([]))).toContain(render(phrase("advice-run-until-killed")));
 });
 
 test("a reply of the wrong type is told the right one, and nothing about in_reply_to", () => {
@@ -90,7 +102,7 @@ test("a reply of the wrong type is told the right one, and nothing about in_repl
     [],
   );
   const reason = explainCrash(wrongType, runOfEvents([]));
-  expect(reason).toContain("a reply of the type topology_ok");
+  expect(reason).toContain(render(phrase("advice-setup-reply-type", { type: "topology" })));
   expect(reason).not.toContain("in_reply_to");
 });
 
@@ -102,8 +114,11 @@ test("an exception that has left the node running is named in place of advice on
   ];
   const logs = stderr.map((line) => ({ kind: "log", at: 1, node: "n0", line }) as const);
   const reason = explainCrash(error, runOfEvents([...initRequest, ...logs]));
-  expect(reason).toMatch(/n0 logged .*KeyError: 3.*node\.py:4/);
-  expect(reason).not.toContain("flush");
+  const frame = { file: "node.py", line: 4 };
+  expect(reason).toMatch(
+    toPattern(phrase("error-logged", { nodes: ["n0"], text: "KeyError: 3", count: 1, frame })),
+  );
+  expect(reason).not.toMatch(OUTPUT_ADVICE);
 });
 
 test("names the author's frame of a crash at startup, and does not blame the machine for it", () => {
@@ -115,7 +130,9 @@ test("names the author's frame of a crash at startup, and does not blame the mac
   const fault = { fault: "exited", code: 1, signal: null, stdout: [], stderr } as const;
   const run = runOfEvents([{ kind: "fault", at: 0, node: "n0", fault }]);
   const error = new SetupError({ node: "n0", problem: "exit" }, "exited", []);
-  expect(explainCrash(error, run)).toContain('"KeyError: 3". The error arose at node.py:4.');
+  expect(explainCrash(error, run)).toMatch(
+    toPattern('"KeyError: 3"', phrase("raised-at", { node: "n0", file: "node.py", line: 4 })),
+  );
   expect(mayBeSlowStart(error, run)).toBe(false);
 });
 
@@ -131,13 +148,25 @@ test("leads with the deadlock of the peer for which a node waits, in place of ge
     { kind: "recv", at: 0, id: 1 },
     { kind: "fault", at: 0, node: "n1", fault: { fault: "deadlock", cause: "cycle", waits } },
   ]);
+  const deadlock = phrase("locked-twice", {
+    node: "n1",
+    mutex: "mu",
+    waitLine: "main.go:16",
+    lockLine: "main.go:29",
+  });
   expect(explainCrash(error, run).split("\n")).toEqual([
-    expect.stringMatching(
-      /^Deadlock in n1: main.go:16 waits for mu, which its goroutine locked at main.go:29/,
-    ),
+    expect.stringMatching(regex`^${deadlock}`),
     expect.any(String),
     "n0 did not reply to init within 10 s",
-    'n0 had sent "join" to n1, which did not answer in time.',
+    render(
+      phrase("call-unanswered", {
+        node: "n0",
+        type: "join",
+        callee: "n1",
+        outcome: "no-reply",
+        reason: null,
+      }),
+    ),
     "It wrote nothing to stderr.",
   ]);
 });

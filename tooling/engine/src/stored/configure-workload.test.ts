@@ -1,3 +1,4 @@
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import type { Files } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { readSettings } from "./check-config.ts";
@@ -59,13 +60,18 @@ describe("a bank", () => {
 
   test("takes no total from a read without all its balances", () => {
     const checked = check("bank", [read("{}"), read("[36 nil]"), transfer, read("[36 4]")]);
-    expect(listSummaries(checked).at(-1)).toContain("assumed to be 40");
+    expect(checked.findings.at(-1)?.phrases.summary[0]).toMatchObject({
+      id: "assumed-total",
+      params: { total: 40 },
+    });
   });
 
   test("states the assumed total of a valid history, and fails it if another is given", () => {
     const calls = [transfer, read("[36 0]")];
     expect(check("bank", calls).valid).toBe(true);
-    expect(listSummaries(check("bank", calls))).toEqual([expect.stringMatching(/to be 36, .* --total/)]);
+    expect(check("bank", calls).findings.map(({ phrases }) => phrases.summary)).toMatchObject([
+      [{ id: "assumed-total", params: { total: 36 } }, { id: "advice-set-total" }],
+    ]);
     expect(listSummaries(check("bank", calls, { total: 40 }))).toEqual([
       "The balances add up to 36, not 40.",
     ]);
@@ -97,7 +103,7 @@ describe("a queue", () => {
   ])("names the element that is lost before %s", (_, calls) => {
     const checked = check("queue", [...enqueues, ...calls]);
     expect(checked.valid).toBe(false);
-    expect(checked.findings[0]?.summary).toMatch(/^Element :b is lost/);
+    expect(checked.findings[0]?.phrases.summary[0]).toEqual(phrase("queue-element-lost", { value: ":b" }));
   });
 
   test("must not be exhausted while it has an element that comes out later", () => {
@@ -110,7 +116,8 @@ describe("a queue", () => {
     expect(check("queue", calls).valid).toBe(true);
     expect(listSummaries(check("queue", calls))).toEqual([expect.stringContaining("total-queue")]);
     const strict = check("queue", calls, { consistencyModels: ["at-least-once", "at-most-once"] });
-    expect(listSummaries(strict)).toEqual([expect.stringMatching(/:b came out of the queue more often/)]);
+    const duplicate = phrase("queue-element-unexpected", { value: ":b", reason: "duplicate-delivery" });
+    expect(listSummaries(strict)).toEqual([expect.stringContaining(render(duplicate))]);
   });
 
   test("without a drain is first in, first out, and the report names the option that allows another order", () => {
@@ -124,7 +131,7 @@ describe("a queue", () => {
   test("is unknown if an element went in after the drain, and the report says why", () => {
     const checked = check("queue", [drain("[]"), call("enqueue", "1")]);
     expect(checked.valid).toBe("unknown");
-    expect(checked.findings[0]?.summary).toContain("a drain must begin after the last enqueue");
+    expect(checked.findings[0]?.phrases.summary).toContainEqual(phrase("advice-drain-last"));
   });
 });
 
@@ -153,7 +160,9 @@ describe("a stale read", () => {
   test("does not call an add acknowledged that timed out", () => {
     const calls = [call("add", "7", "7", "info"), read("[7]"), read("[]"), read("[7]")];
     const [finding] = check("g-set", calls, linearizable).findings;
-    expect(finding?.summary).toBe("A read lacks 7, although it began after 7 had been read.");
+    expect(finding?.phrases.summary).toEqual([
+      phrase("stale-set-read", { value: "7", isAcknowledged: false }),
+    ]);
     expect(JSON.stringify(finding?.story.steps)).not.toContain("acknowledge");
   });
 

@@ -1,5 +1,8 @@
 /** Each step must reject a plausible wrong solution, for the right reason, and accept its own. */
+
+import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
+import { ANY_WORD, toPattern } from "../../../diagnostics/test/patterns.ts";
 import { WRONG_SOLUTIONS } from "../../test/expected-failures.ts";
 import { type Edit, editSolution, runWorkspace } from "../../test/run-in-node.ts";
 import { getNumberOption, withOption } from "../workspace/options.ts";
@@ -45,7 +48,7 @@ test.each<[step: string, habit: string, edit: Edit, warning: RegExp]>([
       "peers) sendUntilAcknowledged(peer, commit);",
       "peers) for (const write of buffer) sendUntilAcknowledged(peer, { ...commit, writes: [write] });",
     ],
-    /^Read skew: n\d showed half a transaction/,
+    toPattern(phrase("txn-read-skew", { node: ANY_WORD, key: ANY_WORD, missedKey: ANY_WORD })),
   ],
 ])("step %s only warns a node that %s, as the challenge's page allows it", async (step, _, edit, warning) => {
   expect(await grade(step, editSolution(step, edit))).toEqual({

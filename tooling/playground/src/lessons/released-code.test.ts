@@ -1,5 +1,7 @@
 /** Links of earlier releases hold JavaScript, and must get the verdicts that they got then. */
+
 import { expect, test } from "vitest";
+import { matchNeverReceived } from "../../test/expected-failures.ts";
 import { RELEASED_LINKS } from "../../test/released-links.ts";
 import { assertFinished, runWorkspace } from "../../test/run-in-node.ts";
 import type { FinishedRun } from "../worker/messages.ts";
@@ -16,7 +18,7 @@ async function runLink(link: string): Promise<FinishedRun> {
 
 test("the starter code of 3c fails at the line that sends, and the remedy is not given away", async () => {
   const response = await runLink(RELEASED_LINKS.starterOf3c);
-  expect(describeFailure(response)).toMatch(/^n0 and n3 never heard of/);
+  expect(describeFailure(response)).toMatch(matchNeverReceived("n0", "n3"));
   expect(response.blame?.line).toBe(8);
   expect(response.data.findings[0]?.story.because).not.toContain("until a reply");
 });

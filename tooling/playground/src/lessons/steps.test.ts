@@ -1,5 +1,8 @@
 /** Every step must begin with the mistake that its lesson is about. `grading.slow.test.ts` tests the solutions. */
+
+import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
+import { ANY_NUMBER, ANY_WORD, regex, toPattern } from "../../../diagnostics/test/patterns.ts";
 import { FULL_MESH, STARTER_FAILURES } from "../../test/expected-failures.ts";
 import { editSolution, runStep } from "../../test/run-in-node.ts";
 import type { RunResponse } from "../worker/messages.ts";
@@ -24,12 +27,16 @@ test("in step 3e, a full mesh passes too", async () => {
 
 test("in step 3e, a batch that is never emptied is blamed, and not the batching interval", async () => {
   const code = editSolution("3e", ...FULL_MESH, ["batches.clear();", ""]);
-  expect(explainFailure(await runStep("3e", code))).toMatch(/n\d+ sent \d+ to n\d+ in \d messages\./);
+  expect(explainFailure(await runStep("3e", code))).toMatch(
+    toPattern(
+      phrase("value-sent-repeatedly", { from: ANY_WORD, to: ANY_WORD, value: ANY_NUMBER, count: ANY_NUMBER }),
+    ),
+  );
 });
 
 test("in step 3e, a batching interval that is too short is blamed", async () => {
   const code = editSolution("3e", ...FULL_MESH, ["_MS = 1000", "_MS = 100"]);
   expect(explainFailure(await runStep("3e", code))).toMatch(
-    /Each message carried one value|Collect values for longer/,
+    regex`${phrase("advice-batch-values")}|${phrase("advice-batch-longer")}`,
   );
 });

@@ -1,5 +1,9 @@
 /** The explanation that a learner reads for each typical mistake, and the line that is marked. */
+
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { describe, expect, test } from "vitest";
+import { ANY_WORD, regex, toPattern } from "../../../diagnostics/test/patterns.ts";
+import { NEVER_READ } from "../../test/expected-failures.ts";
 import {
   assertFinished,
   type Edit,
@@ -41,26 +45,31 @@ function explainSolution(stepId: string, ...edits: readonly Edit[]) {
   return explain(stepId, editSolution(stepId, ...edits));
 }
 
+/** The method that solves step 4, but not the name of the anomaly. */
+const UPDATE_METHOD = /(?<!Lost )update/;
+
 describe("the wording", () => {
   test.each([
     ["2", "node.id", /^$/],
     ["3c", "until a reply", /n\d/],
-    ["4", "update", /n\d/],
-  ])("of the first run of step %s does not give away %j", async (stepId, remedy, explanation) => {
+    ["4", UPDATE_METHOD, /n\d/],
+  ])("of the first run of step %s does not give away %s", async (stepId, remedy, explanation) => {
     const { because } = await explainStarter(stepId);
     expect(because).toMatch(explanation);
-    expect(because).not.toContain(remedy);
+    expect(because).not.toMatch(remedy);
   });
 
   test("of a lost update does not give away the third hint once the code is edited", async () => {
     const { because } = await explainStarter("4", ["export", "// Edited.\nexport"]);
-    expect(because).toContain("A cas would have noticed.");
-    expect(because).not.toContain("update");
+    expect(because).toContain(render(phrase("advice-cas-would-notice")));
+    expect(because).not.toMatch(UPDATE_METHOD);
   });
 
   test("prints values as JavaScript, not as EDN", async () => {
     const { headline } = await explainStarter("2", ["id: count", "id: undefined + 1"]);
-    expect(headline).toContain("the same id, null");
+    expect(headline).toBe(
+      render(phrase("duplicate-id", { nodes: ["n0", "n1", "n2"], value: { edn: "null" }, count: 3 })),
+    );
     expect((await explainStarter("2", ["id: count", "id: { count }"])).headline).toContain("{count: 1}");
   });
 });
@@ -68,7 +77,7 @@ describe("the wording", () => {
 describe("the marked line", () => {
   test("of a stale read from a store is the line that made the request", async () => {
     const { because, markedLine } = await explainSolution("4", ["await kv.sync();", ""]);
-    expect(because).toContain("seq-kv may return old values.");
+    expect(because).toContain(render(phrase("advice-service-may-be-stale", { service: "seq-kv" })));
     expect(because).not.toContain("sync");
     expect(markedLine).toContain("kv.readOr");
   });
@@ -89,10 +98,14 @@ describe("the marked line", () => {
       options: reordering,
       seed: 1,
     });
-    expect(because).toMatch(/^n1 told n0 of \d+, but n0 answered without it\./);
-    expect(steps?.find(({ isGuilty }) => isGuilty)?.sentence).toMatch(
-      /^n1 sends n0 "replicate": key \d+, value \d+, but it is overtaken$/,
-    );
+    const ignored = phrase("write-ignored", { from: "n1", to: "n0", value: ANY_WORD });
+    expect(because).toMatch(regex`^${ignored}`);
+    const guilty = steps?.find(({ isGuilty }) => isGuilty);
+    expect(guilty?.phrase).toMatchObject({
+      id: "step-overtaken",
+      params: { step: { id: "step-sends-body", params: { from: "n1", to: "n0" } } },
+    });
+    expect(guilty?.sentence).toMatch(/"replicate".* key \d+, value \d+/);
     expect(markedLine).toContain("node.send");
   });
 
@@ -154,19 +167,19 @@ describe("the marked line", () => {
 
 describe("an error or a slip in the code", () => {
   test("a change that returns nothing is the headline, and nothing else is blamed", async () => {
-    const { headline, because, markedLine } = await explainSolution("4", [
+    const { headline, phrases, markedLine } = await explainSolution("4", [
       "=> total + delta",
       "=> { total + delta; }",
     ]);
     expect(headline).toMatch(/the change returned undefined: missing `return`\?$/);
-    expect(because).not.toContain("refused");
+    expect(JSON.stringify(phrases?.because)).not.toMatch(/refused|failed-without-reason/i);
     expect(markedLine).toContain("kv.update");
   });
 
   test("reading a field that the request lacks is reported if the run fails", async () => {
     expect(await explainStarter("3a", ["{ message }", "{ number }"])).toMatchObject({
       headline: "broadcast has no `number`; it has `message`",
-      because: expect.stringMatching(/^It happened on line 10\. n0 never showed the number 0/),
+      because: expect.stringMatching(`^It happened on line 10\\. ${NEVER_READ.source}`),
     });
   });
 
@@ -174,7 +187,7 @@ describe("an error or a slip in the code", () => {
     const passing = await explainSolution("3a", ["({ message })", "({ number, message })"]);
     expect(passing.note).toBeUndefined();
     const withDefault = await explainStarter("3a", ["{ message }", "{ message, hops = 0 }"]);
-    expect(withDefault.headline).toMatch(/^n0 never showed the number 0/);
+    expect(withDefault.headline).toMatch(NEVER_READ);
   });
 
   test("a reply that is not an object is reported at its handler", async () => {
@@ -235,11 +248,11 @@ test("a node that stores nothing and returns every likely number fails", async (
 
 describe("state outside of the module", () => {
   test("on globalThis belongs to one node", async () => {
-    const { headline } = await explainStarter("2", [
+    const { phrases } = await explainStarter("2", [
       "id: count",
       "id: (globalThis.n = (globalThis.n ?? 0) + 1)",
     ]);
-    expect(headline).toContain("the same id");
+    expect(phrases?.headline).toMatchObject({ id: "duplicate-id", params: { nodes: { length: 3 } } });
   });
 
   test("on globalThis is a variable of that node", async () => {
@@ -272,19 +285,27 @@ describe("the advice", () => {
 describe("the cause", () => {
   test("of a retry that never runs is the one message that was lost", async () => {
     const { because } = await explainSolution("3c", RETRY_WITH_AWAIT, ["await node.rpc", "node.send"]);
-    expect(because).toMatch(/^n\d told n\d of \d+ once, while the network was cut, and never again\.$/);
+    const lost = phrase("write-lost", {
+      from: ANY_WORD,
+      to: ANY_WORD,
+      value: ANY_WORD,
+      attemptCount: 1,
+      reason: "partition",
+      isFinal: true,
+    });
+    expect(because).toMatch(regex`^${lost}$`);
   });
 
   test("of batches that are collected but never sent is that nodes send nothing", async () => {
     const { because } = await explainSolution("3e", [/for \(const \[neighbour, batch.*/, ""]);
-    expect(because).toContain("These nodes never send each other anything");
+    expect(because).toMatch(toPattern(phrase("no-messages-between-nodes", { node: ANY_WORD })));
   });
 
   test("of a node that ignores its peers is a value that it received", async () => {
-    const { because } = await explainSolution("3c", [
+    const { phrases } = await explainSolution("3c", [
       "({ message }, { src }) {",
       "({ message }, { src }) {\nif (node.peers.includes(src)) return;",
     ]);
-    expect(because).toMatch(/^n\d (told n\d of|received "broadcast" from)/);
+    expect(["write-ignored", "number-delivered"]).toContain(phrases?.because[0]?.id);
   });
 });

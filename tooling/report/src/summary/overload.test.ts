@@ -1,4 +1,4 @@
-import { render } from "@gossip-glomers/diagnostics";
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { buildTraceHeader, parseTestArguments } from "@gossip-glomers/engine";
 import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
@@ -42,16 +42,17 @@ function explain(run: MeasuredRun, latencyMs: number): string {
 const runWithTimeout = new TraceBuilder().op("n0", "read", [1, 6], null, "fail").run();
 const stalled = { seconds: 20, latestMs: 900, starvedSeconds: 0 };
 
+const missedRate = phrase("overload-rate", { rate: 100, performed: 130, requested: 1000 });
+
 it("reports a rate that the clients could not reach", () => {
-  expect(explain(createRun(130), 400)).toBe(
-    "Slow answers held the clients back: they began 130 of the 1000 operations that --rate 100 asks for. " +
-      "Either the nodes are slow, or the machine was overloaded. Run it on an idle machine, or try a lower --rate.",
-  );
+  expect(explain(createRun(130), 400)).toBe(render([missedRate, phrase("advice-slow-nodes-or-machine")]));
 });
 
 it("does not suspect a machine that was measured to be idle", () => {
   const machineLoad = { seconds: 20, latestMs: 3, starvedSeconds: 0 };
-  expect(explain(createRun(130, { machineLoad }), 400)).toMatch(/for\. Try a lower --rate, or find out/);
+  expect(explain(createRun(130, { machineLoad }), 400)).toBe(
+    render([missedRate, phrase("advice-lower-rate-or-profile")]),
+  );
 });
 
 it("does not lead with slow answers if the run shows something worse", () => {
@@ -70,9 +71,10 @@ it("reports nothing if network latency or virtual time explains the slow replies
 });
 
 it("names the wait that explains a failed start", () => {
-  expect(render(explainSlowStart(stalled))).toMatch(
-    /^This machine was too busy for the test\. The run waited for a processor for 900 of /,
-  );
+  expect(explainSlowStart(stalled).slice(0, 2)).toEqual([
+    phrase("overload-machine"),
+    phrase("overload-symptoms", { text: expect.stringContaining("waited for a processor for 900 of ") }),
+  ]);
   expect(explainSlowStart({ ...stalled, latestMs: 3, starvedSeconds: 20 })).toEqual([]);
 });
 
@@ -80,7 +82,7 @@ it("reports a busy machine only if something went wrong that a wait explains", (
   const failed = { valid: false, run: runWithTimeout } as const;
   expect(explain(createRun(990, { machineLoad: stalled }), 1)).toBe("");
   expect(explain(createRun(990, { ...failed, machineLoad: { ...stalled, latestMs: 3 } }), 1)).toBe("");
-  expect(explain(createRun(990, { ...failed, machineLoad: stalled }), 1)).toMatch(
-    /^This machine was too busy/,
+  expect(explain(createRun(990, { ...failed, machineLoad: stalled }), 1)).toContain(
+    render(phrase("overload-machine")),
   );
 });

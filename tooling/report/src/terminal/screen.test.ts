@@ -1,4 +1,9 @@
-import { type Finding, plainStory, type StoryStep } from "@gossip-glomers/diagnostics";
+import {
+  type Finding,
+  plainStory,
+  render as renderPhrase,
+  type StoryStep,
+} from "@gossip-glomers/diagnostics";
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
@@ -42,7 +47,8 @@ function render(steps: readonly StoryStep[], logged: readonly string[] = []): re
 
 test("an error stands under the headline, but the echo of a service's reply is not on the screen", () => {
   const rows = render([step], ["read error: key does not exist", "poll error: no such log"]);
-  expect(rows[1]?.trim()).toBe('n0 logged "poll error: no such log".');
+  const params = { nodes: ["n0"], text: "poll error: no such log", count: 1, frame: null };
+  expect(rows[1]?.trim()).toBe(renderPhrase({ id: "error-logged", params }));
   expect(rows.join("\n")).not.toContain("key does not exist");
 });
 
@@ -51,7 +57,9 @@ test.each(["WARN  ", "2026-01-01T00:00:00.000Z WARN  ", ""])(
   (prefix) => {
     const text = 'node.sleep ignores "ms". Valid options: signal.';
     const rows = render([step], [`${prefix}Invalid option: ${text}`]);
-    expect(rows[1]?.trim()).toBe(`n0 logged an invalid option: ${text}`);
+    expect(rows[1]?.trim()).toBe(
+      renderPhrase({ id: "option-warning-logged", params: { nodes: ["n0"], text } }),
+    );
   },
 );
 

@@ -2,8 +2,10 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { ANY_TEXT, regex, toPattern } from "../../test/utils/wording.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
 import { type CheckOptions, checkCommand } from "./check-runs.ts";
@@ -53,7 +55,8 @@ describe("checking one run", () => {
   test("reports agreement with Maelstrom's verdict", async () => {
     const { code, out } = await check(["echo/015"]);
     expect(code).toBe(exitCode.invalid);
-    expect(out).toMatch(/^INVALID {2}n0 refused to echo "Please echo 101"\.\n/);
+    const headline = phrase("echo-refused", { node: "n0", text: { edn: '"Please echo 101"' } });
+    expect(out).toMatch(regex`^INVALID {2}${headline}\n`);
     expect(out).toMatch(
       /\n\nStored {6}INVALID is the verdict saved with the run\. This check gives the same verdict$/,
     );
@@ -81,7 +84,7 @@ describe("checking one run", () => {
       const workload = run === "echo/012" ? "echo" : "lin-kv";
       const { code, out } = await check(["run"], { workload }, false, store);
       expect(code).toBe((await check([run], { workload })).code);
-      expect(out).toMatch(/warning {2}n0 printed text to stdout, which is only for messages\./i);
+      expect(out).toMatch(regex`(warning|WARNING) {2}${phrase("stdout-has-text", { node: "n0" })}`);
       expect(out).toContain("the same verdict");
     },
   );
@@ -95,7 +98,7 @@ describe("checking one run", () => {
     const { code, out } = await check(["run"], {}, false, store);
     expect(code).toBe(exitCode.crashed);
     expect(out).toMatch(
-      /^UNKNOWN {2}Maelstrom crashed before it reached a verdict, because n1 exited with status 3/,
+      regex`^UNKNOWN {2}${phrase("maelstrom-crashed-on-exit", { node: "n1", status: "3" })}`,
     );
     expect(out).toContain("stderr: bye");
     expect(out).toMatch(/Stored {6}no verdict: there is no results.edn, because the test crashed/);
@@ -161,7 +164,7 @@ describe("checking one run", () => {
       const { code, out } = await check(["echo/run"], {}, false, store);
       expect(code).toBe(exitCode.crashed);
       expect(out).toMatch(
-        /^UNKNOWN {2}The test crashed, so there is no verdict\.\n {9}n0 did not reply to init within 10 s\.\n\n {2}It wrote nothing to stderr\.\n/,
+        regex`^UNKNOWN {2}${phrase("test-crashed")}\n {9}n0 did not reply to init within 10 s\.\n\n {2}It wrote nothing to stderr\.\n`,
       );
       expect(out).toMatch(/\nStored {6}UNKNOWN: no verdict to compare with, because the test crashed$/);
     });
@@ -170,7 +173,9 @@ describe("checking one run", () => {
       storeRun(null);
       const { code, out } = await check(["echo/run"], {}, false, store);
       expect(code).toBe(exitCode.unknown);
-      expect(out).toMatch(/^UNKNOWN .*\nWARNING {2}The run is incomplete\.\n {9}There is no results\.edn/);
+      expect(out).toMatch(
+        regex`^UNKNOWN .*\nWARNING {2}${phrase("run-incomplete")}\n {9}${phrase("no-results-file")}`,
+      );
     });
 
     test("disagrees if the stored results contradict the partial history", async () => {
@@ -194,10 +199,11 @@ describe("checking one run", () => {
       join(store, "run/meta.json"),
       '{"arguments":["test","-w","unique-ids","--nemesis","partition"]}',
     );
-    expect((await check(["run"], {}, false, store)).out).toContain(
-      "warning  The run was started with partitions, but the history has none. The first one starts with",
+    const warning = phrase("no-partition-started");
+    expect((await check(["run"], {}, false, store)).out).toMatch(
+      regex`warning {2}${warning}\s+${phrase("advice-partition-starts-with-first-operation")}`,
     );
-    expect((await check(["unique-ids/004"])).out).not.toContain("started with partitions");
+    expect((await check(["unique-ids/004"])).out).not.toMatch(toPattern(warning));
   });
 
   test("shows the end of each node's stderr if the run is not valid", async () => {
@@ -274,15 +280,26 @@ describe("a history file", () => {
   test("is judged, and the report shows the contradicting operations", async () => {
     const { code, out } = await checkFile("register.edn", REGISTER);
     expect(code).toBe(exitCode.invalid);
+    const { findings } = JSON.parse((await check(["register.edn"], {}, true, store)).out);
+    const { headline, phrases } = findings[0].story;
+    expect(phrases.headline.params).toMatchObject({
+      node: "process 1",
+      f: "read",
+      key: "0",
+      outcome: { output: "3" },
+    });
+    const write = phrase("request-write", { key: "0", value: "1", isThirdPerson: true });
+    const read = phrase("request-read", { key: "0", isThirdPerson: true });
+    const reply = phrase("reply-value", { value: "3" });
     expect(out).toBe(
       [
-        "INVALID  process 1's read of key 0 returned 3, which no order explains.",
-        "         After write(1), the state is 1.",
+        `INVALID  ${headline}`,
+        `         ${render(phrase("model-state-after", { call: "write(1)", state: "1" }))}`,
         "",
-        "  process 0 writes 1 to key 0  (operation 0)",
-        "  process 0 confirms it  (operation 1)",
-        "  process 1 reads key 0  (operation 2)",
-        "▶ process 1 answers 3  (operation 3)",
+        `  ${render(phrase("step-invokes", { client: "process 0", request: write }))}  (operation 0)`,
+        `  ${render(phrase("step-confirms", { node: "process 0" }))}  (operation 1)`,
+        `  ${render(phrase("step-invokes", { client: "process 1", request: read }))}  (operation 2)`,
+        `▶ ${render(phrase("step-replies", { node: "process 1", reply }))}  (operation 3)`,
         "",
         "Run         lin-kv in register.edn: all 2 operations returned ok.",
       ].join("\n"),
@@ -316,7 +333,7 @@ describe("a history file", () => {
     const text = REGISTER.replaceAll(":type :ok", ":type :fail");
     const { code, out } = await checkFile("register.edn", text);
     expect(code).toBe(exitCode.valid);
-    expect(out).toContain("WARNING  No write ever succeeded, of 1 attempt.");
+    expect(out).toMatch(regex`WARNING {2}${phrase("never-succeeded", { type: "write", attemptCount: 1 })}`);
     expect(out).toContain("warning  No read ever succeeded, of 1 attempt.");
   });
 
@@ -350,9 +367,13 @@ describe("a history file", () => {
     expect((await models(...consistencyModels)).out).toMatch(/^UNKNOWN/);
     const { code, out } = await checkFile("txn.edn", text, { consistencyModels, maelstromCompat: true });
     expect(code).toBe(exitCode.valid);
-    expect(out).toContain("WARNING  Nothing was checked for read-your-writes and PRAM.");
+    expect(out).toMatch(
+      regex`WARNING {2}${phrase("models-unchecked", { models: ["read-your-writes", "PRAM"] })}`,
+    );
     expect(out).not.toContain("allows");
-    expect((await models("read-committed")).out).not.toContain("Nothing was checked");
+    expect((await models("read-committed")).out).not.toMatch(
+      toPattern(phrase("models-unchecked", { models: [ANY_TEXT] })),
+    );
   });
 
   test.each([
@@ -426,7 +447,13 @@ describe("several runs", () => {
     const lines = ["invoke", "ok"].map((type) => `{:process 0, :type :${type}, :f :read, :value [3 4]}`);
     for (const file of ["a.edn", "b.edn"]) writeFileSync(join(store, file), lines.join("\n"));
     const { err } = await check(["a.edn", "b.edn"], { workload: "bank" }, false, store);
-    expect(err).toMatch(/^note: 2 runs: The bank's total was assumed to be 7,/);
+    const assumed = phrase("assumed-total", {
+      total: 7,
+      agreeingCount: 1,
+      readCount: 1,
+      isBeforeTransfers: false,
+    });
+    expect(err).toMatch(regex`^note: 2 runs: ${assumed}`);
   });
 
   test("are printed as a table, and the worst decides the exit code", async () => {

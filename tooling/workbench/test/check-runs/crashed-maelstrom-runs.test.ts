@@ -3,9 +3,12 @@
  * lack the test's options and most stack frames. In `out-of-memory`, the ids are cut from 80 KB each, and the
  * journal is left out.
  */
+
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
+import type { Phrase } from "@gossip-glomers/diagnostics";
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { NO_OVERRIDES, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
@@ -14,6 +17,7 @@ import { checkCommand } from "../../src/commands/check-runs.ts";
 import { findLatestRun } from "../../src/store/find-runs.ts";
 import { renderRunPage } from "../../src/store/write-page.ts";
 import { SAMPLE } from "../utils/corpus.ts";
+import { ANY_NUMBER, ANY_TEXT, ANY_TIME, ANY_WORD, expectShown, regex, toPattern } from "../utils/wording.ts";
 
 const RUNS = join(import.meta.dirname, "crashed-maelstrom-runs");
 
@@ -38,49 +42,93 @@ function edit(directory: string, file: string, change: (text: string) => string)
 }
 
 const ON_EXIT = "maelstrom-crashed-on-exit";
+const LOGGED_KEY_ERROR = phrase("error-logged", {
+  nodes: ["n0"],
+  text: `KeyError${ANY_TEXT}`,
+  count: 1,
+  frame: { file: "node.py", line: 8 },
+});
 
-test.each<[name: string, code: number, headline: string | undefined, ...texts: string[]]>([
-  ["exit-at-init", 255, ON_EXIT, "KeyError: 'message_id'", "node.py:8", "never answered an init"],
-  ["exit-after-init", 255, ON_EXIT, "exited with status"],
+test.each<[name: string, code: number, headline: string | undefined, ...texts: (string | Phrase)[]]>([
+  [
+    "exit-at-init",
+    255,
+    ON_EXIT,
+    "KeyError: 'message_id'",
+    "node.py:8",
+    phrase("request-unanswered", { node: ANY_WORD, type: "init", client: ANY_WORD }),
+  ],
+  ["exit-after-init", 255, ON_EXIT, phrase(ON_EXIT, { node: ANY_WORD, status: ANY_WORD })],
   ["exit-in-the-middle", 255, ON_EXIT, "nil map", "main.go:36"],
-  ["no-shebang", 255, ON_EXIT, "first line names no interpreter"],
-  ["crlf", 255, ON_EXIT, "Unix line endings"],
-  ["typescript", 255, ON_EXIT, "cannot run TypeScript"],
+  ["no-shebang", 255, ON_EXIT, phrase("advice-add-shebang")],
+  ["crlf", 255, ON_EXIT, phrase("advice-unix-line-endings")],
+  ["typescript", 255, ON_EXIT, phrase("advice-run-typescript")],
   ["not-executable", 255, "maelstrom-could-not-start", "chmod +x"],
-  ["not-executable-java-25", 255, "maelstrom-could-not-start", "Permission denied. If that", "chmod +x"],
-  ["relative-path", 255, ON_EXIT, "Unable to access jarfile", "temporary directory, where nodes run"],
-  ["body-as-text", 255, "envelope-invalid", "/body must be object or null", "does not quote the line"],
+  [
+    "not-executable-java-25",
+    255,
+    "maelstrom-could-not-start",
+    `Permission denied. ${render(phrase("advice-make-executable"))}`,
+  ],
+  ["relative-path", 255, ON_EXIT, "Unable to access jarfile", phrase("advice-run-until-killed")],
+  [
+    "body-as-text",
+    255,
+    "envelope-invalid",
+    "/body must be object or null",
+    phrase("line-unquoted", { unquoted: "body" }),
+  ],
   ["null-src", 255, "envelope-invalid", "/src must be string", '"src":null'],
-  ["no-such-program", 255, "maelstrom-could-not-start", "Check the path in --bin"],
-  ["text-on-stdout", 255, "stdout-has-text", "Starting node...", "did not reply to init"],
+  ["no-such-program", 255, "maelstrom-could-not-start", phrase("advice-correct-bin-path")],
+  [
+    "text-on-stdout",
+    255,
+    "stdout-has-text",
+    "Starting node...",
+    phrase("maelstrom-crashed-on-init", { node: ANY_WORD }),
+  ],
   ["indented-json", 255, "message-not-json", "on a single line"],
   ["wrong-envelope", 255, "envelope-invalid", '"dst":"c0"'],
-  ["no-in-reply-to", 255, "in-reply-to-missing", "the msg_id of the request"],
+  ["no-in-reply-to", 255, "in-reply-to-missing", phrase("request-has-msg-id", { msgId: ANY_NUMBER })],
   ["unknown-destination", 255, "destination-unknown", '"client"'],
-  ["wrong-reply-type", 255, "maelstrom-crashed", 'has the type "init", not "init_ok"'],
-  ["not-flushed", 255, "maelstrom-crashed-on-init", "flush stdout"],
+  [
+    "wrong-reply-type",
+    255,
+    "maelstrom-crashed",
+    phrase("reply-has-wrong-type", { node: ANY_WORD, type: "init", found: { json: '"init"' } }),
+  ],
+  ["not-flushed", 255, "maelstrom-crashed-on-init", phrase("no-line-on-stdout")],
   ["missing-library", 255, ON_EXIT, "LoadError", "node.rb:3"],
-  ["no-topology", 255, "maelstrom-crashed", "n0 answered init, but not topology"],
-  ["unknown-peer", 1, "destination-unknown", '"n3"', "from the node_ids"],
-  ["too-few-clients", 255, "maelstrom-crashed", "add --concurrency 2n"],
-  ["no-gnuplot", 0, "difference-excused", "VALID", "needs gnuplot"],
-  ["out-of-memory", 0, undefined, "VALID", "OutOfMemoryError", "give Java more memory"],
-  ["killed-in-analysis", 0, undefined, "VALID", "breaks off during the analysis"],
-  ["no-git", 255, "maelstrom-crashed", "needs git"],
+  ["no-topology", 255, "maelstrom-crashed", phrase("replied-only-to-init", { node: "n0", type: "topology" })],
+  ["unknown-peer", 1, "destination-unknown", '"n3"', phrase("advice-known-peers")],
+  ["too-few-clients", 255, "maelstrom-crashed", phrase("advice-double-concurrency")],
+  ["no-gnuplot", 0, "difference-excused", "VALID", phrase("advice-install-tool", { tool: "gnuplot" })],
+  ["out-of-memory", 0, undefined, "VALID", "OutOfMemoryError", phrase("advice-enlarge-heap")],
+  ["killed-in-analysis", 0, undefined, "VALID", phrase("analysis-breaks-off")],
+  ["no-git", 255, "maelstrom-crashed", phrase("advice-install-tool", { tool: "git" })],
   ["interrupted", 2, "run-interrupted", "Ctrl-C", "all 6 operations succeeded"],
   [
     "interrupted-extra-field",
     2,
     "malformed-reply-in-history",
-    "n0's answer",
-    '"message"',
+    phrase("malformed-reply-in-history", {
+      node: "n0",
+      type: "broadcast",
+      violation: { problem: "extra-field", field: "message" },
+    }),
     '"type":"broadcast_ok"',
   ],
-  ["checker-throws", 0, "ids-have-no-order", "VALID", 'checker "workload" failed with ClassCastException'],
+  [
+    "checker-throws",
+    0,
+    "ids-have-no-order",
+    "VALID",
+    phrase("analysis-threw", { checker: "workload", text: `ClassCastException${ANY_TEXT}` }),
+  ],
 ])("%s exits with %i, and is explained by %s", async (name, code, headline, ...texts) => {
   const report = await check(RUNS, name);
   expect(report.code).toBe(code);
-  for (const text of texts) expect(report.unwrapped).toContain(text);
+  for (const text of texts) expect(report.unwrapped).toMatch(toPattern(text));
   expect(report.out).not.toMatch(/clojure|java\.|\{:|throw\+|:concurrency/);
   const { findings } = JSON.parse((await check(RUNS, name, true)).out);
   expect(findings[0]?.story.phrases.headline.id).toBe(headline);
@@ -102,7 +150,8 @@ test("a history keeps its verdict if Maelstrom crashed while it analysed it", as
   edit(directory, "jepsen.log", (log) => `${log}${crash}\n`);
   const { code, unwrapped } = await check(directory, "store");
   expect(code).toBe(0);
-  expect(unwrapped).toMatch(/^VALID .* analysis failed with .*No space left on device/);
+  const failure = phrase("analysis-threw", { checker: null, text: `${ANY_TEXT}No space left on device` });
+  expect(unwrapped).toMatch(regex`^VALID .* ${failure}`);
 });
 
 test("a reply to init that the journal has, although Maelstrom timed out, is called late", async () => {
@@ -110,17 +159,16 @@ test("a reply to init that the journal has, although Maelstrom timed out, is cal
   const journal = join(directory, "store/echo/2/net-journal");
   rmSync(journal, { recursive: true });
   cpSync(join(RUNS, "no-topology/net-journal"), journal, { recursive: true });
-  expect((await check(directory, "store")).unwrapped).toContain(
-    "Its reply came after the client had given up.",
-  );
+  expect((await check(directory, "store")).unwrapped).toContain(render(phrase("replied-after-timeout")));
 });
 
 test("a reply that Maelstrom found late is not excused, although its log has an earlier time", async () => {
   const directory = createStore("unknown-destination");
   edit(directory, "jepsen.log", (log) => log.replace(':dest "client"', ':dest "c0"'));
   const { unwrapped } = await check(directory, "store");
-  expect(unwrapped).toContain("Its reply came after the client had given up.");
-  expect(unwrapped).not.toContain("too busy");
+  expect(unwrapped).toContain(render(phrase("replied-after-timeout")));
+  expect(unwrapped).not.toMatch(toPattern(phrase("machine-too-busy", { lateness: ANY_TIME })));
+  expect(unwrapped).not.toMatch(toPattern(phrase("overload-machine")));
 });
 
 test("a node that Maelstrom has stopped reading is not said to have stopped answering", async () => {
@@ -141,7 +189,9 @@ test("a node that Maelstrom has stopped reading is not said to have stopped answ
 test("an envelope is called wrong although Maelstrom quotes it ambiguously", async () => {
   const directory = createStore("wrong-envelope");
   edit(directory, "jepsen.log", (log) => log.replace(':dst "c0"', ':sent to "c0"'));
-  expect((await check(directory, "store")).unwrapped).toContain("n0 sent a message whose envelope is wrong.");
+  expect((await check(directory, "store")).unwrapped).toContain(
+    render(phrase("envelope-invalid", { node: "n0" })),
+  );
 });
 
 function addTraceback(directory: string): void {
@@ -159,31 +209,39 @@ test.each(["not-flushed", "no-topology"])(
   },
 );
 
-test.each<[name: string, hasTraceback: boolean, text: string]>([
+test.each<[name: string, hasTraceback: boolean, text: string | Phrase]>([
   ["exit-in-the-middle", false, "nil map"],
-  ["not-flushed", false, "Reply to init with"],
-  ["not-flushed", true, 'n0 logged "KeyError'],
+  ["not-flushed", false, phrase("advice-reply-to-setup", { type: "init", msgId: ANY_NUMBER })],
+  ["not-flushed", true, LOGGED_KEY_ERROR],
   ["wrong-reply-type", false, "Expected an init_ok message"],
-  ["too-few-clients", true, "add --concurrency 2n"],
+  ["too-few-clients", true, phrase("advice-double-concurrency")],
 ])("%s is explained without its journal, and without a claim about it", async (name, hasTraceback, text) => {
   const directory = createStore(name);
   rmSync(join(directory, "store/echo/2/net-journal"), { recursive: true });
   if (hasTraceback) addTraceback(directory);
   const { unwrapped } = await check(directory, "store");
-  expect(unwrapped).toContain(text);
-  expect(unwrapped).not.toMatch(/not received any message|No whole line|\{:/);
+  expect(unwrapped).toMatch(toPattern(text));
+  const claims = [phrase("exited-before-any-message", { node: ANY_WORD }), phrase("no-line-on-stdout")];
+  expect(unwrapped).not.toMatch(regex`${claims}|\{:`);
 });
 
 describe("an interrupted run", () => {
   test("does not blame a node for the KeyboardInterrupt that it got too", async () => {
-    expect((await check(RUNS, "interrupted")).out).not.toContain("n0 logged");
+    const logged = phrase("error-logged", {
+      nodes: ["n0"],
+      text: ANY_TEXT,
+      count: 1,
+      frame: { file: ANY_WORD, line: ANY_NUMBER },
+    });
+    expect((await check(RUNS, "interrupted")).out).not.toMatch(toPattern(logged));
+    expect((await check(RUNS, "interrupted", true)).out).not.toContain(logged.id);
   });
 
   test("names the error of a node that had died before", async () => {
     const directory = createStore("interrupted");
     addTraceback(directory);
     const { unwrapped } = await check(directory, "store");
-    expect(unwrapped).toMatch(/n0 logged .*KeyError.*node\.py:8/);
+    expect(unwrapped).toMatch(toPattern(LOGGED_KEY_ERROR));
     expect(unwrapped).toContain("stderr: KeyError: 'message_id'");
   });
 
@@ -204,8 +262,8 @@ describe("an interrupted run", () => {
   test("counts the operations that ended in an exception, and does not advise to wait", async () => {
     const { unwrapped } = await check(RUNS, "interrupted-extra-field");
     expect(unwrapped).toMatch(/\d succeeded, 0 failed, 4 with unknown outcome/);
-    expect(unwrapped).toContain("n0 gives a malformed answer");
-    expect(unwrapped).not.toContain("run to its end");
+    expect(unwrapped).toContain(render(phrase("step-malformed-reply", { node: "n0" })));
+    expect(unwrapped).not.toContain(render(phrase("advice-let-run-finish")));
   });
 
   test("does not say that all operations succeeded while one is open", async () => {
@@ -221,7 +279,12 @@ describe("an interrupted run", () => {
     const warning = `WARN\t[jepsen worker 0] jepsen.generator.interpreter: Process 0 crashed\nclojure.lang.ExceptionInfo: throw+: ${error}\n`;
     addBeforeInterrupt(directory, INVOCATION + warning);
     const { unwrapped } = await check(directory, "store");
-    expect(unwrapped).toMatch(/n0 answered an echo .*13.*oops/);
+    const { findings } = JSON.parse((await check(directory, "store", true)).out);
+    expectShown(unwrapped, findings, "replied-with-unexpected-error", {
+      node: "n0",
+      type: "echo",
+      error: { code: "13", text: expect.stringContaining("oops") },
+    });
     expect(unwrapped).not.toContain("{:");
   });
 
@@ -263,14 +326,16 @@ describe("the folder of another test of Jepsen", () => {
 
   test("names the remedy if its register seems to start at 0", async () => {
     const directory = createProject({ "run/jepsen.log": LOG, "run/history.txt": OPERATIONS.join("\n") });
-    expect((await check(directory, "run")).unwrapped).toContain("use -w register");
+    expect((await check(directory, "run")).unwrapped).toContain(
+      render(phrase("advice-use-register-workload")),
+    );
   });
 });
 
 test("an invalid run names the exception that a node has logged, with its line", async () => {
   const directory = createStore("unknown-peer");
   addTraceback(directory);
-  expect((await check(directory, "store")).unwrapped).toMatch(/n0 logged .*KeyError.*node\.py:8/);
+  expect((await check(directory, "store")).unwrapped).toMatch(toPattern(LOGGED_KEY_ERROR));
 });
 
 describe("a store with a finished run and a crashed one", () => {
@@ -336,7 +401,7 @@ test("a finished run whose history was removed is not said to have been killed",
   rmSync(join(directory, "store/echo/2/history.edn"));
   const { code, unwrapped } = await check(directory, "store");
   expect(code).toBe(2);
-  expect(unwrapped).toContain("this folder lacks its history.edn");
+  expect(unwrapped).toContain(render(phrase("history-removed")));
 });
 
 test("a run whose logs are missing is listed, and accuses no node", async () => {

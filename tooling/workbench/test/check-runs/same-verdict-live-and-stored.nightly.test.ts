@@ -1,10 +1,13 @@
 /** The properties in `utils/same-verdict-live-and-stored.ts`, on more runs, and also for Go and for processes. */
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, expect, test } from "vitest";
 import { glomers, spawnGlomers, useTempDirectories } from "../utils/glomers.ts";
 import { JAVASCRIPT_PROGRAMS, SERVER_MODULES, testOneJudge } from "../utils/same-verdict-live-and-stored.ts";
+import { ANY_TIME, regex } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 const GO_RACES = join(import.meta.dirname, "../../../guests/test/fixtures/go-races");
@@ -56,7 +59,9 @@ test("check excuses a reply that the suspended workbench read too late, as the l
   const live = await spawnGlomers(path, args, exportPid).finished;
   const stored = await glomers(path, "check", "store/latest");
   for (const { out, code } of [live, stored]) {
-    expect(out).toContain("This machine was too busy for the test");
+    expect(out).toMatch(
+      regex`${phrase("overload-machine")}|${phrase("machine-too-busy", { lateness: ANY_TIME })}`,
+    );
     expect(code).toBe(0);
   }
 });

@@ -1,5 +1,6 @@
 /** Kills at events, power losses and skewed clocks, from the sweep to the shrunk script. */
 
+import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTestArguments, splitShellWords, toTestArguments } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
@@ -11,6 +12,7 @@ import { simplify } from "../../src/shrink/simplify.ts";
 import { Trials } from "../../src/shrink/trials.ts";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
 import { SMALL_RUNS, STORE } from "../utils/wal-store.ts";
+import { ANY_TIME, expectShown, readFindings, toPattern } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -31,25 +33,46 @@ test.each([
     "reply-first",
     "kill",
     /kill n0 (after send|before write)/,
-    /n0 is killed just (after it sends|before it writes)/,
+    "step-killed-at",
+    {
+      point: expect.toBeOneOf([
+        expect.objectContaining({ when: "after", event: "send" }),
+        expect.objectContaining({ when: "before", event: "write" }),
+      ]),
+    },
   ],
-  ["no-sync", "power-loss", /power-loss n0/, /n0 loses power.*not synced, and lost:.*\/data\/log/],
-  ["no-directory-sync", "power-loss", /power-loss n0/, /n0 loses power.*directory entry \/data\/log/],
-  ["trust-clock", "clock", /clock n0 [+-]/, /n0's wall clock (jumps|runs)/],
-])("%s is found with %s, and its shrunk script passes once it is fixed", async (bug, fault, line, step) => {
-  const { path } = createDirectory();
-  const search = ["--faults", fault, "--seeds", "30", "--max-failures", "1", "--budget", "0"];
-  const sweep = await glomers(path, "sweep", ...STORE, ...SMALL_RUNS, ...search, "--", bug);
-  expect(sweep.code).toBe(exitCode.invalid);
+  [
+    "no-sync",
+    "power-loss",
+    /power-loss n0/,
+    "step-power-lost",
+    { lost: expect.arrayContaining([expect.objectContaining({ path: "/data/log" })]) },
+  ],
+  [
+    "no-directory-sync",
+    "power-loss",
+    /power-loss n0/,
+    "step-power-lost",
+    { lost: expect.arrayContaining([{ kind: "entry", path: "/data/log" }]) },
+  ],
+  ["trust-clock", "clock", /clock n0 [+-]/, "step-clock-skewed", {}],
+] as const)(
+  "%s is found with %s, and its shrunk script passes once it is fixed",
+  async (bug, fault, line, id, params) => {
+    const { path } = createDirectory();
+    const search = ["--faults", fault, "--seeds", "30", "--max-failures", "1", "--budget", "0"];
+    const sweep = await glomers(path, "sweep", ...STORE, ...SMALL_RUNS, ...search, "--", bug);
+    expect(sweep.code).toBe(exitCode.invalid);
 
-  const [, again = ""] = /^Again +glomers test (.*) -- \S+$/m.exec(sweep.out) ?? [];
-  const script = await reduceToScript(again, bug, path);
-  expect(script.join("\n")).toMatch(line);
-  const { code, out } = await glomers(path, ...script, "--", bug);
-  expect(code).toBe(exitCode.invalid);
-  expect(out.replaceAll(/\s*\n[\s│]*/g, " ")).toMatch(step);
-  expect((await glomers(path, ...script)).code).toBe(exitCode.valid);
-});
+    const [, again = ""] = /^Again +glomers test (.*) -- \S+$/m.exec(sweep.out) ?? [];
+    const script = await reduceToScript(again, bug, path);
+    expect(script.join("\n")).toMatch(line);
+    const { code, out } = await glomers(path, ...script, "--", bug);
+    expect(code).toBe(exitCode.invalid);
+    expectShown(out.replaceAll(/\s*\n[\s│]*/g, " "), await readFindings(path), id, { node: "n0", ...params });
+    expect((await glomers(path, ...script)).code).toBe(exitCode.valid);
+  },
+);
 
 test.each(["correct", "o-sync"])(
   "a log that POSIX keeps safe passes all three faults: %s",
@@ -74,6 +97,14 @@ test("a node that cannot restart is reported with its power loss, and shrunk to 
   const { out, err } = await glomers(createDirectory().path, ...args);
   expect(out).toMatch(/^Shrunk seed \d+ in \d+ runs: 1 node, 1 operation, 1 fault/m);
   const report = err.replaceAll(/\s+/g, " ");
-  expect(report).toMatch(/n0 was restarting\. At .* n0 loses power.*not synced, and lost:.*\/data\/log/);
+  const restart = phrase("failed-in-restart", { node: "n0" });
+  const powerLoss = phrase("step-power-lost", {
+    node: "n0",
+    point: { when: "before", event: "sync", type: null, occurrence: 1 },
+    lost: [{ kind: "data", path: "/data/log", count: 1, isTorn: true }],
+  });
+  expect(report).toMatch(
+    toPattern(restart, phrase("fault-before-restart", { at: ANY_TIME, step: powerLoss })),
+  );
   expect(report).toMatch(/Again .* --at '\S+ power-loss n0/);
 });

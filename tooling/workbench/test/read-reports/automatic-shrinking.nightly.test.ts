@@ -1,6 +1,8 @@
 /** The small run of a report, for further programs, for several parts, and for candidates that hang. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { afterAll, expect, test } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
@@ -15,6 +17,7 @@ import {
   glomersInChild,
   glomersInterruptedAt,
 } from "../utils/glomers.ts";
+import { ANY_NUMBER, ANY_TEXT, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -36,10 +39,17 @@ test("a log that hides a key's only message is shrunk to one send, under the sam
   const program = ["--module", fixture("skips-only-message.mjs"), "--seed", "1"];
   const args = ["-w", "kafka", "--node-count", "1", "--rate", "20", "--time-limit", "1", ...program];
   const { out } = await glomers(directory.path, "test", ...args);
-  expect(out).toMatch(/^INVALID +No successful poll showed value/m);
+  const headline = phrase("record-never-polled", { key: ANY_WORD, value: ANY_WORD });
+  expect(out).toMatch(regex`(^|\n)INVALID +${headline}`);
   expect(out).toMatch(/^Shrunk run .* on 1 node:/m);
-  expect(out).not.toContain("No poll ever");
-  expect(out.match(/ to send \d+/g)).toHaveLength(1);
+  expect(out).not.toMatch(regex`${phrase("all-polls-empty")}|${phrase("no-sent-record-polled")}`);
+  const request = phrase("request-log", {
+    microOps: [{ f: "send", key: ANY_WORD, value: ANY_WORD }],
+    omittedCount: 0,
+    isThirdPerson: false,
+  });
+  const send = toPattern(phrase("step-requests", { client: ANY_WORD, node: ANY_WORD, request }));
+  expect(out.match(new RegExp(send, "g"))).toHaveLength(1);
   expect(out).toMatch(/poll_ok.*\d+ more/);
 });
 
@@ -79,6 +89,17 @@ test.each([
     directory.path,
     ..."challenges 4 --module server.mjs --seed 1".split(" "),
   );
-  expect(out).toMatch(/✗ incorrect behaviour\n.*but the adds sum to/s);
+  expect(out).toMatch(/✗ incorrect behaviour\n/);
+  expect(out).toMatch(
+    toPattern(
+      phrase("wrong-total", {
+        nodes: [ANY_TEXT],
+        readCount: 1,
+        total: ANY_WORD,
+        min: ANY_NUMBER,
+        max: ANY_NUMBER,
+      }),
+    ),
+  );
   expect([code, out.includes("Shrunk run")]).toEqual([1, true]);
 });

@@ -1,12 +1,14 @@
 /** An exception of a node on our library is shown where it was thrown, as a module and as a program. */
+
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { glomers } from "../utils/glomers.ts";
-import { readFindings } from "../utils/wording.ts";
+import { ANY_NUMBER, ANY_WORD, readFindings, regex } from "../utils/wording.ts";
 
 const BIN = `import { runServer } from "@gossip-glomers/protocol/stdio";
 import { server } from "./server.mjs";
@@ -54,7 +56,11 @@ describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
     const options = `-w broadcast --module ${form} --node-count ${nodeCount} --time-limit 2 --seed 1`;
     const { code, out, err } = await glomers(project, "test", ...options.split(" "), ...flags);
     const screen = out + err;
-    expect(screen).not.toMatch(/dist\/|flush|"in_reply_to":1} in the body/);
+    const advice = [
+      phrase("no-line-on-stdout"),
+      phrase("advice-reply-to-setup", { type: ANY_WORD, msgId: ANY_NUMBER }),
+    ];
+    expect(screen).not.toMatch(regex`dist/|flush|${advice}`);
     return { project, code, screen, markedLine: findMarkedLine(screen) };
   }
 

@@ -1,7 +1,9 @@
 /** A part's report and its stored run say what a verdict on the run leaves out: a breach, a limit, a log, a timeout. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { expect, it } from "vitest";
@@ -11,26 +13,47 @@ import { verifyFactsOf } from "../../../diagnostics/test/proofs/verify-findings.
 import { runPart } from "../utils/failed-part.ts";
 import { glomers } from "../utils/glomers.ts";
 import { MAX_ROWS, omitListing } from "../utils/one-screen.ts";
+import { ANY_NUMBER, ANY_TIME, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
 
 /** A pipe gets the verdict early, in a line of its own. */
 const MAX_PIPED_PARTS = MAX_ROWS + 1;
+
+const ADD = phrase("step-requests", {
+  client: ANY_WORD,
+  node: ANY_WORD,
+  request: phrase("request-other", { f: "add", value: { edn: ANY_WORD }, isThirdPerson: false }),
+});
+const MESSAGE = phrase("step-sends", { from: `n${ANY_NUMBER}`, to: `n${ANY_NUMBER}`, type: ANY_WORD });
+const LIN_KV = { node: ANY_WORD, service: "lin-kv", key: null };
+const ANY_JSON = { json: `${ANY_NUMBER}` };
+const UPDATE = phrase("step-service-sets", {
+  ...LIN_KV,
+  serviceKey: { json: `"${ANY_WORD}"` },
+  from: ANY_JSON,
+  to: ANY_JSON,
+});
+const STORED_VALUE = phrase("step-service-returns", {
+  ...LIN_KV,
+  serviceKey: { json: '"n0"' },
+  value: { json: "[0]" },
+});
 
 it.each([
   [
     "4",
     "ignores-adds-under-load",
     "n1 and n2 never replied to any add request.",
-    /asks n\d to add.*\n.*gives up/,
+    regex`${ADD}.*\n.*${phrase("step-gives-up", { client: ANY_WORD })}`,
   ],
+  ["3c", "values-in-service", "which it cannot have received from any node", regex`\n▶.*${STORED_VALUE}`],
+  ["6b", "waits-for-service", "not totally available", regex`\n▶.*${UPDATE}`],
   [
-    "3c",
-    "values-in-service",
-    "which it cannot have received from any node",
-    /^▶.*lin-kv tells n\d that "n0" is \[0\]/m,
+    "1",
+    "sometimes-malformed",
+    phrase("reply-has-extra-field", { node: ANY_WORD, type: "echo", name: ANY_WORD }),
+    regex`\n▶.*${phrase("step-malformed-reply", { node: ANY_WORD })}`,
   ],
-  ["6b", "waits-for-service", "not totally available", /^▶.*lin-kv sets/m],
-  ["1", "sometimes-malformed", "has a field that does not belong there", /^▶.*malformed answer/m],
-  ["3e --official", "leaf-clears-queue", "messages per operation; the limit is 20.", /n\d+ sends n\d+/],
+  ["3e --official", "leaf-clears-queue", "messages per operation; the limit is 20.", toPattern(MESSAGE)],
 ])("%s of the node %s fails with a story, which its valid run keeps", async (words, mode, headline, step) => {
   const [part = "", ...flags] = words.split(" ");
   const { directory, code, out } = await runPart(part, mode, ...flags);
@@ -38,7 +61,7 @@ it.each([
   expect(omitListing(out).trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_PIPED_PARTS);
   const more = await glomers(directory, "check", "store/latest", "--page");
   for (const text of [out, more.out]) {
-    expect(text.replace(/\s+/g, " ")).toContain(headline);
+    expect(text).toMatch(toPattern(headline));
     expect(text).toMatch(step);
   }
   expect(more.out).toMatch(new RegExp(`^FAILED .*^Part +Challenge ${part} failed: `, "ms"));
@@ -63,11 +86,14 @@ it("an error in reply to the setup is no crash on the screen, although scripts a
 
 it("a pass counts the requests that were never answered", async () => {
   const { code, out } = await runPart("3c", "pulls-on-read");
-  expect(out.replace(/\s+/g, " ")).toMatch(
-    /warning: \d+ read requests were never answered\. .* was lost while/,
-  );
+  const warning = phrase("requests-never-answered", {
+    counts: [{ type: "read", count: ANY_NUMBER }],
+    node: ANY_WORD,
+    at: ANY_TIME,
+  });
+  expect(out.replace(/\s+/g, " ")).toMatch(regex`warning: ${warning} ${phrase("each-waited-during-loss")}`);
   expect(code).toBe(0);
-  expect((await runPart("3b", "pulls-on-read")).out).not.toContain("never answered");
+  expect((await runPart("3b", "pulls-on-read")).out).not.toMatch(/warning/i);
 });
 
 it.each([

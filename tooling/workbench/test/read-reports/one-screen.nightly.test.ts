@@ -1,33 +1,41 @@
 /** A failure fits one screen also if it needs a long run, a long search or real time. */
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, glomers, glomersInChild } from "../utils/glomers.ts";
 import { MAX_ROWS, run } from "../utils/one-screen.ts";
+import { ANY_NUMBER, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
 
 it("says so if the other nodes stop answering too", async () => {
   const { out } = await run("challenges 3b", "goes-silent.mjs");
-  expect(out).toMatch(/^✗ 3b +n\d stopped answering.*^ +The same happened at (n\d, ){2}n\d and n\d\.$/ms);
+  const headline = phrase("stopped-replying", { node: ANY_WORD, count: ANY_NUMBER });
+  expect(out).toMatch(regex`(^|\n)✗ 3b +${headline}`);
+  expect(out).toMatch(/^ +The same happened at (n\d, ){2}n\d and n\d\.$/m);
 });
 
 it("a shrunk run with endless gossip is folded to fit, and keeps the two messages that conflict", async () => {
   const { out, rows } = await run("challenges 6c", "newest-snapshot.mjs");
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
   expect(out).toMatch(/^Shrunk run/m);
-  expect(out.match(/Maelstrom.*/g)).toEqual(["Maelstrom accepts this run.)"]);
-  expect(out).toMatch(/n0 sends n1 "snapshot": stamp \d+, data \{"0":1\}/);
-  expect(out).toMatch(/n1 sends n0 "snapshot": stamp \d+, data \{"1":1\}/);
+  expect(out.match(/Maelstrom/g)).toHaveLength(1);
+  expect(out).toMatch(toPattern(phrase("maelstrom-verdict", { verdict: "accepts", isOriginalOnly: false })));
+  expect(out).toMatch(/n0 (?=.*n1).*"snapshot".* stamp \d+, data \{"0":1\}/);
+  expect(out).toMatch(/n1 (?=.*n0).*"snapshot".* stamp \d+, data \{"1":1\}/);
   expect(out).toMatch(/^▶ .*\(message \d+, newest-snapshot\.mjs:\d+\)$/m);
 });
 
 it("a missed limit is a sentence with the measure first", async () => {
   const { out, prose } = await run("challenges 3d --official", "flooding-broadcast.mjs");
   expect(prose).toMatch(/✗ 3d .*Median latency \d+ ms; the limit is 400 ms\./);
-  expect(prose).toContain("Messages went only along the links of the suggested topology");
-  expect(prose).toContain("8 hops of 100 ms apart: 800 ms, above the limit of 600 ms.");
+  expect(prose).toContain(render(phrase("followed-topology")));
+  expect(prose).toContain(
+    render(phrase("diameter-exceeds-limit", { hops: 8, hopDuration: 100e6, limit: 600e6 })),
+  );
   expect(out).not.toContain("VALID");
 });
 
@@ -58,7 +66,14 @@ it.each([
   const env = { GLOMERS_STEP_SECONDS: "2" };
   const { out } = await glomersInChild(env, directory.path, "challenges", "1", "--module", "typo.mjs");
   expect(out.replace(/\s+/g, " ")).toMatch(
-    /n0 logged \d+ errors like "ReferenceError: mesage is not defined", from typo\.mjs:5\./,
+    toPattern(
+      phrase("error-logged", {
+        nodes: ["n0"],
+        count: ANY_NUMBER,
+        text: "ReferenceError: mesage is not defined",
+        frame: { file: "typo.mjs", line: 5 },
+      }),
+    ),
   );
 });
 

@@ -1,6 +1,9 @@
 /** The report must name each misbehaviour of a node, with the offending line, its time and the stderr. */
+
+import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, expect, it } from "vitest";
 import { fixture, glomers, glomersInChild, scriptOperations, useTempDirectories } from "../utils/glomers.ts";
+import { ANY_TEXT, ANY_TIME, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -23,25 +26,55 @@ interface Misbehaviour {
 /** The step that caused the failure is marked, and starts with its time. */
 const rootCauseStep = /^▶ +\d+\.\d{3} /m;
 
+const ECHO = { node: "n0", type: "echo" };
+const FULL_DISK = phrase("exited-with-message", {
+  node: "n0",
+  status: 3,
+  text: '"cannot go on: the disk is full"',
+});
+const TEXT_ON_STDOUT = phrase("stdout-has-text", { node: "n0" });
+
 const misbehaviours: readonly Misbehaviour[] = [
   {
     mode: "exit",
     code: 255,
-    verdict: ['INVALID  n0 exited with status 3: "cannot go on: the disk is full".', rootCauseStep],
+    verdict: [regex`INVALID {2}${FULL_DISK}`, rootCauseStep],
   },
-  { mode: "exit-quietly", code: 255, verdict: ["n0 exited with status 0", rootCauseStep] },
-  { mode: "hang", code: 0, verdict: ["WARNING  n0 never answered an echo request", rootCauseStep] },
+  {
+    mode: "exit-quietly",
+    code: 255,
+    verdict: [
+      toPattern(phrase("exited-with-message", { text: ANY_TEXT, node: "n0", status: 0 })),
+      rootCauseStep,
+    ],
+  },
+  {
+    mode: "hang",
+    code: 0,
+    verdict: [
+      regex`WARNING {2}${phrase("request-unanswered", { ...ECHO, client: ANY_WORD })}`,
+      rootCauseStep,
+    ],
+  },
   { mode: "flood", code: 1, verdict: ["n0", rootCauseStep, "noise noise"], run: runInChild },
   {
     mode: "not-json",
     code: 1,
-    verdict: ["n0 printed text to stdout", '"got an echo, answering"', rootCauseStep],
+    verdict: [toPattern(TEXT_ON_STDOUT), '"got an echo, answering"', rootCauseStep],
   },
-  { mode: "unknown-node", code: 1, verdict: ['n0 sent a message to "n99"', rootCauseStep, '"dest":"n99"'] },
+  {
+    mode: "unknown-node",
+    code: 1,
+    verdict: [
+      toPattern(phrase("destination-unknown", { node: "n0", address: '"n99"' })),
+      rootCauseStep,
+      '"dest":"n99"',
+    ],
+  },
   {
     mode: "late",
     code: 1,
-    verdict: [/n0 took \d+\.\d s to answer an echo\./, rootCauseStep, "echo_ok"],
+    verdict: [toPattern(phrase("reply-late", { ...ECHO, latency: ANY_TIME })), rootCauseStep, "echo_ok"],
     // The run must go on after the client has timed out.
     options: ["--at", '0s n0 echo "fourth"'],
     run: runInChild,
@@ -49,9 +82,19 @@ const misbehaviours: readonly Misbehaviour[] = [
   {
     mode: "in-reply-to-string",
     code: 0,
-    verdict: ['WARNING  n0 answered an echo request with in_reply_to as a string, "3".', rootCauseStep],
+    verdict: [
+      regex`WARNING {2}${phrase("in-reply-to-is-string", { ...ECHO, excerpt: '"3"' })}`,
+      rootCauseStep,
+    ],
   },
-  { mode: "wrong-dest", code: 0, verdict: ["WARNING  n0 sent c2's answer to n0.", rootCauseStep] },
+  {
+    mode: "wrong-dest",
+    code: 0,
+    verdict: [
+      regex`WARNING {2}${phrase("reply-misaddressed", { node: "n0", client: "c2", to: "n0" })}`,
+      rootCauseStep,
+    ],
+  },
   { mode: "extra-key", code: 0, verdict: ["mood", "helpful"] },
   { mode: "wrong", code: 1, verdict: ["something else", "third"] },
 ];
@@ -89,7 +132,7 @@ describe.concurrent("a node", () => {
       "--",
       "not-json",
     );
-    expect(out).toMatch(/^WARNING {2}n0 printed text to stdout/m);
+    expect(out).toMatch(regex`(^|\n)WARNING {2}${TEXT_ON_STDOUT}`);
     expect(code).toBe(0);
   });
 });

@@ -1,8 +1,11 @@
 /** `glomers test --bin` with the kinds of programs that users have, and on an older Node. */
+
 import { chmodSync, copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, expect, it } from "vitest";
 import { fixture, glomers, glomersInChild, scriptOperations, useTempDirectories } from "../utils/glomers.ts";
+import { regex } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -90,14 +93,14 @@ describe.concurrent("a program", () => {
 
 // Behaves like Node before 22.18, in which `module.register` is not deprecated.
 const oldNode = { NODE_OPTIONS: "--no-strip-types --no-deprecation" };
-const advice = "This version of Node.js cannot run TypeScript. Use 22.18 or newer";
+const advice = phrase("advice-run-typescript");
 
 describe.concurrent("a Node that cannot run TypeScript gets advice to upgrade, for", () => {
   it("a program", async () => {
     const { path } = createDirectory();
     writeFileSync(join(path, "bin.ts"), "#!/usr/bin/env node\nexport {};\n", { mode: 0o755 });
     const { code, err } = await glomersInChild(oldNode, path, ...echo, "--bin", "bin.ts");
-    expect(err).toMatch(new RegExp(`^The test stopped: n0 exited with code 1.*\n${advice}`));
+    expect(err).toMatch(regex`^The test stopped: n0 exited with code 1.*\n${advice}`);
     expect(code).toBe(255);
   });
 });

@@ -1,8 +1,11 @@
 /** The meaning of a pass of `glomers challenges`: whole parts on many subtle nodes, with their reasons and remarks. */
+
+import { phrase } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { afterAll, describe, expect, it } from "vitest";
 import { createTempDirectory, glomers } from "../utils/glomers.ts";
 import { LUCKY_COUNTER_SEED, readFailedRun, run, runHardOnly } from "../utils/hard-runs.ts";
+import { ANY_NUMBER, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -25,6 +28,15 @@ describe("a part fails", () => {
     expect(repeated.out).toContain(headline.exec(out)?.[0]);
   });
 
+  const silences = [
+    phrase("stopped-replying", { node: "n1", count: ANY_NUMBER }),
+    phrase("request-unanswered", { node: "n1", type: ANY_WORD, client: ANY_WORD }),
+  ];
+  const missingKey = ["read", "cas"].map((type) =>
+    phrase("key-not-found", { node: ANY_WORD, service: "seq-kv", type, key: { json: '"total"' } }),
+  );
+  const ignoredAdd = ["n1", "n2"].map((node) => phrase("final-request-unanswered", { node, type: "add" }));
+
   it.each<[part: string, mode: string, reason: RegExp, failedRun?: RegExp]>([
     ["4", "lost-update", /incorrect behaviour/, /smoke|stale reads|contention/],
     ["3c", "no-retry", /incorrect behaviour in the extra test "healed partition"/],
@@ -38,12 +50,12 @@ describe("a part fails", () => {
       "no-retry",
       /incorrect behaviour in the extra test "healed partition".*\sbuilds\son\s3d,\swhich\srequires/s,
     ],
-    ["3b", "hangs-late", /✗ 3b .* incorrect behaviour$.*n1 (stopped answering|never answered)/ms],
+    ["3b", "hangs-late", regex`✗ 3b .* incorrect behaviour\n[^]*${silences}`],
     ["6b", "waits-for-service", /transactions through a service.*not totally available/s, /^(?!official)/],
     ["3c", "values-in-service", /values kept in a service\n/, /smoke/],
     ["3c --official", "values-in-service", /✗ 3c .* values kept in a service$/m],
-    ["4", "fails-on-missing-key", /incorrect behaviour\n.*did not find the key "total" in seq-kv/s, /smoke/],
-    ["4", "ignores-adds", /incorrect behaviour\n.*n[12] did not serve an add request at the end/s, /smoke/],
+    ["4", "fails-on-missing-key", regex`incorrect behaviour\n[^]*${missingKey}`, /smoke/],
+    ["4", "ignores-adds", regex`incorrect behaviour\n[^]*${ignoredAdd}`, /smoke/],
     [
       "4",
       "ignores-adds-under-load",
@@ -86,8 +98,23 @@ describe("a part passes", () => {
     ["3a", "warms-up", /not tested: much of the smoke and contention runs/],
     ["3a --official", "no-retry", /not tested: the extra tests and the final phase, which --official skips/],
     ["1", "slow-echo", /not tested: the full load, .* only 1\d of 50 operations/],
-    ["3a", "answers-init-twice", /twice\. On Maelstrom .* ignores the node .* already answer init/],
-    ["3a", "repeats-values", /warning: .*(twice|more than once)/],
+    [
+      "3a",
+      "answers-init-twice",
+      toPattern(
+        phrase("replied-twice", { node: ANY_WORD, type: "init", client: ANY_WORD }),
+        phrase("advice-second-reply-may-mute"),
+        phrase("advice-library-answers-init"),
+      ),
+    ],
+    [
+      "3a",
+      "repeats-values",
+      toPattern(
+        "warning:",
+        phrase("unexpected-value", { node: ANY_WORD, value: { edn: ANY_WORD }, reason: "duplicate-in-read" }),
+      ),
+    ],
   ])("%s: %s, with a remark", async (part, mode, warning) => {
     const { code, out } = await run(directory.path, `challenges ${part}`, mode);
     expect(out.replace(/\s+/g, " ")).toMatch(warning);

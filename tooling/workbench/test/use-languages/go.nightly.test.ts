@@ -1,12 +1,15 @@
 /** Go programs in virtual time that need a build of their own, a long run, or a limit on real time. */
+
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { fixture, glomers, glomersInChild, useTempDirectories } from "../utils/glomers.ts";
 import { testAndCheck } from "../utils/go-programs.ts";
 import { verifyPrintedReports } from "../utils/verify-printed-reports.ts";
+import { ANY_NUMBER, ANY_PHRASE, ANY_TEXT, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -21,13 +24,27 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     const run = (mode: string) =>
       glomers(path, "challenges", "3c", "--module", ".", "--seed", "2", "--", mode);
 
+    const lost = phrase("value-missing", {
+      nodes: [ANY_WORD],
+      nodeCount: ANY_NUMBER,
+      value: ANY_WORD,
+      absence: "never-received",
+      isAcknowledged: true,
+    });
+    const lines = { expression: "values", writeLine: ANY_WORD, otherLine: ANY_TEXT };
+    const races = [
+      phrase("data-race", { ...lines, otherKind: "read" }),
+      phrase("data-race", { ...lines, otherKind: "write" }),
+      phrase("data-race", { ...lines, otherKind: "write", otherLine: lines.writeLine }),
+    ];
+
     const losing = await run("once");
-    expect(losing.out).toMatch(/^✗ 3c +n\d never heard of .*Also found: Data race on values/ms);
+    expect(losing.out).toMatch(regex`(^|\n)✗ 3c +${lost}[^]*Also found: ${races}`);
     expect(losing.out).toMatch(/^ +main\.go:\d+: values = append\(values, value\)$/m);
     expect(losing.code).toBe(1);
 
     const racing = await run("resend");
-    expect(racing.out).toMatch(/^✗ 3c +Data race on values/m);
+    expect(racing.out).toMatch(regex`(^|\n)✗ 3c +${races}`);
     expect(racing.out).not.toContain("Also found");
     expect(racing.code).toBe(1);
   });
@@ -41,8 +58,8 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     const { out } = await glomers(path, "test", ...options.split(" "), ...faults, "--", "once");
     const checked = await glomers(path, "check", "store/latest");
     for (const report of [out, checked.out]) {
-      expect(report).toContain("In a healthy cluster, the same run fails only for a data race.");
-      expect(report).toMatch(/^▶ .* but the message is lost/m);
+      expect(report).toMatch(toPattern(phrase("races-without-faults")));
+      expect(/^▶ .*/m.exec(report)?.[0]).toMatch(toPattern(phrase("step-but-lost", { step: ANY_PHRASE })));
     }
   });
 
@@ -63,9 +80,10 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
   });
 
   test("shows the loop that drives a storm", async () => {
+    const storm = regex`${phrase("message-storm", { count: ANY_NUMBER })}|${phrase("standstill-storm", { count: ANY_NUMBER })}`;
     for (const report of await testAndCheck("go-node", "storm", "-w unique-ids --time-limit 2")) {
-      expect(report).toContain("Message storm");
-      expect(report.indexOf("Message storm")).toBeLessThan(report.indexOf("Also found"));
+      expect(report).toMatch(storm);
+      expect(report.search(storm)).toBeLessThan(report.indexOf("Also found"));
       expect(report).toMatch(/stored\.\(int\).*▲ stored is float64, not int\./);
       expect(report.match(/▲/g)).toHaveLength(1);
     }

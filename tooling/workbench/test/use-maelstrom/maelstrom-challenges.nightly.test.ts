@@ -1,9 +1,12 @@
 /** The verdicts of `glomers maelstrom challenges` on a stand-in for Maelstrom. A busy machine withholds them. */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, it } from "vitest";
 import { glomersWithEnv, repeatWhileBusy } from "../utils/glomers.ts";
 import { createWorkspace, replayEnv } from "../utils/maelstrom-challenges.ts";
+import { ANY_NUMBER, ANY_TIME, regex } from "../utils/wording.ts";
 
 it("reports verdicts, metrics and our findings, in the terminal and in files", async () => {
   const { path } = createWorkspace();
@@ -20,7 +23,8 @@ it("reports verdicts, metrics and our findings, in the terminal and in files", a
   );
   expect(out).toMatch(/✗ 2 {5}[\d.]+ s {3}incorrect behaviour/);
   expect(out).toContain("INVALID  Maelstrom's verdict is invalid (exit code 1).");
-  expect(out).toContain("INVALID  No generate ever succeeded");
+  const headline = phrase("never-succeeded", { type: "generate", attemptCount: ANY_NUMBER });
+  expect(out).toMatch(regex`INVALID {2}${headline}`);
   expect(out).toContain("Output   store/maelstrom/2/output.log");
   expect(out).toContain("1 part passed, 1 failed.");
   for (const row of ["1", "2"]) {
@@ -34,7 +38,9 @@ it("reports verdicts, metrics and our findings, in the terminal and in files", a
         id: "1",
         outcome: "passed",
         shortfalls: [],
-        notes: [expect.stringMatching(/^warning: n0 sent nothing more after/)],
+        notes: [
+          expect.stringMatching(regex`^warning: ${phrase("fell-silent", { node: "n0", since: ANY_TIME })}`),
+        ],
       },
       {
         id: "2",

@@ -2,36 +2,21 @@
  * Lets a slow test expect a sentence without spelling it. The sentence comes from the code that words it, so a
  * rewording fails only that code's quick test.
  */
-import { type Finding, type Phrase, type PhraseId, phrase, render } from "@gossip-glomers/diagnostics";
+import { type Finding, type Phrase, type PhraseId, render } from "@gossip-glomers/diagnostics";
 import { expect } from "vitest";
+import { toPattern } from "../../../diagnostics/test/patterns.ts";
 import { VERDICT_LABELS } from "../../src/challenges/print/render-verdicts.ts";
 import { glomers } from "./glomers.ts";
 
-/** In `toPattern`, this matches any number, and captures it. */
-export const ANY_NUMBER = 987;
-
-/** In `toPattern`, this matches any text without spaces. */
-export const ANY_WORD = "«word»";
-
-/** In `toPattern`, this matches any text. */
-export const ANY_TEXT = "«text»";
-
-/** In `toPattern`, this matches any phrase within another. */
-export const ANY_PHRASE: Phrase = phrase("reply-value", { value: ANY_TEXT });
-
-/** Matches these sentences in this order, however they are wrapped, and whatever stands between them. */
-export function toPattern(...sentences: readonly (string | Phrase)[]): RegExp {
-  const sources = sentences.map((sentence) =>
-    (typeof sentence === "string" ? sentence : render(sentence))
-      .trim()
-      .replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")
-      .replace(/\s+/g, "\\s+")
-      .replace(new RegExp(`${ANY_NUMBER}(\\\\\\.0+)?`, "g"), "(\\d+(?:[.,]\\d+)*)")
-      .replaceAll(ANY_WORD, "\\S*")
-      .replaceAll(ANY_TEXT, "[^]*?"),
-  );
-  return new RegExp(sources.join("[^]*?"));
-}
+export {
+  ANY_NUMBER,
+  ANY_PHRASE,
+  ANY_TEXT,
+  ANY_TIME,
+  ANY_WORD,
+  regex,
+  toPattern,
+} from "../../../diagnostics/test/patterns.ts";
 
 /** Returns the findings of a stored run, as `check --json` prints them. */
 export async function readFindings(directory: string, run = "store/latest"): Promise<readonly Finding[]> {

@@ -1,3 +1,4 @@
+import { phrase } from "@gossip-glomers/diagnostics";
 import { type Operation, printEdn, traceLine } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { buildTestCommand, parseTestArguments } from "../../options/command-line.ts";
@@ -184,7 +185,7 @@ test.each([
 
 test("an integer that JavaScript would round is rejected with the reason", async () => {
   const { findings } = await runDefined(tickets, () => ({ peek: () => ({ left: 2 ** 60 }) }), script("peek"));
-  expect(findings[0]?.summary).toContain("must be below 2^53");
+  expect(findings[0]?.phrases.summary).toContainEqual(phrase("advice-integer-too-large"));
 });
 
 test("a seed gives the same run every time, and another seed another", async () => {
