@@ -39,7 +39,7 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
   const moved = explainAnyMovedRecord(analysis, records, offset);
   if (moved !== undefined) return moved;
 
-  // The headline says that nodes gave out the offset only if every one of the sends returned it.
+  // The headline says that nodes assigned the offset only if every one of the sends returned it.
   const gotOffset = (record: SentRecord) => record.send.type === "ok" && record.offset === offset;
   const didAllSendsGetOffset = records.length === values.length && records.every(gotOffset);
   const handlers = didAllSendsGetOffset

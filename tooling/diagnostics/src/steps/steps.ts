@@ -101,7 +101,7 @@ function quoteLogRequest(run: Run, { f, index }: Operation): Phrase | null {
   return phrase("step-sends-body", { from: senderOf(request), to: request.dest, body: excerptBody(request) });
 }
 
-/** `n0 answers 7`, or `n0 gives no answer`. */
+/** `n0 returns 7`, or `n0 does not reply`. */
 export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}): Step {
   const event = run.operationEvents.get(completion.index);
   // An operation may make several RPCs, such as a poll and its commit. If a later one failed, that is shown.

@@ -111,5 +111,5 @@ test("the unanswered request of a Kafka client's assign is shown as the message 
     asked,
   });
   const [finding] = explainMissingReplies(runOfEvents(script.events));
-  expect(finding?.story.steps[0]?.sentence).toBe('c0 sends "list_committed_offsets" to n0: keys ["8"]');
+  expect(finding?.story.steps[0]?.sentence).toBe('c0 sends n0 "list_committed_offsets": keys ["8"]');
 });
