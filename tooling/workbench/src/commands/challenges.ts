@@ -104,7 +104,8 @@ export const challenges = defineCommand({
     }),
     virtual: flag({
       flags: "--virtual",
-      description: "use only virtual time: never fall back to real time, or confirm a pass in real time",
+      description:
+        "use only virtual time: never fall back to real time, and do not recheck a pass in real time",
     }),
     official: flag({
       flags: "--official",
