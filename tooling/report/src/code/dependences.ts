@@ -60,7 +60,7 @@ export class FoldedExecution implements Excerpt {
   }
 
   /** Returns the lines of the functions that a line calls directly. */
-  listCalled(line: ExecutedLine): ExecutedLine[] {
+  #listCalled(line: ExecutedLine): ExecutedLine[] {
     return getOrAdd(this.#called, line, () => this.lines.filter((other) => this.#calls(line, other)));
   }
 
@@ -116,7 +116,7 @@ export class FoldedExecution implements Excerpt {
       line.values.length + line.messages.length === 0 &&
       !line.assigns &&
       !line.writes;
-    return isPlainCall ? [] : this.listCalled(line);
+    return isPlainCall ? [] : this.#listCalled(line);
   }
 
   /** A handler may share its name with a message type, so ignore mentions of the function in which the execution began. */
@@ -132,7 +132,7 @@ export class FoldedExecution implements Excerpt {
     const names = [...assigns, ...values.map(({ name }) => name.replace(/\[.*|^[^[]*\./g, ""))];
     // Assume that a library function without a result, such as `sort.Ints(list)`, changes its arguments.
     const isOpaque =
-      names.length + messages.length === 0 && !line.writes?.length && this.listCalled(line).length === 0;
+      names.length + messages.length === 0 && !line.writes?.length && this.#listCalled(line).length === 0;
     return isOpaque && action !== "branch" && action !== "check"
       ? [...this.#outline.locate(line).names]
       : names;

@@ -47,7 +47,6 @@ export function extendPath(
     if (isNew) path.push(execution);
     else if (!starts.includes(execution)) continue;
     for (const key of keys) known.add(key);
-    for (const callee of listCallees(execution, search)) reached.add(callee);
     for (const rest of listContinuations(execution, search)) reached.add(rest);
     const isAtGoal = execution.node === search.goal;
     if (isAtGoal && [...listState([execution], "writes")].some((name) => search.replyState.has(name)))
@@ -60,8 +59,6 @@ export function extendPath(
 
 /** Returns the handlers on other nodes that answered an execution's requests with data, as a leader does. */
 export function listCallees(caller: Execution, search: Search): Execution[] {
-  // Skip the replies to another node's timer, because they lead away from the replying node.
-  if (caller.message === null && caller.node !== search.goal) return [];
   const replies = listMessages(caller).filter((id) => !isAcknowledgement(id, search.run));
   const senders = replies.flatMap((id) => search.links.listSenders(id)).map(({ execution }) => execution);
   return senders.filter((sender) => sender !== caller && mayCarry(sender, search));
