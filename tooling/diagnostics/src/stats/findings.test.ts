@@ -16,8 +16,7 @@ describe("checkStats", () => {
     expect(findings).toMatchObject([
       {
         kind: "never-ok",
-        summary:
-          "The only generate request did not succeed. The first failure was a generate request to n2. n2 did not reply.",
+        summary: "The only generate request did not succeed. The first failure was on n2. n2 did not reply.",
       },
     ]);
   });

@@ -18,7 +18,7 @@ test("a node that returns null after its own write gets one warning for that wri
   run.execute("n0", ["r", 7, null]);
   run.execute("n0", ["r", 7, null]);
   expect(summarize(run.diagnoseUnder(MODEL))).toEqual([
-    "warning vanished-write: Stale read: n0 returned value nothing for key 7 after it had acknowledged value 11. " +
+    "warning vanished-write: Stale read: n0 returned nothing for key 7 after it had acknowledged value 11. " +
       "No later read on n0 returned value 11 either.",
   ]);
 });

@@ -59,8 +59,11 @@ export const REPLY_WORDING = {
       p.requiredShare === 1 ? "all must succeed" : `the required success rate is ${p.requiredShare}`;
     return `${p.failedCount} of ${pluralize(p.totalCount, "operation")} did not succeed, but ${required}.`;
   },
-  "first-to-fail": (p: { type: string; node?: string }): string =>
-    `The first failure was ${withArticle(p.type)} request${p.node === undefined ? "" : ` to ${p.node}`}.`,
+  "first-to-fail": (p: { type: string; node?: string; isTypeInHeadline?: true }): string => {
+    if (p.node === undefined) return `The first failure was ${withArticle(p.type)} request.`;
+    if (p.isTypeInHeadline) return `The first failure was on ${p.node}.`;
+    return `The first failure was ${withArticle(p.type)} request to ${p.node}.`;
+  },
   "call-unanswered": (p: UnansweredCall): string =>
     `${p.node} had sent ${quoteExcerpt(p.type || "a message", 2)} to ${p.callee}, ${formatCallOutcome(p)}.`,
   "was-down": (p: { node: string }): string => `${p.node} was down.`,
