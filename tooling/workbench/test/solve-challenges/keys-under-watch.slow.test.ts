@@ -35,7 +35,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     }
 
     const failed = await terminal.waitForText(PROMPT_END);
-    expect(failed).toContain("edit server.ts");
+    expect(failed).toContain("Watching server.ts");
     expect(failed).not.toContain("[n]");
     const hints = [1, 2].map((number) => renderHintText(getPart("1"), number, SCREEN).join("\n"));
     expect(await press("h")).toContain(hints[0]);
