@@ -102,8 +102,10 @@ describe("glomers challenges", () => {
       "latest",
     ]);
     expect(out).toMatch(/^3b .*: FAIL, /m);
-    const [, lead = ""] = /✗ 3b .*\bsmoke\b.*\n\n(✗ 3b .*)/.exec(out) ?? [];
+    const [, lead = ""] = /✗ 3b .*\n\n(✗ 3b .*)/.exec(out) ?? [];
     expectShown(lead, await readFindings(directory.path, "kept/latest"), "value-missing");
+    const checked = await glomers(directory.path, "check", "kept/latest", "--json");
+    expect(JSON.parse(checked.out).row.run).toBe("smoke");
     expect(out).toContain(summarize("passed", "failed"));
     expect(out).toMatch(/More {8}glomers check kept\/broadcast\//);
   });

@@ -49,7 +49,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
 
     const next = await press("n");
     expect(next).toContain(renderGoal(getPart("2"), SCREEN).join("\n"));
-    expect(next).toContain("edit ../unique-ids/server.ts");
+    expect(next).toContain("Watching ../unique-ids/server.ts");
     const expected = await createNode(root, "expected", "-w", "unique-ids", "--empty");
     const readNode = (folder: string): string => readFileSync(join(folder, "server.ts"), "utf8");
     expect(readNode(join(root, "course/unique-ids"))).toBe(readNode(expected));
