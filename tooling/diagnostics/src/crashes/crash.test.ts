@@ -54,7 +54,7 @@ test.each([
       script.message(20, "n1", "n0", { type: "gossip" });
       script.message(atMs, "n2", "n0", { type: "gossip" });
     });
-    expect(story.because.includes("read stdin by lines")).toBe(isAdvised);
+    expect(story.phrases.because.some(({ id }) => id === "advice-read-lines")).toBe(isAdvised);
   },
 );
 

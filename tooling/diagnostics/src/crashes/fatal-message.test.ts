@@ -126,7 +126,7 @@ test.each([
   run.send("n0", "lin-kv", { type: "cas", key: "a", from: 0, to: 1, msg_id: 1 });
   run.send("lin-kv", "n0", { type: "error", code: 20, text: "key does not exist", in_reply_to: 1 });
   exit(run, [error, "    at rpc (maelstrom.ts:61:37)"]);
-  const sentence = "The error comes from a cas that it sent to lin-kv, and nothing caught it.";
+  const sentence = "The error comes from a cas message that it sent to lin-kv, and nothing caught it.";
   expect(explain(run).text?.endsWith(sentence)).toBe(isUncaught);
 });
 

@@ -45,7 +45,7 @@ test.each([
     const crash = { kind: "node-exited", node: "n0", status: 1, stdout: [], stderr: [line] } as const;
     const [finding] = explainMaelstromCrash(crash, { run: reconstruct(builder), nodeLogs: new Map() });
     expect(finding?.story.steps).toHaveLength(drawnCount);
-    expect(finding?.summary.includes("never answered")).toBe(drawnCount > 0);
+    expect(finding?.summary.includes("never replied")).toBe(drawnCount > 0);
     expect(finding?.summary).not.toContain("It had");
     expect(finding?.story.phrases.because.map(({ id }) => id)).not.toContain("advice-run-until-killed");
   },

@@ -297,6 +297,6 @@ test.each([
   const wait = { on: "send", callee: "", age: 8e9, source: { file: "main.go", line: 31, text: "" } } as const;
   const handlers = [8e9, 7e9].map((age) => ({ message: null, age }));
   run.fault(node, { fault: "blocked-handler", handlers, wait, holder: null });
-  const sentence = `2 goroutines of ${node} waited to send on a channel at main.go:31 until the end, the first for 8.0 s.`;
+  const sentence = `2 goroutines in ${node} waited to send on a channel at main.go:31 until the run ended, the first for 8.0 s.`;
   expect(diagnoseEvents(run.events)[0]?.story.because.includes(sentence)).toBe(isNamed);
 });
