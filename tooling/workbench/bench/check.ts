@@ -6,7 +6,13 @@
  *     node bench/check.ts --write FOLDER [--operations …] [--kinds …]
  *
  * `--against` also measures another build. `--write` only writes the histories, for a profiler or for
- * another checker. An operation is two lines of a history.
+ * another checker. An operation is two lines of a history. The benchmark reports the best round.
+ *
+ * Porcupine and Elle are libraries. To compare with them, write a short program that reads one of these files and
+ * calls `CheckOperations` or `elle.list-append/check`. This repository does not include such programs.
+ *
+ * `pnpm bench` in tooling/checkers measures the checkers without reading files. It also covers a register with 20
+ * clients and many `:info` operations.
  */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

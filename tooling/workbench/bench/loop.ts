@@ -8,6 +8,15 @@
  *
  * Other load only ever adds time, so the table compares the best rounds. The *spread* is how much longer the worst
  * round took. The *range* has the lowest and the highest ratio of two measurements in the same round.
+ *
+ * A failure is timed under `--watch`, from saving an edited handler to the end of the report. A pass uses a cached
+ * build. The Rust nodes do not use tokio. In docs/reference/speed.md, the virtual-time failures and Python's 2, 3c, 3d
+ * and 6c are the best of five rounds. The other passes in that table are single rounds.
+ *
+ * What a pass waits for:
+ * - In virtual time, mostly the one thread that simulates the official test. A short pass waits instead for the process
+ *   that confirms it. In Python, the official test of 5b moves to real time.
+ * - In real time, the first extra test, the official test's load, and the 10 s of recovery if the workload has one.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -5,6 +5,7 @@
  *     node bench/pass.ts [--against COMMIT|FOLDER] [--rows 3d.js,5b.js,3d.go,5b.go,start] [--rounds 1]
  *
  * A folder must be a built clone. Times include all threads and child processes, and the Go programs are cached.
+ * When our solutions run all parts, V8's compilers and garbage collector use about 30 % of the CPU time on Node 24.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -5,6 +5,9 @@
  *
  * WORKLOAD is a name or a file, as for `-w`.
  * Each history gets a process of its own. Its first round includes compiling the checker, as in `glomers check`.
+ * The warm time is the best of 20 rounds in that process.
+ *
+ * To measure the example `kv` without `leadsTo`, copy its source, delete that function, and pass the copy as WORKLOAD.
  */
 import { spawnSync } from "node:child_process";
 import { basename } from "node:path";

@@ -2,6 +2,9 @@
  * Measures how quickly a sweep finds each bug in test/variants, and how small the shrunk run is. Run it with
  * `pnpm bench`, or with `node bench/variants.ts kafka` for one workload. `--against FILE` also sweeps with the
  * `bin.js` of another build.
+ *
+ * The table in docs/reference/speed.md covers the 30 solutions with one bug each. The benchmark also sweeps a Raft in
+ * Python, and four stores that fail only under machine faults.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
