@@ -2,7 +2,7 @@
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
-import { ANY_WORD, toPattern } from "../../../diagnostics/test/patterns.ts";
+import { ANY_WORD, regex, toPattern } from "../../../diagnostics/test/patterns.ts";
 import { WRONG_SOLUTIONS } from "../../test/expected-failures.ts";
 import { type Edit, editSolution, runWorkspace } from "../../test/run-in-node.ts";
 import { getNumberOption, withOption } from "../workspace/options.ts";
@@ -114,6 +114,12 @@ test("step 4 says that a cas has found no key, and gives no advice for a read", 
     'await kv.cas("total", await kv.readOr("total", 0), delta);',
   ]);
   const response = await runWorkspace({ ...createWorkspace(getStep("4")), code });
-  const cause = /^n\d's cas, without create_if_not_exists, did not find the key "total" in seq-kv\.$/;
+  const missingKey = phrase("key-not-found", {
+    node: ANY_WORD,
+    service: "seq-kv",
+    type: "cas",
+    key: { json: '"total"' },
+  });
+  const cause = regex`^${missingKey}$`;
   expect(response.kind === "finished" && response.data.findings[0]?.story.because).toMatch(cause);
 });

@@ -334,7 +334,7 @@ describe("a history file", () => {
     const { code, out } = await checkFile("register.edn", text);
     expect(code).toBe(exitCode.valid);
     expect(out).toMatch(regex`WARNING {2}${phrase("never-succeeded", { type: "write", attemptCount: 1 })}`);
-    expect(out).toContain("warning  No read ever succeeded, of 1 attempt.");
+    expect(out).toMatch(regex`warning {2}${phrase("never-succeeded", { type: "read", attemptCount: 1 })}`);
   });
 
   test("of a counter is judged by its bounds if it has no final read, which Maelstrom's verdict needs", async () => {

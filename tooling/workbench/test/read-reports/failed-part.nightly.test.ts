@@ -23,14 +23,12 @@ const ADD = phrase("step-requests", {
   node: ANY_WORD,
   request: phrase("request-other", { f: "add", value: { edn: ANY_WORD }, isThirdPerson: false }),
 });
-const MESSAGE = phrase("step-sends", { from: `n${ANY_NUMBER}`, to: `n${ANY_NUMBER}`, type: ANY_WORD });
 const LIN_KV = { node: ANY_WORD, service: "lin-kv", key: null };
-const ANY_JSON = { json: `${ANY_NUMBER}` };
 const UPDATE = phrase("step-service-sets", {
   ...LIN_KV,
   serviceKey: { json: `"${ANY_WORD}"` },
-  from: ANY_JSON,
-  to: ANY_JSON,
+  from: null,
+  to: { json: '[["w",9,1],["w",7,1]]' },
 });
 const STORED_VALUE = phrase("step-service-returns", {
   ...LIN_KV,
@@ -53,7 +51,12 @@ it.each([
     phrase("reply-has-extra-field", { node: ANY_WORD, type: "echo", name: ANY_WORD }),
     regex`\n▶.*${phrase("step-malformed-reply", { node: ANY_WORD })}`,
   ],
-  ["3e --official", "leaf-clears-queue", "messages per operation; the limit is 20.", toPattern(MESSAGE)],
+  [
+    "3e --official",
+    "leaf-clears-queue",
+    "messages per operation; the limit is 20.",
+    /n\d+ (?=.*n\d+).*"broadcast"/,
+  ],
 ])("%s of the node %s fails with a story, which its valid run keeps", async (words, mode, headline, step) => {
   const [part = "", ...flags] = words.split(" ");
   const { directory, code, out } = await runPart(part, mode, ...flags);
