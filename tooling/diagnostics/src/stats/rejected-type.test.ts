@@ -34,13 +34,13 @@ function explain({ events }: RunBuilder): readonly string[] {
 
 test("warns of a listing that always fails on a missing key", () => {
   expect(explain(createRun({ type: "list_committed_offsets", code: 20, errors: 4 }))).toEqual([
-    'warning rejected-type: All 4 list_committed_offsets requests returned error 20. The last reply was "no".',
+    'warning rejected-type: All 4 list_committed_offsets requests returned error 20. The last such error was "no".',
   ]);
 });
 
 test("warns of a type that nearly always fails", () => {
   expect(explain(createRun({ type: "poll", code: 13, errors: 19, successes: 1 }))).toEqual([
-    'warning rejected-type: 19 of 20 poll requests returned error 13. The last reply was "no".',
+    'warning rejected-type: 19 of 20 poll requests returned error 13. The last such error was "no".',
   ]);
 });
 

@@ -52,8 +52,8 @@ export const challenges = defineCommand({
     "Tests your program against the Gossip Glomers challenges and their official limits. Finds the program " +
     "for each part in this folder, or remembers the one that you name. In a folder without code, tests the bundled solutions, which " +
     "must also meet stricter targets.\n" +
-    "Each part has an official test: the Maelstrom command that Fly.io publishes. Extra tests run first, and trigger " +
-    "faults that the official test may miss, such as a badly timed partition.\n" +
+    "Each part has an official test: the Maelstrom command that Fly.io publishes. Extra tests run first, and force " +
+    "situations that the official test may miss, such as a badly timed partition.\n" +
     "In virtual time the clock is simulated and skips every wait. In real time the nodes are ordinary processes.\n" +
     "Arguments after -- are passed to your program.",
   usage: "[parts...] [options] [-- ARGUMENTS]",

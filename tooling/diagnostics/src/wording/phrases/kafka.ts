@@ -177,7 +177,7 @@ export const KAFKA_WORDING = {
   // Advice: order and outcome
   "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
   "advice-sort-by-offset": "A poll must list its messages by ascending offset.",
-  "advice-failed-send-has-no-effect": "A failed request must have no effect.",
+  "advice-failed-send-has-no-effect": "A request that fails with a definite error must have no effect.",
   "advice-hide-uncommitted-records": "No consumer may see a message before its transaction has committed.",
   "advice-operations-form-cycle":
     "Each of these operations should have come before the next, and the last before the first.",

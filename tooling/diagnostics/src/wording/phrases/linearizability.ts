@@ -114,7 +114,7 @@ export const REGISTER_WORDING = {
     `It is linearizable up to operation ${p.index}.`,
   "linearizable-until": (p: { at: Nanoseconds }): string => `It is linearizable up to ${formatTime(p.at)}.`,
   "contradictions-not-ruled-out":
-    "No operation saw a value that was never written or definitely overwritten, but contradictions between later replies are not ruled out.",
+    "No operation saw a value that was definitely overwritten or never written, but contradictions between later replies are not ruled out.",
   "advice-less-concurrency": "Run fewer operations at a time.",
   "reads-and-writes-linearizable": "Reads and writes are linearizable.",
   "no-cas-succeeded": "But at least one cas request must also succeed.",

@@ -38,7 +38,7 @@ export const STORED_RUN_WORDING = {
   "advice-run-until-killed":
     "A node must run until it is killed. Try it in the temporary directory, where nodes run.",
   "no-line-on-stdout":
-    "It printed no complete line to stdout. Buffered output is not sent, so end each message with a newline, and flush stdout.",
+    "No complete line arrived from its stdout. Buffered output is not sent, so end each message with a newline, and flush stdout.",
   "replied-after-timeout": "Its reply arrived after the client had timed out.",
   "advice-reply-to-setup": (p: { type: string; msgId: number }): string =>
     `Reply to ${p.type} with exactly {"type":"${p.type}_ok","in_reply_to":${p.msgId}} in the body, on one line of stdout, and flush it.`,
