@@ -28,7 +28,7 @@ it("the part adds one field to check --json, and a damaged file only takes that 
 it("an invalid run keeps its own headline, and names its part", async () => {
   const { directory } = await runPart("3a", "unwritten");
   const { code, out } = await glomers(directory, "check", "store/latest");
-  expect(out).toMatch(/^INVALID .*^Part [^\n]*\b3a\b[^\n]*\bsmoke\b/ms);
+  expect(out).toMatch(/^INVALID .*^Part [^\n]*\b3a\b[^\n]*failed/ms);
   expect(out).toMatch(/\(operation \d+, .*^Numbers .*history\.edn/ms);
   expect(code).toBe(1);
   const page = readFileSync(join(directory, "store/latest/page.html"), "utf8");

@@ -19,7 +19,7 @@ describe("a part fails", () => {
       LUCKY_COUNTER_SEED,
     );
     expect(out).toContain('incorrect behaviour in the extra test "stale reads"');
-    expect(out.replace(/\s+/g, " ")).toContain("seq-kv is as stale as it may be");
+    expect(out.replace(/\s+/g, " ")).toContain("seq-kv returns the stalest values allowed");
     expect(code).toBe(1);
 
     const [, command = ""] = /^This run +glomers (test .*)$/m.exec(out) ?? [];
@@ -95,9 +95,9 @@ describe("a part passes", () => {
   it.each([
     ["4", "polling", /warning in the extra test "stale reads": The nodes poll seq-kv/],
     ["4", "waits-in-init", /warning in the extra test "stale reads": The nodes poll seq-kv/],
-    ["3a", "warms-up", /not tested: much of the smoke and contention runs/],
+    ["3a", "warms-up", /not tested: much of the first extra test and the extra test "contention"/],
     ["3a --official", "no-retry", /not tested: the extra tests and the final phase, which --official skips/],
-    ["1", "slow-echo", /not tested: the full load, .* only 1\d of 50 operations/],
+    ["1", "slow-echo", /not tested: the full load, .* to 1\d of 50 operations/],
     [
       "3a",
       "answers-init-twice",

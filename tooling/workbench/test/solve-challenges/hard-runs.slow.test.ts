@@ -210,7 +210,7 @@ it.each(["answers-init-twice", "answers-init-again-before-topology"])(
       "test -w broadcast --node-count 1 --time-limit 2 --maelstrom-compat",
       mode,
     );
-    expect(`${out}${err}`.replace(/\s+/g, " ")).toMatch(/(INVALID|stopped:) n0 .*init by c0 twice.* ignored/);
+    expect(`${out}${err}`.replace(/\s+/g, " ")).toMatch(/(INVALID|stopped:) n0 .*twice.*init.*c0.* ignored/);
   },
 );
 
