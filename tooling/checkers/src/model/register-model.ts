@@ -1,6 +1,6 @@
 /**
  * The register as a `Model`, so that its violations get the same witness and the same picture as those of any
- * other model. The verdict comes from the much faster search in this folder.
+ * other model. The verdict comes from the much faster search in `../linearizability`.
  */
 import type { Datum } from "@gossip-glomers/history";
 import { identityOf, identityText } from "../datum/identity.ts";

@@ -34,7 +34,11 @@ import { quoteLogs } from "./stderr.ts";
 /** A later line is rather a timer's. */
 const MAX_DELAY_NS: Nanoseconds = 1e8;
 
-/** @param stated the sentences of the story. They and its own quotes may have the log already. */
+/**
+ * Returns `ownQuotes` plus the log lines that relate to the story.
+ *
+ * @param stated the story's sentences, passed so that a log line they already quote is not added again
+ */
 export function addLogQuotes(
   run: Run,
   { waiting }: Subject,

@@ -1,9 +1,9 @@
 /**
  * Words the steps of sends, polls and transactions.
  *
- * A poll may return hundreds of records, so its step shows only what matters for one of them, as in "n1 answers
- * c2's poll from offset 3 with offsets 3 and 5". A history without a trace has no nodes, and there the step is
- * "process 2's poll returns offsets 3 and 5 of key 7".
+ * A poll may return hundreds of records, so its step shows only what matters for one of them, as in
+ * "n1 replies to c2's poll from offset 3 with offsets 3 and 5". A history without a trace has no nodes, and
+ * there the step is "process 2's poll returns offsets 3 and 5 of key 7".
  */
 
 import {

@@ -3,8 +3,8 @@
  * part of the message to speak of. What the message has there is looked up here, so the two cannot disagree.
  *
  *     the reply       the focus     the step
- *     [["r",0,1]]     key 0         n0 answers c4: key 0 is 1
- *     [1,2]           element 5     c4 reads from n0: 5 is missing
+ *     [["r",0,1]]     key 0         n0 replies to c4: key 0 is 1
+ *     [1,2]           element 5     c4 reads from n0: value 5 is missing
  */
 import { echoOf } from "@gossip-glomers/checkers";
 import {

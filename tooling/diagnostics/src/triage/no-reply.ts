@@ -70,7 +70,7 @@ export function explainMissingReplies(
       return !mayHaveStalled || isTypeNeverAnswered(run, request);
     });
   const nodeOf = ({ node }: ClientRequest) => node;
-  // A node that skips many requests may skip the last ones too, without having stopped.
+  // Do not conclude that a node has stopped if it was already skipping many requests.
   const hasStopped = ({ node, requests }: Silence) =>
     skipped.filter((request) => request.node === node).length <= requests.length;
   return [

@@ -2,8 +2,8 @@
  * Draws the steps of a finding as a sequence diagram: one lifeline per node, with time running down.
  *
  *     0.402  ●     │     c2 asks n0 to broadcast 7  (operation 4, message 12)
- *   ▶ 0.403  ├───✕ │     n0 tells n1, but the network is cut between them  (message 13)
- *     9.120  │     ✗     n1 answers a read without 7  (operation 91, message 320)
+ *   ▶ 0.403  ├───✕ │     n0 sends the value to n1, but the message is lost  (message 13)
+ *     9.120  │     ✗     c4 reads from n1: value 7 is missing  (operation 91, message 320)
  */
 
 import { compareNodeNames, type StepRole, type StoryStep } from "@gossip-glomers/diagnostics";
