@@ -90,7 +90,7 @@ describe("renderRunReport", () => {
       `VALID    echo on 1 node: all 50 operations succeeded in 10.0 s.
 
 Replies     latency p50 13 ms, p99 13 ms, max 13 ms
-Messages    102 with clients, 0 among nodes and services, 0 per operation
+Messages    102 with clients, 0 between servers, 0 per operation
 Store       store/echo/20260101T000000.000Z
 Again       glomers test -w echo --bin ./echo.py --seed 7
 
@@ -121,7 +121,7 @@ Also found:
 
 Run         echo on 1 node: all 50 operations succeeded in 10.0 s.
 Replies     latency p50 13 ms, p99 13 ms, max 13 ms
-Messages    102 with clients, 0 among nodes and services, 0 per operation
+Messages    102 with clients, 0 between servers, 0 per operation
 Store       store/echo/20260101T000000.000Z
 Again       glomers test -w echo --bin ./echo.py --seed 7
             The same seed repeats operations and faults, but timing may lead to another failure.
