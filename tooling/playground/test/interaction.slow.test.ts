@@ -73,7 +73,7 @@ browserTest(
     await waitForStatus(page, NEVER_RECEIVED);
     await page.getByRole("button", { name: "Add partition" }).focus();
     await page.keyboard.press("Enter");
-    const startSlider = page.getByRole("slider", { name: /begins/ });
+    const startSlider = page.getByRole("slider", { name: /Partition start/ });
     await startSlider.focus();
     const from = Number(await startSlider.getAttribute("aria-valuenow"));
     await page.keyboard.press("ArrowRight");
@@ -84,7 +84,7 @@ browserTest(
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("Enter");
     const readPressed = (name: string) =>
-      page.getByRole("button", { name: `${name}: move it` }).getAttribute("aria-pressed");
+      page.getByRole("button", { name: `${name}: move to` }).getAttribute("aria-pressed");
     await expect
       .poll(async () => [await readPressed("n1"), await readPressed("n2")])
       .toEqual(["true", "false"]);

@@ -15,7 +15,7 @@ browserTest(
     const { page, errors } = await openPage(`${PAGE_URL}#3b`);
     await waitForStatus(page, matchNeverReceived("n1", "n2", "n3", "n4"));
     expect(await page.locator(".lesson").textContent()).not.toContain("node.send");
-    for (const stage of ["A question", "The idea", "The API", "A solution"]) {
+    for (const stage of ["Question", "Idea", "API", "Solution"]) {
       await page.getByRole("button", { name: `of 4: ${stage}` }).click();
       await page.locator(".hint:focus", { hasText: stage }).waitFor();
     }
