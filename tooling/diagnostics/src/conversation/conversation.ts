@@ -1,7 +1,7 @@
 /**
  * The conversation of a run: what became of the messages of each type, on each kind of route.
  *
- *     type     route           sent    lost   answered   refused
+ *     type     route           sent    lost   answered   errors
  *     gossip   node → node     15,862  0      0          0
  *     cas      node → lin-kv   32      0      0          32 with code 22
  *

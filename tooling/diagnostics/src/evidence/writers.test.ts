@@ -44,8 +44,8 @@ test("a duplicate id is blamed on the writer of the replies, or on no node if th
   const replies = [...run.operationEvents.values()].flatMap(({ reply }) => reply ?? []);
   const explain = (checked: Run) =>
     checkUniqueIds(checked, { maelstromCompat: false }).findings[0]?.story.headline;
-  expect(explain(writeAtN2(builder, replies))).toBe("Duplicate id: n2 returned the same id (1) twice.");
+  expect(explain(writeAtN2(builder, replies))).toBe("Duplicate ID: n2 returned the same ID (1) twice.");
   expect(explain({ ...run, isReconstructed: true })).toBe(
-    "Duplicate id: the cluster returned the same id (1) twice.",
+    "Duplicate ID: the cluster returned the same ID (1) twice.",
   );
 });

@@ -156,7 +156,7 @@ test("of a long scripted delay, the last message of each type is drawn, and the 
     'n1 sends n0 "vote", delayed by 2 s, until 2.014 s',
     'n0 sends "elected" to n2',
   ]);
-  expect(quotes).toEqual(['Also delayed, up to 2 s old: 11 "status" n1→n0.']);
+  expect(quotes).toEqual(['Also delayed, up to 2 s old: 11 "status" messages (n1→n0).']);
 });
 
 test("a delay is drawn by a message that has arrived, and not by one in flight", () => {
@@ -168,7 +168,7 @@ test("a delay is drawn by a message that has arrived, and not by one in flight",
     return [run.send("n0", "n2", PING)];
   });
   expect(sentences?.filter((sentence) => sentence.includes("delayed by 2 s"))).toHaveLength(1);
-  expect(quotes).toEqual(['Also delayed, up to 2 s old: 29 "ping" n1→n0.']);
+  expect(quotes).toEqual(['Also delayed, up to 2 s old: 29 "ping" messages (n1→n0).']);
 });
 
 test.each([
@@ -205,7 +205,7 @@ test("a thousand touched messages add six steps at most, and each is drawn or co
   });
   expect(sentences).toHaveLength(7);
   expect(quotes).toEqual([
-    'Also duplicated, up to 5 ms old: 99 "type4" n1→n0, 99 "type5" n1→n0, 99 "type6" n1→n0, 697 of other types.',
+    'Also duplicated, up to 5 ms old: 99 "type4" messages (n1→n0), 99 "type5" messages (n1→n0), 99 "type6" messages (n1→n0), 697 of other types.',
   ]);
 });
 
@@ -222,7 +222,7 @@ test("the messages that a script lost before the story ended are counted", () =>
     return [last];
   });
   expect(sentences?.[0]).toBe('n1 sends n0 "ping", but the message is lost');
-  expect(quotes).toEqual(['Also lost: 2 "ping" n1→n0.']);
+  expect(quotes).toEqual(['Also lost: 2 "ping" messages (n1→n0).']);
 });
 
 test("a fault that does not fit is named beneath the story", () => {

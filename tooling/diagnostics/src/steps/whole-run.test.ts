@@ -46,7 +46,7 @@ test("equal messages take one step, and a lost one is not counted among them", (
   });
   expect(sentences?.filter((sentence) => sentence.startsWith("n0 sends"))).toMatchInlineSnapshot(`
     [
-      "n0 sends n1 "state": total 1; 50 more until 0.502 s",
+      "n0 sends n1 "state": total 1; 50 more times until 0.502 s",
       "n0 sends n1 "state": total 1, but the message is lost",
     ]
   `);
@@ -59,7 +59,7 @@ test("gossip whose values drift keeps its first values and its last", () => {
   expect(sentences?.filter((sentence) => sentence.includes("clock"))).toMatchInlineSnapshot(`
     [
       "n0 sends n1 "clock": tick 1",
-      "n0 sends n1 "clock": tick 2; 47 similar until 0.492 s",
+      "n0 sends n1 "clock": tick 2; 47 similar steps until 0.492 s",
       "n0 sends n1 "clock": tick 50",
     ]
   `);
@@ -111,9 +111,9 @@ test("a repeated read is counted at its request and at its reply, with the share
     }
   });
   expect(sentences?.slice(4, -2)).toEqual([
-    "c4 asks n1 to read; 2 more until 0.035 s, 2 with 2 other clients",
-    'n1 sends n0 "ping"; 2 more until 0.035 s',
-    "n1 returns 3; 2 more until 0.035 s, 2 with 2 other clients",
+    "c4 asks n1 to read; 2 more times until 0.035 s, 2 with 2 other clients",
+    'n1 sends n0 "ping"; 2 more times until 0.035 s',
+    "n1 returns 3; 2 more times until 0.035 s, 2 with 2 other clients",
   ]);
 });
 
@@ -148,5 +148,5 @@ test("a message that differs in more than its round number keeps its step", () =
 
 test("repeats at the time of their step do not say until when", () => {
   const sentences = listSentences((run) => run.send("n0", "n1", { type: "state", total: 1 }));
-  expect(sentences).toContain('n0 sends n1 "state": total 1; 1 more');
+  expect(sentences).toContain('n0 sends n1 "state": total 1; 1 more time');
 });

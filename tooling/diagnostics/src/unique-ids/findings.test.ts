@@ -44,10 +44,10 @@ describe("checkUniqueIds", () => {
       },
     ]);
     expect(findings.map(formatStory)).toEqual([
-      `Duplicate id: n0 and n1 both returned id "a".
-0.010 request: c0 asks n0 to generate an id
+      `Duplicate ID: n0 and n1 both returned ID "a".
+0.010 request: c0 asks n0 to generate an ID
 0.013 answer: n0 returns "a"
-0.030 request: c1 asks n1 to generate an id
+0.030 request: c1 asks n1 to generate an ID
 0.033 answer: n1 returns "a" ✗ ←`,
     ]);
   });
@@ -59,7 +59,7 @@ describe("checkUniqueIds", () => {
     }
     const [finding] = checkUniqueIds(runOfEvents(script.events), STRICT).findings;
     expect(finding?.node).toBe("n0");
-    expect(finding?.story.headline).toBe("Duplicate id: n0 returned the same id (7) 5 times.");
+    expect(finding?.story.headline).toBe("Duplicate ID: n0 returned the same ID (7) 5 times.");
   });
 
   test.each([
@@ -92,13 +92,13 @@ describe("checkUniqueIds", () => {
 
     test("does not say that two maps are of different types", () => {
       const { findings } = checkUniqueIds(runWithIds([{ count: 1 }, { count: 2 }]), STRICT);
-      expect(findings[0]?.story.headline).toBe("These ids cannot be sorted: {:count 1} and {:count 2}.");
+      expect(findings[0]?.story.headline).toBe("These IDs cannot be sorted: {:count 1} and {:count 2}.");
     });
 
     test("gives only a warning", () => {
       const { findings } = checkUniqueIds(mixed, STRICT);
       expect(findings).toMatchObject([{ kind: "incomparable-ids", severity: "warning", operations: [1, 3] }]);
-      expect(findings[0]?.story.headline).toBe('These ids cannot be sorted: 1 and "a".');
+      expect(findings[0]?.story.headline).toBe('These IDs cannot be sorted: 1 and "a".');
     });
   });
 });

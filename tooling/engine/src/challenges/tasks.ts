@@ -198,7 +198,7 @@ const TASKS: Readonly<Record<string, Task>> = {
     goal: "Clients add a `delta` to a counter on three nodes. Eventually, a read on any node must return the total. The nodes share a *key-value store*, `seq-kv`, in which they can keep the counter.",
     details: [
       "The test runs the store for you. Nodes send requests to the ID `seq-kv`, as they would to another node. It starts empty. Partitions separate nodes from each other, but never from the store.",
-      "The store is only *sequentially consistent*: a read may return a *stale* value, which another node has since overwritten, and repeated reads may stay stale. But once a node changes any key, its later reads of all keys are at least as recent as that change. Writing the value that a key already has does not count as a change.",
+      "The store is only *sequentially consistent*: a read may return a *stale* value, which another node has since overwritten, and repeated reads may stay stale. But once a node changes any key, its later reads see the whole store as it was at that change, or newer. Writing the value that a key already has does not count as a change.",
       "A node should write each add to the store before it acknowledges that add. The test does not check that: it checks only the replies to clients.",
     ],
     service: "seq-kv",
@@ -289,7 +289,7 @@ const TASKS: Readonly<Record<string, Task>> = {
     conditions: [
       ALWAYS_AVAILABLE,
       WRITES_ARRIVE,
-      "The isolation level is *read uncommitted*: a read may return a stale value, or a value from an unfinished transaction. But if two transactions write the same keys, their writes must be ordered the same way on all of those keys.",
+      "The isolation level is *read uncommitted*: a read may return a stale value, or a value from an unfinished transaction. But if two transactions write the same keys, the same transaction must come first on all of those keys.",
     ],
     question:
       "Suppose that a node sends each write to the other node, and waits for the reply. What happens to the client’s request during a partition?",

@@ -289,7 +289,7 @@ export const runOptions = {
       (value) => Number.isInteger(value) && value >= 0 && value <= MAX_PREEMPT_MS,
       `Must be an integer from 0 to ${MAX_PREEMPT_MS}`,
     ),
-    description: `preempt the goroutines or threads of a Go, Python or Rust --module for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 for parts with performance limits`,
+    description: `with --module, pause the goroutines or threads of a Go, Python or Rust program for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 for parts with performance limits`,
   }),
   script: repeated({
     ...FAULTS_GROUP,

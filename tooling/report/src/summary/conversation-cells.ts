@@ -9,7 +9,7 @@ export const CONVERSATION_HEADINGS: readonly string[] = [
   "lost",
   "repeated",
   "answered",
-  "refused",
+  "errors",
 ];
 
 export interface ConversationCell {

@@ -28,7 +28,7 @@ describe("renderResults", () => {
     ];
     expect(
       renderResults(createResults("2", figures), options),
-    ).toContain(`2     unique ids under partitions: pass, 31.3 s
+    ).toContain(`2     unique IDs under partitions: pass, 31.3 s
   To pass   correct results, no failed request
   Target    correct results, no failed request, server messages ≤ 0
   Result    100 % of requests succeeded

@@ -53,7 +53,7 @@ function list(
 
 it("lists a loop in the pass of the guilty step, and marks the gaps around it", () => {
   expect(list([createStep({ message: 11, isGuilty: true })], [summing])).toEqual([
-    "  n0 handles message 1  (⋮ = lines skipped above)",
+    "  n0 handles message 1  (⋮ marks skipped lines)",
     "  ⋮ a.go:2  sum := 0",
     "  ⋮ a.go:3  for key {  // key = 1",
     "▶   a.go:4  read(key)",
@@ -76,7 +76,7 @@ it.each([
 it("lists the pass that has a message of the story, if the wrong reply follows the loop", () => {
   const steps = [createStep({ message: 10 }), createStep({ role: "answer", message: 20, isWrong: true })];
   expect(list(steps, [summing])).toEqual([
-    "  n0 handles message 1  (⋮ = lines skipped above)",
+    "  n0 handles message 1  (⋮ marks skipped lines)",
     "  ⋮ a.go:2  sum := 0",
     "    a.go:3  for key {  // key = 0",
     "    a.go:4  read(key)",
@@ -132,7 +132,7 @@ it("lists only the sender of the guilty message", () => {
   const receiver = createExecution("n1", 11, [createLine(2)]);
   const steps = [createStep({ node: "n1", message: 11 }), createStep({ message: 11, isGuilty: true })];
   const titles = list(steps, [receiver, summing]).filter((row) => row.includes("handles"));
-  expect(titles).toEqual(["  n0 handles message 1  (⋮ = lines skipped above)"]);
+  expect(titles).toEqual(["  n0 handles message 1  (⋮ marks skipped lines)"]);
 });
 
 it("lists both handlers of a race", () => {

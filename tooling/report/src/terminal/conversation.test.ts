@@ -22,7 +22,7 @@ function render(valid: boolean, type = "gossip", isBrief = false): string {
 test("shows only the rows in which something always or never happens", () => {
   expect(render(false).split("\n")).toEqual([
     "Message patterns in the whole run:",
-    "  type    from → to      sent  answered  refused",
+    "  type    from → to      sent  answered  errors",
     "  gossip  node → node    2     none      0",
     "  cas     node → lin-kv  1     0         all, with error code 22",
     "  write   client → node  1     0         all, with error code 11",

@@ -34,7 +34,7 @@ const steps: readonly StoryStep[] = [
 
 test("draws one lifeline per node, ordered by side of the partition", () => {
   expect(draw(steps, 80)).toEqual([
-    "          n0    n2    n1    ┃ marks nodes that have received the value",
+    "          n0    n2    n1    (┃ once a node has received the value)",
     "   1.500  │     │     ●     n1 is given 7  (operation 4, message 9)",
     "   1.600  ┄┄┄┄┄┄┄┄┄┄┄┄┄     the network is cut: n0 n2 | n1",
     "▶  1.700  │ ✕───┼─────┤     n1 tells n0, in vain",
@@ -103,7 +103,7 @@ test("puts services after the nodes, with their full names", () => {
 
 test("wraps sentences beside the lifelines", () => {
   expect(draw(steps.slice(0, 1), 52)).toEqual([
-    "         n1    ┃ marks nodes that have received the value",
+    "         n1    (┃ once a node has received the value)",
     "  1.500  ●     n1 is given 7",
     "         ┃     (operation 4, message 9)",
   ]);

@@ -102,9 +102,7 @@ function drawDiagram(
     }
   }
   if (lanes.width === 0) return rows;
-  const legend = needsLegend
-    ? palette.dim(`${INFORMED_LIFELINE} marks nodes that have received the value`)
-    : "";
+  const legend = needsLegend ? palette.dim(`(${INFORMED_LIFELINE} once a node has received the value)`) : "";
   return [`${gutter}${lanes.drawHeading()}${legend}`.trimEnd(), ...rows];
 }
 

@@ -49,8 +49,8 @@ import { watchAndRepeat } from "../watch/watch.ts";
 
 export const challenges = defineCommand({
   description:
-    "Tests your program against the Gossip Glomers challenges and their official limits. Finds the program " +
-    "for each part in this folder, or remembers the one that you name. In a folder without code, tests the bundled solutions, which " +
+    "Tests your program against the Gossip Glomers challenges and their official limits. Searches this folder " +
+    "for each part's program. If you name a program with --module or --bin, it is remembered. In a folder without code, tests the bundled solutions, which " +
     "must also meet stricter targets.\n" +
     "Each part has an official test: the Maelstrom command that Fly.io publishes. Extra tests run first, and force " +
     "situations that the official test may miss, such as a badly timed partition.\n" +
@@ -109,13 +109,14 @@ export const challenges = defineCommand({
     }),
     official: flag({
       flags: "--official",
-      description: "run only the official test, without the extra tests or the final phase",
+      description:
+        "run only the official test, without the extra tests or the final phase (the requests that glomers adds at the end of a test)",
     }),
     jobs: option({
       flags: "--jobs <n>",
       parse: integerFrom(1),
       description:
-        "maximum number of parts in parallel; by default 1.5 per core in real time, and 1 in virtual time (up to 4 for the bundled solutions). If set to 1, only one cluster of processes runs at a time",
+        "maximum number of parts in parallel; by default 1.5 per core in real time. In virtual time, parts run one at a time by default (up to 4 for the bundled solutions). If set to 1, only one cluster of processes runs at a time",
     }),
     seed: option({
       flags: "--seed <n>",

@@ -58,7 +58,7 @@ describe("checking one run", () => {
     const headline = phrase("echo-refused", { node: "n0", text: { edn: '"Please echo 101"' } });
     expect(out).toMatch(regex`^INVALID {2}${headline}\n`);
     expect(out).toMatch(
-      /\n\nStored {6}INVALID is the verdict saved with the run\. This check gives the same verdict$/,
+      /\n\nStored {6}The run was saved as INVALID\. Checking it again gives the same verdict$/,
     );
   });
 

@@ -82,7 +82,9 @@ Exit codes:
     } else {
       lines.push(
         offerLibraryGuide(language),
-        "Test the node with this command. The --watch option reruns it after each change:",
+        context.output.interactive
+          ? "Test the node with this command. The --watch option reruns it after each change:"
+          : "Test the node with this command. Add --watch to rerun it after each change:",
         buildLoopCommand(part, folder, context),
       );
     }

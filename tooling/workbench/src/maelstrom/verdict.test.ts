@@ -34,6 +34,6 @@ test("an unknown verdict is blamed on a missing gnuplot, and ours is said to dif
     "it could not draw its graphs, because gnuplot is missing or failed",
   );
   expect(renderRecheck(run, directory, { colours: false })).toContain(
-    "UNKNOWN is the verdict saved with the run. This check gives another verdict, for the reason above",
+    "The run was saved as UNKNOWN. Checking it again gives another verdict, for the reason above",
   );
 });

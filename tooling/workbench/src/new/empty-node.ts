@@ -84,7 +84,7 @@ const NARROWED_WORKLOADS: ReadonlySet<WorkloadName> = new Set(["broadcast", "g-s
 
 function renderNarrowing(contract: string): string {
   return `
-// The workload allows any JSON, but Maelstrom sends only numbers. Any other value gets an error reply.
+// Maelstrom sends only numbers, so narrow the type from JSON to number. Any other value gets an error reply.
 const workload = narrowValues(${contract}, (value) => typeof value === "number");
 `;
 }
@@ -105,7 +105,7 @@ function renderServer(title: string, requests: readonly Request[], workload: Wor
  */
 import { ${contract}, type Node, ${isNarrowed ? "narrowValues, " : ""}RpcError } from "@gossip-glomers/protocol";
 ${isNarrowed ? renderNarrowing(contract) : ""}
-/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
+/** Sets up one node. Keep its state in this function, so that a unit test can run several nodes in one process. */
 export function server(node: Node): void {
   node.serve(${isNarrowed ? "workload" : contract}, {
 ${handlers.join("\n\n")}

@@ -1,11 +1,11 @@
 /** A node for Maelstrom's workload broadcast. */
 import { broadcast, message, type Node, narrowValues } from "@gossip-glomers/protocol";
 
-// The workload allows any JSON, but Maelstrom sends only numbers. Any other value gets an error reply.
+// Maelstrom sends only numbers, so narrow the type from JSON to number. Any other value gets an error reply.
 const workload = narrowValues(broadcast, (value) => typeof value === "number");
 const gossip = message<{ value: number }>("gossip");
 
-/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
+/** Sets up one node. Keep its state in this function, so that a unit test can run several nodes in one process. */
 export function server(node: Node): void {
   const messages: number[] = [];
 

@@ -3,7 +3,7 @@ import { gCounter, message, type Node } from "@gossip-glomers/protocol";
 
 const gossip = message<{ delta: number }>("gossip");
 
-/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
+/** Sets up one node. Keep its state in this function, so that a unit test can run several nodes in one process. */
 export function server(node: Node): void {
   let total = 0;
 

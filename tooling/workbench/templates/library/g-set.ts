@@ -1,11 +1,11 @@
 /** A node for Maelstrom's workload g-set. */
 import { gSet, message, type Node, narrowValues } from "@gossip-glomers/protocol";
 
-// The workload allows any JSON, but Maelstrom sends only numbers. Any other element gets an error reply.
+// Maelstrom sends only numbers, so narrow the type from JSON to number. Any other element gets an error reply.
 const workload = narrowValues(gSet, (element) => typeof element === "number");
 const gossip = message<{ element: number }>("gossip");
 
-/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
+/** Sets up one node. Keep its state in this function, so that a unit test can run several nodes in one process. */
 export function server(node: Node): void {
   const elements: number[] = [];
 

@@ -1,10 +1,10 @@
 /** A node for Maelstrom's workload kafka. */
 import { kafka, type Node, narrowValues } from "@gossip-glomers/protocol";
 
-// The workload allows any JSON, but Maelstrom sends only numbers. Any other msg gets an error reply.
+// Maelstrom sends only numbers, so narrow the type from JSON to number. Any other msg gets an error reply.
 const workload = narrowValues(kafka, (msg) => typeof msg === "number");
 
-/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
+/** Sets up one node. Keep its state in this function, so that a unit test can run several nodes in one process. */
 export function server(node: Node): void {
   /** The offset of a message is its index. */
   const logs = new Map<string, number[]>();

@@ -53,7 +53,7 @@ describe.concurrent("a finished run", () => {
     expect([code, err]).toEqual([0, ""]);
     expect(out).toMatch(/^(Maelstrom {3}.*\n){2}Maelstrom {3}.*\b0 s\b.*\b1 s/);
     expect(out).toMatch(/^VALID +Maelstrom/m);
-    expect(out).toMatch(/^Stored +VALID /m);
+    expect(out).toMatch(/^Stored +The run was saved as VALID\./m);
     expect(await check(directory.path)).toMatchObject({ valid: true, agrees: true });
     expect(out).not.toContain("Relative time begins now");
     expect(readlinkSync(latest)).toMatch(/^echo\/\d{8}T/);
@@ -83,7 +83,7 @@ describe.concurrent("a finished run", () => {
     expect(code).toBe(2);
     expect(out).toMatch(/^UNKNOWN +Maelstrom .*gnuplot/m);
     expect(out).toMatch(/\nVALID {4}echo .*store\//);
-    expect(out).toMatch(/^Stored +UNKNOWN /m);
+    expect(out).toMatch(/^Stored +The run was saved as UNKNOWN\./m);
     expect(out).toMatch(toPattern(phrase("excuse-no-graphs")));
   });
 

@@ -22,7 +22,7 @@ export const FINAL_PHASE_WORDING = {
   "final-overwrite-unread": (p: { node: string; writer: string }): string =>
     `That write was an overwrite: ${p.node} still returned the older value, which ${p.writer} had written.`,
   "final-question-repeated": (p: { attemptCount: number; duration: Nanoseconds }): string =>
-    `After the recovery period, the request was sent ${formatTimes(p.attemptCount)} in ${formatRoughDuration(p.duration)}.`,
+    `At the end of the test, the last request shown was sent ${formatTimes(p.attemptCount)} in ${formatRoughDuration(p.duration)}.`,
   "final-request-refused-by-all": "Every node returned an error.",
   "txn-replicas-diverge": (p: TwoReads): string =>
     `Replicas diverge: ${p.node} ended with ${formatReadResult(p.result)} in key ${p.key}, and ${p.otherNode} with ${formatReadResult(p.otherResult)}.`,

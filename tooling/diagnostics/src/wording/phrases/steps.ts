@@ -202,7 +202,7 @@ export const STEP_WORDING = {
   "step-and-reply": (p: AnsweredStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}; ${renderer.phrase(p.reply)}`,
   "step-repeated": (p: RepeatedStep, renderer: Renderer): string => {
-    const repeats = `${p.count} ${p.hasOtherValues ? "similar" : "more"}`;
+    const repeats = pluralize(p.count, p.hasOtherValues ? "similar step" : "more time");
     const period = p.isAtOnce ? "" : ` until ${formatTime(p.until)}`;
     return `${renderer.phrase(p.step)}; ${repeats}${period}${formatOtherClients(p.otherClients)}`;
   },
@@ -273,7 +273,7 @@ export const STEP_WORDING = {
     const change = `from ${formatValue(p.from, renderer)} to ${formatValue(p.to, renderer)}`;
     return `${conjugate("change", p)} key ${formatValue(p.key, renderer)} ${change}`;
   },
-  "request-generate": (p: Conjugation): string => `${conjugate("generate", p)} an id`,
+  "request-generate": (p: Conjugation): string => `${conjugate("generate", p)} an ID`,
   "request-transaction": (
     p: Conjugation & { microOps: readonly RequestedMicroOp[] },
     renderer: Renderer,
@@ -328,10 +328,11 @@ function formatBodySummary(body: BodySummary): string {
   return "type" in body ? `"${body.type}"` : body.json;
 }
 
-/** `28 "status" n1→n0` */
+/** `28 "status" messages (n1→n0)` */
 function formatTouchedGroup({ type, count, links }: TouchedGroup): string {
-  const where = links.length > MAX_LISTED_LINKS ? `on ${links.length} links` : joinWithAnd(links);
-  return `${count} ${abbreviate(type, MAX_STEP_VALUE_CHARS)} ${where}`;
+  const where = links.length > MAX_LISTED_LINKS ? `on ${links.length} links` : `(${links.join(" or ")})`;
+  const noun = count === 1 ? "message" : "messages";
+  return `${count} ${abbreviate(type, MAX_STEP_VALUE_CHARS)} ${noun} ${where}`;
 }
 
 function formatOutcome(outcome: StepOutcome, receiver: string): string {

@@ -16,17 +16,17 @@ const MAX_ID_WORDS = 3;
 export const ID_WORDING = {
   "duplicate-id": ({ nodes, value, count }: DuplicateIdParams, renderer: Renderer): string => {
     const id = firstWords(renderer.value(value), MAX_ID_WORDS);
-    if (nodes.length > 2) return `Duplicate id: ${nodes.length} nodes returned id ${id}.`;
-    if (nodes.length === 2) return `Duplicate id: ${listNodes(nodes)} both returned id ${id}.`;
-    return `Duplicate id: ${nodes[0] ?? "the cluster"} returned the same id (${id}) ${formatTimes(count)}.`;
+    if (nodes.length > 2) return `Duplicate ID: ${nodes.length} nodes returned ID ${id}.`;
+    if (nodes.length === 2) return `Duplicate ID: ${listNodes(nodes)} both returned ID ${id}.`;
+    return `Duplicate ID: ${nodes[0] ?? "the cluster"} returned the same ID (${id}) ${formatTimes(count)}.`;
   },
   "ids-have-no-order": (p: { values: readonly HistoryValue[] }, renderer: Renderer): string => {
     const ids = p.values.map((value) => firstWords(renderer.value(value), MAX_ID_WORDS));
-    return `These ids cannot be sorted: ${ids.join(" and ")}.`;
+    return `These IDs cannot be sorted: ${ids.join(" and ")}.`;
   },
   "advice-ids-of-one-type":
-    "Maelstrom sorts ids and gives no verdict on such a run. Make all of them strings, or all integers.",
+    "Maelstrom sorts IDs and gives no verdict on such a run. Make all of them strings, or all integers.",
 
   "ids-are-large-floats":
-    "Each of these ids fits a 64-bit float, which drops the low bits of an integer above 2^53.",
+    "Each of these IDs fits a 64-bit float, which drops the low bits of an integer above 2^53.",
 } as const;
