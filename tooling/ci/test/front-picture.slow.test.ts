@@ -29,7 +29,7 @@ const SET_COLUMNS = `--import=data:text/javascript,process.stdout.columns=${COLU
 
 const COMMAND = "challenges 2 --seed 1";
 
-const TITLE = "glomers explains why a node fails challenge 2: two nodes gave out the same ID";
+const TITLE = "glomers explains why a node fails challenge 2: two nodes returned the same ID";
 
 const { scratch, env } = createReadersProject();
 
