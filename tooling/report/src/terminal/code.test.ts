@@ -480,3 +480,13 @@ describe("a statement of several lines", () => {
     expect(rows.filter((row) => row.length > createStyle(false).columns)).toEqual([]);
   });
 });
+
+it("explains the marker of skipped lines only if the listing shows one", () => {
+  const passes = [10, 11].map((id) => createLine(4, { messages: [id] }));
+  const executions = [createExecution("n0", 1, passes)];
+  const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions };
+  const steps = [createStep({ role: "answer", message: 10, isGuilty: true, isWrong: true })];
+  const args = [{ steps, subject: {} }, code, runOfEvents([]), createStyle(false)] as const;
+  expect(renderExecutedLines(...args)[0]?.match(/⋮/g)).toHaveLength(2);
+  expect(renderExecutedLines(...args, SCREEN)[0]).not.toContain("⋮");
+});
