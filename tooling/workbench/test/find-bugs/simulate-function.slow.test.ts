@@ -180,7 +180,14 @@ describe("simulate", () => {
         "read",
       ]);
     });
-    await expect(simulate(sendOnceServer, options)).rejects.toThrow(/^n1 .*\bn2 .*\b7\b/);
+    const headline = phrase("value-missing", {
+      nodes: ["n1", "n2"],
+      nodeCount: 3,
+      value: "7",
+      absence: "never-read",
+      isAcknowledged: true,
+    });
+    await expect(simulate(sendOnceServer, options)).rejects.toThrow(toPattern(headline));
   });
 
   it("fails if no operation succeeds in any run, even under faults", async () => {
