@@ -103,7 +103,7 @@ assert open(os.path.join(os.path.dirname(__file__), "data.txt")).read() == "4"
     onTestFinished(() => watch.kill("SIGKILL"));
     await watch.waitForOutput(describeWait(["."]));
     writeFiles(folder, { "echo.py": WRONG_ECHO });
-    await watch.waitForOutput(toPattern("INVALID", describeWait(["."])));
+    await watch.waitForOutput(toPattern("✗ 1", describeWait(["."])));
     const watched = readRun();
     expect(listKeeperFolders()).toHaveLength(1);
     watch.kill("SIGINT");
