@@ -43,7 +43,7 @@ export type PartVerdict = {
 };
 
 export type ShrunkPage = {
-  /** For example "Shrunk run (a simpler run that reproduces the failure), on 2 nodes". */
+  /** For example "Shrunk run (a simpler reproduction) on 2 nodes". */
   readonly caption: string;
   readonly data: PageData;
   /** The lines of its trace. */

@@ -182,5 +182,5 @@ function describeMessageCost(nodeCount: number, results: DatumRecord): string {
 
 /** The number of operations would say little, because the final phase may repeat one a hundred times. */
 export function describeShrunkRun({ header }: Pick<JudgedRun, "header">): string {
-  return `Shrunk run (a simpler run that reproduces the failure), on ${pluralize(header.nodes.length, "node")}`;
+  return `Shrunk run (a simpler reproduction) on ${pluralize(header.nodes.length, "node")}`;
 }
