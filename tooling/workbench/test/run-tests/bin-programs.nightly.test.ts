@@ -44,7 +44,8 @@ describe.concurrent("a program", () => {
     ]);
     expect(good.code).toBe(0);
     expect(bad.code).toBe(1);
-    expect(bad.out).toMatch(/^INVALID {2}.* the (same )?id,? 90\d{14}/m);
+    const headline = phrase("duplicate-id", { nodes: ["n0"], value: { edn: "9007199254740994" }, count: 2 });
+    expect(bad.out).toMatch(regex`(^|\n)INVALID {2}${headline}`);
   });
 
   it("may be a script in a folder with a space in its name", async () => {
