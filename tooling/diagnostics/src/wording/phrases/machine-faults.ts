@@ -43,5 +43,5 @@ function describeLoss(write: LostWrite): string {
   if (write.kind === "entry") return `a change to the directory entry ${path}`;
   if (write.count === 1) return `${write.isTorn ? "part of " : ""}the last write to ${path}`;
   const writes = `the last ${pluralize(write.count, "write")} to ${path}`;
-  return write.isTorn ? `${writes}, the first only partly` : writes;
+  return write.isTorn ? `${writes}, the first in part` : writes;
 }
