@@ -16,7 +16,10 @@ export class Excerpts {
     this.outline = new Outline(code);
   }
 
-  /** @param needed - a line whose pass is chosen if the pass that is about the failure did not run it */
+  /**
+   * @param needed - a line to include, even if that means choosing a loop pass that is not about the failure. It is
+   * ignored if the execution is already folded, because lines from the chosen pass may already be listed.
+   */
   fold(execution: Execution, needed?: ExecutedLine): FoldedExecution {
     return getOrAdd(this.#folded, execution, () => {
       const excerpt = foldLoops(execution, this.focus);

@@ -149,7 +149,15 @@ export function mayCarry({ message, wasGivenValue }: Execution, { subject, run }
   const wanted = (subject.key ?? subject.value)?.replaceAll('"', "");
   if (wasGivenValue === true || wanted === undefined || !isExactRecord(body)) return true;
   const { msg_id: _id, in_reply_to: _requestId, ...payload } = body;
-  return printExactJson(payload)
-    .split(/[^\w.]+/)
-    .includes(wanted);
+  return containsWord(printExactJson(payload), wanted);
+}
+
+/** Skips a match inside a longer name or number: "log-5" contains 5, but "15" and "1.5" do not. */
+function containsWord(text: string, word: string): boolean {
+  if (word === "") return true;
+  for (let start = text.indexOf(word); start !== -1; start = text.indexOf(word, start + 1)) {
+    const neighbours = text.charAt(start - 1) + text.charAt(start + word.length);
+    if (!/[\w.]/.test(neighbours)) return true;
+  }
+  return false;
 }

@@ -43,6 +43,7 @@ export function followValue(
     replyState: listState(actors, "reads"),
   };
   const repliers = [...new Set([...actors, ...actors.flatMap((actor) => listCallees(actor, search))])];
+  // A witness is an execution that received one of the messages that the finding cites.
   const witnesses = executions.filter(
     (execution) =>
       execution.isWitness === true && !repliers.includes(execution) && mayCarry(execution, search),
