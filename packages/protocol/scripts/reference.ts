@@ -9,23 +9,23 @@ import { describeType } from "./describe-type.ts";
 const commonKeys = {
   type: string("The type of the message."),
   msg_id: integer(
-    "Number of this message, unique per sender. Without it, a request expects no reply. Optional in replies.",
+    "Identifies the message, and is unique per sender. A request without a `msg_id` expects no reply. Replies can omit it.",
   ),
   in_reply_to: integer("Required in replies: the `msg_id` of the request."),
 };
 
 const INTRODUCTION = [
-  "A *node* is a program, in any language, that reads messages from stdin and writes messages to stdout, one JSON object per line. A tester starts several copies of it, and acts as the clients and the network. That tester is `glomers`, or Maelstrom, which defined these messages. Where Maelstrom silently discards an invalid message, `glomers` reports it.",
+  "A *node* is a program, in any language, that reads messages from stdin and writes messages to stdout, one JSON object per line. A tester starts several copies of it, and acts as the clients and the network. You can use either Maelstrom, which defined these messages, or `glomers`. Maelstrom silently discards some invalid messages, but `glomers` reports them.",
   "Your node does this:",
   [
-    "1. It receives [`init`](#init), which tells it its own name and those of the other nodes, and it replies.",
-    "2. It answers each request of a client. In the reply's [envelope](#envelope), `src` and `dest` change places. In its [body](#bodies), `in_reply_to` is the request's `msg_id`.",
+    "1. It replies to [`init`](#init), a message that contains the node's own name and the names of all nodes.",
+    "2. It replies to each client request. To build a reply, swap `src` and `dest` in the [envelope](#envelope), and set `in_reply_to` in the [body](#bodies) to the request's `msg_id`.",
     "3. At any time after `init`, it may send messages to [other nodes](#between-nodes) and to [services](#services).",
   ].join("\n"),
-  "Flush stdout after each message, and write nothing else there. Log to stderr. If you start with `glomers new`, its library answers `init` and writes the envelopes, so you write only the bodies.",
-  "The requests of the clients depend on the *workload*, the problem that the nodes must solve. Each challenge of the Gossip Glomers has one:",
+  "Flush stdout after each message, and write nothing else there. Log to stderr. A project created by `glomers new` includes a library that answers `init` and writes the envelopes, so you write only the bodies.",
+  "Which requests the clients send depends on the *workload*, the problem that the nodes must solve. Each Gossip Glomers challenge uses one workload:",
   [
-    "| challenge | workload | service that it suggests |",
+    "| challenge | workload | suggested service |",
     "| --- | --- | --- |",
     "| 1 | [`echo`](#echo) | |",
     "| 2 | [`unique-ids`](#unique-ids) | |",
@@ -34,12 +34,12 @@ const INTRODUCTION = [
     "| 5 | [`kafka`](#kafka) | [`lin-kv`](#kv) |",
     "| 6 | [`txn-rw-register`](#txn-rw-register) | |",
   ].join("\n"),
-  "`glomers workloads NAME` prints the section of one workload or service in the terminal.",
+  "To look up a workload or service in the terminal, run `glomers workloads NAME`.",
 ];
 
 const BETWEEN_NODES = [
   'You design the messages between your nodes yourself. Put the other node\'s name in `dest`, and give the body any `type` and any keys, as in `{"type":"gossip","values":[1,8]}`. If you want a reply, add a `msg_id`, and let the other node answer as it would a client.',
-  "The network may delay these messages. During a *partition*, it drops those between some of the nodes, and does not tell the sender. Nodes start in parallel, so another node's message can even arrive before your node's `init`.",
+  "The network may delay these messages. During a *partition*, it drops the messages between certain nodes, without telling the sender. Nodes start in parallel, so another node's message can even arrive before your node's `init`.",
 ];
 
 const SERVICES = [
@@ -54,7 +54,7 @@ const SERVICES = [
 ];
 
 const SCHEMAS = [
-  "To validate messages or to generate types, use the JSON Schemas (draft-07) in the package `@gossip-glomers/protocol`. Each workload and service has a file with the name of its section, such as `schema/echo.json` or `schema/kv.json`. There are also `schema/envelope.json`, `schema/init.json` and `schema/error.json`.",
+  "To validate messages or to generate types, use the JSON Schemas (draft-07) in the package `@gossip-glomers/protocol`. Each workload and service has a file named after its section on this page, such as `schema/echo.json` or `schema/kv.json`. There are also `schema/envelope.json`, `schema/init.json` and `schema/error.json`.",
   "The schema of a workload or service accepts all of its message bodies. To validate a single type, use its schema in `#/definitions`.",
 ];
 
@@ -71,9 +71,10 @@ export function renderReference(catalogue: readonly Protocol[]): string {
     "## Bodies",
     "These keys are common to all bodies. The tables below omit them.",
     renderTable(Object.keys(commonKeys), { properties: commonKeys, required: ["type"] }),
-    "The `type` of a reply is that of the request followed by `_ok`. A node can also reply to any request with an [error](#errors).",
-    "**Requests can contain additional keys**, which nodes should ignore. **Replies cannot**: Maelstrom discards a reply with an unknown key, as if the node had not replied. Where the type is “list or null”, Maelstrom treats null as an empty list.",
-    "Clients wait 5 s for a reply, and 10 s for `init_ok`. In the workload `lin-kv`, they wait for ten times the network's latency, but at least 1 s. Do not reply later: Maelstrom then stops reading the node's output.",
+    "A reply's `type` is the request's `type` followed by `_ok`, such as `echo_ok`. A node can also reply to any request with an [error](#errors).",
+    "**Requests can contain additional keys**, which nodes should ignore. **Replies cannot**: Maelstrom discards a reply with an unknown key, as if the node had not replied.",
+    'In the tables, “any” means any JSON value, and “object of integer” means an object whose values are integers, such as `{"a":1}`. Where a list may be null, Maelstrom treats null as an empty list.',
+    "Clients wait 5 s for a reply, and 10 s for `init_ok`. In the workload `lin-kv`, they wait for ten times the network's latency, but at least 1 s. Do not reply after this timeout, because a late reply makes Maelstrom stop reading the node's output.",
     ...renderKind("setup"),
     "## Errors",
     ...renderErrors(),
@@ -115,7 +116,7 @@ function renderErrors(): readonly string[] {
   return [
     error.description ?? "",
     ...renderObject(error),
-    "A **definite** error means that the operation did not happen and never will. After any other error, the outcome is unknown. Use an indefinite error whenever the operation may have happened.",
+    "A **definite** error means that the operation did not happen and never will. Every other error is **indefinite**, which means that the outcome is unknown. Use an indefinite error whenever the operation may have happened.",
     [
       "| code | name | definite | meaning |",
       "| ---: | --- | --- | --- |",

@@ -11,7 +11,7 @@ const topology: Rpc = {
   request: {
     topology: map(
       list(string("The name of a neighbour."), "The neighbours of this node."),
-      "Neighbours by node. In a `line` topology with a single node, the object is empty.",
+      "Maps each node to its neighbours. It is empty for a single node in a `line` topology.",
     ),
   },
   reply: {},
@@ -25,7 +25,7 @@ export const broadcast: Protocol = {
   description: "Values that clients send to any node must reach all nodes.",
   guarantees: {
     broadcast:
-      "Eventual consistency. A read may lack values, but has only those that clients sent. After the faults have ended, each node's final read has every acknowledged value.",
+      "Eventual consistency. A read may miss values, but must return only values that clients sent. After the faults have ended, each node's final read must include every acknowledged value.",
   },
   rpcs: [
     topology,

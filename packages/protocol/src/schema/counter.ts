@@ -25,7 +25,7 @@ const rpcs: readonly Rpc[] = [
 ];
 
 const EVENTUAL_SUM =
-  "Eventual consistency. A read may miss adds, but counts none twice. After the faults have ended, each node's final read includes every acknowledged add.";
+  "Eventual consistency. A read may miss adds, but must not count an add twice. After the faults have ended, each node's final read must include every acknowledged add.";
 
 export const gCounter: Protocol = {
   name: "g-counter",

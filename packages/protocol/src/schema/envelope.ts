@@ -7,12 +7,12 @@ import { integer, type JsonSchema, string } from "./json-schema.ts";
  */
 export const envelope: JsonSchema = {
   description:
-    "Every message has this envelope. Other keys are not allowed: if a node sends an invalid envelope, Maelstrom stops reading its output, without reporting it.",
+    "The envelope is the outer JSON object of every message. It may contain only the keys below. If a node sends an invalid envelope, Maelstrom silently stops reading that node's output.",
   type: "object",
   properties: {
     id: integer("Set by Maelstrom. Nodes can omit it; Maelstrom ignores their value."),
     src: string("The sender: a node (`n0`), a client (`c0`) or a service (`lin-kv`)."),
-    dest: string("The receiver. It must exist, and a client must still be waiting for the reply."),
+    dest: string("The receiver, which must exist. If it is a client, it must still be awaiting the reply."),
     body: {
       description: "The content, which depends on its `type`.",
       type: ["object", "null"],

@@ -9,7 +9,7 @@ export const gSet: Protocol = {
   description: "A grow-only set that must converge to the same elements on all nodes.",
   guarantees: {
     "g-set":
-      "Eventual consistency. A read may lack elements, but has only those that clients added. After the faults have ended, each node's final read has every acknowledged element.",
+      "Eventual consistency. A read may miss elements, but must return only elements that clients added. After the faults have ended, each node's final read must include every acknowledged element.",
   },
   rpcs: [
     {

@@ -17,7 +17,7 @@ export const kafka: Protocol = {
   description: "Append-only logs. Each message has an offset, and offsets increase but may have gaps.",
   guarantees: {
     kafka:
-      "All nodes agree on the message at each offset of a log. A poll may end early, but skips no message, and every node eventually serves every acknowledged one.",
+      "All nodes agree on the message at each offset of a log. A poll may stop before the end of a log, but must not skip a message. Every node must eventually serve every acknowledged message.",
   },
   rpcs: [
     {
@@ -41,7 +41,7 @@ export const kafka: Protocol = {
       reply: {
         msgs: map(
           listOrNull(entry, "Any number of entries, ordered by offset."),
-          "Entries by key. Keys without messages can be omitted.",
+          "The `[offset, message]` pairs for each key. Keys without messages can be omitted.",
         ),
       },
       examples: [

@@ -78,9 +78,9 @@ export const kv: Protocol = {
     "The services `lin-kv` (linearizable), `seq-kv` (sequentially consistent) and `lww-kv` (last write wins) support the same requests. Send these bodies with the name of the service as `dest`.",
   guarantees: {
     "lin-kv":
-      "Linearizability. A read returns the latest value, whichever node wrote it, and a cas compares with that value.",
+      "Linearizability. A read returns the latest value, whichever node wrote it, and a compare-and-set (cas) compares `from` with that value.",
     "seq-kv":
-      "Sequential consistency. All nodes see the writes in one order, and each sees its own. But a read may stay stale for any time, and a cas may be refused because of a stale value. A cas never succeeds in changing a value that differs from `from`. To catch up, a node first writes a value that the store has never held, to any key.",
+      "Sequential consistency. All nodes see the writes in the same order, and each node sees its own writes. But reads may return a stale value indefinitely, and a cas may fail because it compared `from` with a stale value. A cas never changes a value that differs from `from`. To get an up-to-date read, first write a value that the store has never held. You can write it to any key.",
     "lww-kv":
       "Eventual consistency: the last write wins. A request goes to a random replica, so a node may miss its own write, two nodes may both succeed with the same cas, and an acknowledged write may be lost. On Maelstrom 0.2.4 the two replicas never converge, so about half of all reads miss a write for ever. In glomers they converge, except with --maelstrom-compat.",
   },

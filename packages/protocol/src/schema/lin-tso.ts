@@ -9,7 +9,7 @@ export const tso: Protocol = {
   description: "A timestamp service that returns 0, 1, 2, …",
   guarantees: {
     "lin-tso":
-      "Linearizability. A timestamp is greater than every one that any node received before the request was sent.",
+      "Linearizability. If any node received a timestamp before you sent your request, you get a greater timestamp.",
   },
   rpcs: [
     {

@@ -11,7 +11,7 @@ import type { Protocol } from "./rpc.ts";
 const TXN_CONFLICT = { code: 30, text: "another transaction wrote the key" };
 
 const CHOSEN_MODEL =
-  "The consistency model that `--consistency-models` names, which is strict serializability by default.";
+  "Transactions must satisfy the consistency model that you choose with `--consistency-models`. The default is strict serializability.";
 
 const key = anything("The key; Maelstrom sends integers.");
 const read = literal("r", "Reads the key.");
@@ -53,7 +53,7 @@ export const txnListAppend: Protocol = {
   name: "txn-list-append",
   exportName: "txnListAppend",
   kind: "workload",
-  description: "Transactions that read lists and append to them.",
+  description: "Transactions that read lists and append to them. Each read or append is a micro-operation.",
   usage: `const lists = new Map<Json, readonly Json[]>();
 node.on(txnListAppend.txn, ({ txn }) => {
   // Without the callback's return type, TypeScript infers arrays instead of tuples.
@@ -108,7 +108,7 @@ export const txnRwRegister: Protocol = {
   name: "txn-rw-register",
   exportName: "txnRwRegister",
   kind: "workload",
-  description: "Transactions that read and write registers.",
+  description: "Transactions that read and write registers. Each read or write is a micro-operation.",
   usage: `const registers = new Map<Json, Json>();
 node.on(txnRwRegister.txn, ({ txn }) => {
   // Without the callback's return type, TypeScript infers arrays instead of tuples.
