@@ -1,4 +1,4 @@
-/** The column "one node of three down" in kafka's write-up. */
+/** The column "what happens while one of three nodes is down?" in kafka's write-up. */
 import { createServer } from "@gossip-glomers/kafka";
 import { type Server, type SimulatedOperation, simulate } from "@gossip-glomers/workbench/simulate";
 import { describe, expect, test } from "vitest";
