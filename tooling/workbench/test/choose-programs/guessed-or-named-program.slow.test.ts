@@ -1,6 +1,6 @@
 /** The commands test the user's program or say how to name it. They never let our solutions pass in its place. */
 
-import { chmodSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
@@ -216,6 +216,42 @@ describe("the solutions that come with glomers", () => {
       expect(code).toBe(254);
     },
   );
+
+  const CLONE = {
+    "clone/tooling/glomers/package.json": "{}",
+    "clone/README.md": "maelstrom test -w echo --bin packages/echo/echo.mjs",
+    "clone/packages/echo/node.mjs": LIBRARY,
+    "clone/packages/echo/echo.mjs": writeEcho("echo"),
+  };
+
+  it.each(["", "clone/mine/"])(
+    "do not replace a broken %secho.mjs from a clone in the folder",
+    async (folder) => {
+      const name = `${folder}echo.mjs`;
+      const path = createProject({ ...CLONE, [`${folder}node.mjs`]: LIBRARY, [name]: writeEcho('"wrong"') });
+      const { out } = await runInstalled(path, "challenges", "1", "--json");
+      expect(JSON.parse(out).tests).toMatchObject([{ verdict: "failed", program: { name } }]);
+    },
+  );
+
+  it("run under --virtual in a folder whose only nodes are in a clone", async () => {
+    const { out } = await runInstalled(createProject(CLONE), "challenges", "1", "--virtual", "--json");
+    expect(JSON.parse(out).tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
+  });
+
+  it("run under --virtual in the folder that npm installed them in", async () => {
+    const bin = "lib/node_modules/glomers/dist/echo.js";
+    const path = createProject({ [bin]: '#!/usr/bin/env node\n"init_ok dest in_reply_to echo_ok"' });
+    chmodSync(join(path, bin), 0o755);
+    symlinkSync(bin, join(path, "glomers-echo"));
+    const { out } = await runInstalled(path, "challenges", "1", "--virtual", "--json");
+    expect(JSON.parse(out).tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
+  });
+
+  it("are still found in a clone if the folder has no other node", async () => {
+    const { out } = await runInstalled(createProject(CLONE), "challenges", "--list");
+    expect(out).toContain("clone/packages/echo/echo.mjs");
+  });
 
   it("end with the command for a node that shows no sign of any part", async () => {
     const path = createProject({ "main.py": '"init_ok dest in_reply_to"' });

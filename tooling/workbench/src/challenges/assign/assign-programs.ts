@@ -195,6 +195,7 @@ function meansSolutions(
   const mayHaveProgram = hasParts ? folder.contents.hasCode : isRemembered || folder.contents.hasNodeCode;
   if (!mayHaveProgram) return true;
   if (!virtual) return false;
+  if (folder.contents.hasOnlyOurNodes && !isRemembered) return true;
   // Existing scripts use `--virtual` to run the solutions beside unrelated code, so do not ask which program is meant.
   const table = draftTable(parts, request, folder);
   return listAssignments(table).length === 0 && listOpenQuestions(table).length === 0;

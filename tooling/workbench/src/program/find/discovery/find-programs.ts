@@ -4,6 +4,7 @@ import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { locateBuildCache } from "../../build-cache.ts";
 import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../files/code-files.ts";
+import { omitGlomers } from "../../files/omit-glomers.ts";
 import { isWithin, listProjectFiles } from "../../files/project-files.ts";
 import { createSourceTree, hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
 import { listTrackedPaths } from "../../files/tracked-files.ts";
@@ -25,6 +26,8 @@ export interface FolderContents {
   readonly hasCode: boolean;
   /** Whether any of that code speaks Maelstrom's protocol. */
   readonly hasNodeCode: boolean;
+  /** Whether the folder contains a copy of glomers, and no other code that speaks the protocol. */
+  readonly hasOnlyOurNodes: boolean;
   /** False in a home folder and in the folders above it, unless that is a checkout. */
   readonly isProject: boolean;
   /** Whether the search has reached every folder. */
@@ -47,6 +50,19 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
       isComplete = false;
     }),
   );
+  // Hide our own nodes if the user has any, because a correct solution could be tested in place of a broken one.
+  const userFiles = omitGlomers(folder, files);
+  const contents = readContents(folder, userFiles, env, { isComplete, hasOnlyOurNodes: false });
+  if (userFiles.length === files.length || contents.hasNodeCode) return contents;
+  return readContents(folder, files, env, { isComplete, hasOnlyOurNodes: true });
+}
+
+function readContents(
+  folder: string,
+  files: readonly string[],
+  env: NodeJS.ProcessEnv,
+  { isComplete, hasOnlyOurNodes }: Pick<FolderContents, "isComplete" | "hasOnlyOurNodes">,
+): FolderContents {
   const tree = createSourceTree(folder, selectLiveFiles(files));
   const listed = findCandidates(tree, env);
 
@@ -71,6 +87,7 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
         tree.sources.some((path) => mentionsProtocol(readSource(tree, path)))
       );
     },
+    hasOnlyOurNodes,
     isProject: !containsHome(folder, env) || isCheckout(tree, found),
     isComplete,
     candidates: [...byEntry.values()],
