@@ -234,6 +234,23 @@ describe("the solutions that come with glomers", () => {
     },
   );
 
+  it.each(["mine", "echo"])(
+    "do not hide clone/packages/%s if the user's command names it",
+    async (folder) => {
+      const name = `clone/packages/${folder}/echo.mjs`;
+      const path = createProject({
+        ...CLONE,
+        [`clone/packages/${folder}/node.mjs`]: LIBRARY,
+        [name]: writeEcho('"wrong"'),
+        "node.mjs": LIBRARY,
+        "echo.mjs": writeEcho("echo"),
+        "test.sh": `maelstrom test -w echo --bin ${name}`,
+      });
+      const { out } = await runInstalled(path, "challenges", "1", "--virtual", "--json");
+      expect(JSON.parse(out).tests).toMatchObject([{ verdict: "failed", program: { name } }]);
+    },
+  );
+
   it("run under --virtual in a folder whose only nodes are in a clone", async () => {
     const { out } = await runInstalled(createProject(CLONE), "challenges", "1", "--virtual", "--json");
     expect(JSON.parse(out).tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);

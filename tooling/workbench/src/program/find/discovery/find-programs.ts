@@ -4,7 +4,7 @@ import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { locateBuildCache } from "../../build-cache.ts";
 import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../files/code-files.ts";
-import { omitGlomers } from "../../files/omit-glomers.ts";
+import { listGlomersPaths } from "../../files/glomers-paths.ts";
 import { isWithin, listProjectFiles } from "../../files/project-files.ts";
 import { createSourceTree, hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
 import { listTrackedPaths } from "../../files/tracked-files.ts";
@@ -26,7 +26,7 @@ export interface FolderContents {
   readonly hasCode: boolean;
   /** Whether any of that code speaks Maelstrom's protocol. */
   readonly hasNodeCode: boolean;
-  /** Whether the folder contains a copy of glomers, and no other code that speaks the protocol. */
+  /** Whether the folder contains a copy of glomers, and the user has neither written nor named a node. */
   readonly hasOnlyOurNodes: boolean;
   /** False in a home folder and in the folders above it, unless that is a checkout. */
   readonly isProject: boolean;
@@ -51,10 +51,18 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
     }),
   );
   // Hide our own nodes if the user has any, because a correct solution could be tested in place of a broken one.
-  const userFiles = omitGlomers(folder, files);
+  const ourPaths = listGlomersPaths(folder, files);
+  const userFiles = files.filter((path) => !ourPaths.some((ours) => isWithin(path, ours)));
   const contents = readContents(folder, userFiles, env, { isComplete, hasOnlyOurNodes: false });
-  if (userFiles.length === files.length || contents.hasNodeCode) return contents;
-  return readContents(folder, files, env, { isComplete, hasOnlyOurNodes: true });
+  if (ourPaths.length === 0) return contents;
+  // Keep them if the user's own command runs one, which may be a solution that they have edited.
+  const bins = contents.commands.map(({ file, bin }) => join(dirname(file), bin));
+  const namesOurs = bins.some((bin) => ourPaths.some((ours) => bin.includes(ours)));
+  if (contents.hasNodeCode && !namesOurs) return contents;
+  return readContents(folder, files, env, {
+    isComplete,
+    hasOnlyOurNodes: !contents.hasNodeCode && !namesOurs,
+  });
 }
 
 function readContents(

@@ -1,14 +1,16 @@
 /** Recognises a clone or an installation of glomers inside the user's folder. Its nodes are not the user's. */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
-import { isWithin } from "./project-files.ts";
+import { PARTS } from "@gossip-glomers/engine";
 
 /** The leading slash excludes a clone that is the working directory itself. */
 const CLONE_MARKER = "/tooling/glomers/package.json";
 
-/** Only these are omitted, because learners also create their projects inside the clone. */
+const PACKAGES = ["protocol", "kv-client", ...new Set(PARTS.map(({ challenge }) => challenge))];
+
+/** List our paths one by one, because learners also create their projects inside the clone. */
 const CLONE_CONTENTS = [
-  "packages",
+  ...PACKAGES.map((name) => `packages/${name}`),
   "tooling",
   "docs",
   "README.md",
@@ -19,14 +21,12 @@ const CLONE_CONTENTS = [
 
 const INSTALLATION = /\/(tooling\/glomers|node_modules\/(glomers|@gossip-glomers))\//;
 
-/** @param files - paths relative to `root` */
-export function omitGlomers(root: string, files: readonly string[]): readonly string[] {
+/** Returns the files and folders that belong to glomers. Like `files`, they are relative to `root`. */
+export function listGlomersPaths(root: string, files: readonly string[]): readonly string[] {
   const markers = files.filter((path) => path.endsWith(CLONE_MARKER));
   const clones = markers.map((path) => path.slice(0, -CLONE_MARKER.length));
-  const omitted = clones.flatMap((clone) => CLONE_CONTENTS.map((name) => join(clone, name)));
-  return files.filter(
-    (path) => !omitted.some((prefix) => isWithin(path, prefix)) && !isInstalledBin(root, path),
-  );
+  const cloned = clones.flatMap((clone) => CLONE_CONTENTS.map((name) => join(clone, name)));
+  return [...cloned, ...files.filter((path) => isInstalledBin(root, path))];
 }
 
 /** `npm install --global --prefix .` creates links such as `bin/glomers-echo`. */
