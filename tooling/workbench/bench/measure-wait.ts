@@ -97,7 +97,8 @@ async function measureSave(bin: string, row: Row, project: string): Promise<numb
 
   async function waitForFailure(): Promise<void> {
     let report = "";
-    while (!report.includes("Waiting for a change")) {
+    // The last line of a report says how to stop watching. Match only the key, since builds word that line differently.
+    while (!report.includes("Ctrl-C")) {
       const line = await lines.next();
       if (line.done) throw new Error(`${bin} has stopped watching:\n${report}`);
       report += `${line.value}\n`;
