@@ -240,6 +240,7 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
   ...listCases("wal-store.mjs", "correct o-sync no-sync no-directory-sync trust-clock trust-log", restart),
   ["newest-snapshot.mjs", inSequence("txn-rw-register")],
   ["goes-silent.mjs", inSequence("broadcast"), exitCode.unknown],
+  ["exits-midway.mjs no-handler", inSequence("broadcast"), exitCode.crashed],
   ["skips-only-message.mjs", inSequence("kafka"), exitCode.invalid],
   ["newest-total.mjs", inSequence("g-counter")],
   ["local-locks.mjs", lockTwice, exitCode.invalid],

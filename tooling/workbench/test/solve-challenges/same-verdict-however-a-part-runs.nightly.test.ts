@@ -66,7 +66,7 @@ describe.each([
     const watch = spawnGlomers(copySubtleNodes(), listArguments("--watch"));
     onTestFinished(() => watch.kill("SIGKILL"));
     const out = await watch.waitForOutput("Ctrl-C");
-    expect(out).toContain(code === PASSED ? "1 part passed." : `Challenge ${part} failed`);
+    expect(out).toContain(code === PASSED ? `\n✓ ${part} ` : `Challenge ${part} failed`);
   });
 });
 
