@@ -10,8 +10,8 @@
  * round took. The *range* has the lowest and the highest ratio of two measurements in the same round.
  *
  * A failure is timed under `--watch`, from saving an edited handler to the end of the report. A pass uses a cached
- * build. The Rust nodes do not use tokio. In docs/reference/speed.md, the virtual-time failures and Python's 2, 3c, 3d
- * and 6c are the best of five rounds. The other passes in that table are single rounds.
+ * build. The Rust nodes do not use tokio. In docs/reference/speed.md, the virtual-time failures are the best of three
+ * rounds, and Python's 2, 3c, 3d and 6c the best of five. The other passes in that table are single rounds.
  *
  * What a pass waits for:
  * - In virtual time, mostly the one thread that simulates the official test. A short pass waits instead for the process
