@@ -11,6 +11,10 @@ const MAX_COLLECTION_LENGTH = 60;
 const MAX_KEYS = 200;
 const largeObjects = new WeakSet<object>();
 
+/** Replaces an object that holds none of the program's data. Reports omit this value. */
+const NO_DATA = "{…}";
+const EMPTY_FIELDS = [NO_DATA, "[]", "{}", "undefined"];
+
 /** Stands for a value that only a getter or a proxy knows. */
 export const UNKNOWN: unique symbol = Symbol("unknown");
 
@@ -44,7 +48,27 @@ export function printValue(value: unknown, depth = 0): string | null {
   // An instance without keys has its state in private fields.
   const isInstance = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) !== null;
   if (keys.length === 0 && isInstance) return null;
-  return `{${printElements(keys, keys.length, (key) => `${key}: ${print(peek(value, key))}`)}}`;
+  if (isLibraryObject(value, keys)) return NO_DATA;
+  if (!isInstance) return printFields(keys, (key) => print(peek(value, key)));
+
+  // A class often keeps the node or a client next to its own data. Print only the data.
+  const fields = new Map(keys.map((key) => [key, print(peek(value, key))]));
+  const dataKeys = keys.filter((key) => fields.get(key) !== NO_DATA);
+  const isEmpty = [...fields.values()].every((text) => EMPTY_FIELDS.includes(text));
+  if (isEmpty && dataKeys.length < keys.length) return NO_DATA;
+  return printFields(dataKeys, (key) => fields.get(key));
+}
+
+/** Recognises the library's node, and objects that consist of methods, such as the client of a store. */
+function isLibraryObject(object: object, keys: readonly string[]): boolean {
+  if (keys[0] === "runtime" && keys[1] === "log") return true;
+  // A table of callbacks is data. Its keys are ids, which contain digits.
+  const isMethod = (key: string): boolean => typeof peek(object, key) === "function" && !/\d/.test(key);
+  return keys.length > 0 && keys.every(isMethod);
+}
+
+function printFields(keys: readonly string[], printField: (key: string) => string | undefined): string {
+  return `{${printElements(keys, keys.length, (key) => `${key}: ${printField(key)}`)}}`;
 }
 
 /** The name of a built-in error is a property of its prototype. */
