@@ -2,7 +2,7 @@
 import { listThrowingLines, type StoryStep } from "@gossip-glomers/diagnostics";
 import { type Execution, findUnmatchedReplies, type Run } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
-import { type Failure, findExecutions } from "./failure.ts";
+import { type Failure, findExecutions, findWrongStep } from "./failure.ts";
 import { hasFact, isProven, isStalled, listStatements, losesData } from "./lines.ts";
 
 /** Returns the marked step first, then the wrong reply, and then the others. */
@@ -57,9 +57,10 @@ function isFaulty({ node, lines }: Execution, run: Run): boolean {
 }
 
 /** Whether a reply had the wrong contents. An error and a late, malformed or unmatched reply have no value to follow. */
-export function isAboutValue({ steps, subject, isAtNamedLines }: Failure, run: Run): boolean {
-  const wrong = steps.find(({ isWrong }) => isWrong) ?? steps.findLast(({ role }) => role === "answer");
-  if (isAtNamedLines || subject.waiting !== undefined || wrong?.role !== "answer") return false;
+export function isAboutValue(failure: Failure, run: Run): boolean {
+  const wrong = findWrongStep(failure);
+  if (failure.isAtNamedLines || failure.subject.waiting !== undefined || wrong?.role !== "answer")
+    return false;
   if (findUnmatchedReplies(run).some(({ reply }) => reply.id === wrong.message)) return false;
   return wrong.operation === undefined || run.operationEvents.get(wrong.operation)?.op.type === "ok";
 }

@@ -6,7 +6,7 @@ import { Outline } from "./outline.ts";
 import { restoreHeads } from "./restore-heads.ts";
 
 /** Folds each execution once, so that all of its listed lines come from the same passes. */
-export class Excerpts {
+export class FoldCache {
   readonly focus: Focus;
   readonly outline: Outline;
   readonly #folded = new Map<Execution, FoldedExecution>();
@@ -50,7 +50,7 @@ export class FoldedExecution implements Excerpt {
   slice(criteria: readonly ExecutedLine[]): ReadonlySet<ExecutedLine> {
     const slice = new Set(criteria);
     // The calls that led to the criteria return only after them, so their results do not count.
-    const running = criteria.flatMap((line) => [...this.addContext(line)]);
+    const running = criteria.flatMap((line) => [...this.withContext(line)]);
     const runningScopes = new Set(running.map((line) => this.#outline.locate(line).scope));
     for (const line of slice) {
       const inputs = getOrAdd(this.#inputs, line, () => this.#listInputs(line));
@@ -84,7 +84,7 @@ export class FoldedExecution implements Excerpt {
    * Returns a line with those that it needs to be read correctly: the calls that led to it, the conditions and loops
    * around them, and the `return` or `continue` that a condition has led to.
    */
-  addContext(line: ExecutedLine): ReadonlySet<ExecutedLine> {
+  withContext(line: ExecutedLine): ReadonlySet<ExecutedLine> {
     const context = new Set([line]);
     for (const member of context) {
       for (const parent of this.#listParents(member)) context.add(parent);

@@ -50,6 +50,9 @@ export function usesMessageId(code: RunCode, line: SourceLocation): boolean {
   return /\bmsg_?id\b/i.test(source) && !/reply/i.test(source);
 }
 
+/** The recorded value of an object without any of the program's data, such as the library's node. */
+export const NO_DATA = "{…}";
+
 export const INCOMPLETE_NOTE = "Later lines may be missing: a thread was paused while other work came in.";
 
 /** `n0 handles message 14 from c3: read {"key":0}` */
@@ -91,7 +94,7 @@ export function listValueNotes(line: ExecutedLine, code: RunCode, seen: readonly
   if (line.isFalse === true && line.action !== "check") notes.push("false");
   for (const { name, text, before } of line.values) {
     const note = `${name} = ${text}${typeof before === "string" ? ` (was ${before})` : ""}`;
-    if (!source.endsWith(note) && !seen.includes(note)) notes.push(note);
+    if (text !== NO_DATA && !source.endsWith(note) && !seen.includes(note)) notes.push(note);
   }
   return notes;
 }

@@ -8,6 +8,7 @@ import {
 } from "@gossip-glomers/diagnostics";
 import { type Execution, findLastExchange, type Run, type Visit } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
+import { findFaultyStep } from "./marks.ts";
 
 /** The failure that a listing explains. */
 export interface Failure {
@@ -15,6 +16,8 @@ export interface Failure {
   readonly subject: Subject;
   /** Whether the failure is a fact at the lines that its steps name, as a race or a crash is. */
   readonly isAtNamedLines?: boolean;
+  /** The step whose line of code gets a mark. */
+  readonly faultyStep?: StoryStep | undefined;
 }
 
 export function toFailure(finding: Finding, run: Run): Failure {
@@ -22,7 +25,13 @@ export function toFailure(finding: Finding, run: Run): Failure {
   const { question } = getTraits(finding);
   const isAtNamedLines =
     question === "crash" || question === "data-race" || finding.kind === "uncaught-error";
-  return { steps, subject: findSubject(run, phrases.headline, steps), isAtNamedLines };
+  const subject = findSubject(run, phrases.headline, steps);
+  return { steps, subject, isAtNamedLines, faultyStep: findFaultyStep(finding.story) };
+}
+
+/** If no single step is wrong, as in a cycle of transactions, the last reply stands for the failure. */
+export function findWrongStep({ steps }: Failure): StoryStep | undefined {
+  return steps.find(({ isWrong }) => isWrong) ?? steps.findLast(({ role }) => role === "answer");
 }
 
 /** Returns the ids of the messages that a step is about. */

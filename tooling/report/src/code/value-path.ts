@@ -6,7 +6,7 @@ import { isReadOnly, type StoryStep } from "@gossip-glomers/diagnostics";
 import { type Execution, isClient, type Run } from "@gossip-glomers/history";
 import { findActors, listBlamed } from "./blame.ts";
 import { extendPath, listCallees, mayCarry, type Search } from "./extend-path.ts";
-import type { Failure } from "./failure.ts";
+import { type Failure, findWrongStep } from "./failure.ts";
 import { erasesValue, getStart, keepsValue, listState } from "./lines.ts";
 import type { Links } from "./links.ts";
 
@@ -32,7 +32,7 @@ export function followValue(
   const erasers = executions.filter(({ lines }) => lines.some(erasesValue));
   if (erasers.length > 0) return { carriers: erasers, repliers: [], hasArrived: true };
 
-  const wrong = steps.find(({ isWrong }) => isWrong) ?? steps.findLast(({ role }) => role === "answer");
+  const wrong = findWrongStep(failure);
   const actors = wrong === undefined ? [] : findActors(wrong, executions, run);
   const search = {
     executions,

@@ -56,7 +56,7 @@ it("lists a loop in the pass of the guilty step, and marks the gaps around it", 
     "  n0 handles message 1  (⋮ marks skipped lines)",
     "  ⋮ a.go:2  sum := 0",
     "  ⋮ a.go:3  for key {  // key = 1",
-    "▶   a.go:4  read(key)",
+    "    a.go:4  read(key)",
     "    a.go:5  sum += share  // sum = 2",
     "  ⋮ a.go:6  reply(sum)",
   ]);
@@ -105,7 +105,7 @@ it("marks each line that is left out within a handler, and the passes after its 
   const execution = createExecution("n0", 1, [plumbing, createLine(2), plumbing, ...passes, plumbing]);
   expect(list([createStep({ message: 10, isGuilty: true })], [execution]).slice(1)).toEqual([
     "    a.go:2  sum := 0",
-    "▶ ⋮ a.go:4  read(key)",
+    "  ⋮ a.go:4  read(key)",
     "  ⋮",
   ]);
 });
@@ -244,7 +244,7 @@ it("lists the whole execution that awaited the message before a silence", () => 
   const steps = [createStep({ node: "seq-kv", to: "n0", message: 8, isGuilty: true, precedesSilence: true })];
   expect(list(steps, [awaiting]).slice(1)).toEqual([
     "    a.go:2  sum := 0",
-    "▶   a.go:4  read(key)",
+    "    a.go:4  read(key)",
     "    a.go:5  sum += share",
   ]);
 });
@@ -309,7 +309,7 @@ it("lists the callback of the marked request's reply, and not that of another", 
     createLine(5, { thread: 4, order: 9 }),
   ]);
   expect(list([createStep({ message: 12, isGuilty: true })], [execution]).slice(1)).toEqual([
-    "▶ ⋮ a.go:4  read(key)",
+    "  ⋮ a.go:4  read(key)",
     "  ⋮ a.go:5  sum += share",
   ]);
 });
@@ -431,7 +431,7 @@ it("notes a message on no line, if its sender is unknown", () => {
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [execution] };
   const failure = { steps: [createStep({ message: 20, isGuilty: true })], subject: {} };
   expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toMatch(
-    /sum := 0\n▶ +\(line unknown\) +→ c1 add_ok$/,
+    /sum := 0\n +\(line unknown\) +→ c1 add_ok$/,
   );
 });
 
@@ -454,7 +454,7 @@ it("lists the line at which the node stalled, and neither lists nor marks the la
     ...silence,
   ];
   const rows = list(steps, [summing, stalled], { waiting });
-  expect(rows.filter((row) => row.includes("a.go"))).toEqual(["    a.go:4  read(key)"]);
+  expect(rows.filter((row) => row.includes("a.go"))).toEqual(["▶   a.go:4  read(key)"]);
   const cited = citeExecutedLines(steps, { sources: [], executions: [summing, stalled] }, runOfEvents([]));
   expect(cited.filter(({ isGuilty }) => isGuilty)).toMatchObject([{ role: "silence" }]);
 });
