@@ -1,6 +1,7 @@
 /** Checks that the folders of a package form layers. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
+import { listFolder } from "./stray-files.ts";
 
 /**
  * Lists each source file that belongs to no layer, and each import from a higher layer, even of a type.
@@ -10,7 +11,7 @@ import { dirname, join, sep } from "node:path";
 export function listLayerViolations(folder: string, layers: readonly string[]): readonly string[] {
   const getRank = (file: string): number => layers.indexOf(file.split(sep)[0] ?? "");
   const violations: string[] = [];
-  for (const file of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+  for (const file of listFolder(folder, { recursive: true })) {
     if (!file.endsWith(".ts") || /\.(test|fixture)\.ts$/.test(file)) continue;
     if (getRank(file) < 0) violations.push(`${file} belongs to no layer`);
     const text = readFileSync(join(folder, file), "utf8");

@@ -15,10 +15,17 @@ export const readOnce: RegExp[] = [/\/dist\//, /\/config\/browser\.ts$/];
 // biome-ignore lint/suspicious/noUndeclaredEnvVars: Turborepo itself sets it for every task.
 const isUnderTurbo = process.env.TURBO_HASH !== undefined;
 
+/** A hidden file such as `._server.test.ts` belongs to macOS or an editor. */
+const EXCLUDED_FILES: readonly string[] = [...defaultExclude, "**/.*.ts"];
+
+export const globalSetup: string = fileURLToPath(new URL("vitest.global-setup.ts", import.meta.url));
+
 export const preset: ViteUserConfig = {
   test: {
     include: ["src/**/*.test.ts", "test/**/*.test.ts"],
+    exclude: [...EXCLUDED_FILES],
     ...(isUnderTurbo && { reporters: [new SummaryReporter()] }),
+    globalSetup,
     setupFiles: [fileURLToPath(new URL("vitest.setup.ts", import.meta.url))],
     // Turborepo already runs packages in parallel, and a second worker would load and warm up the same code
     // again. Threads start faster than processes.
@@ -56,7 +63,7 @@ export interface TierSettings {
 export function selectTier(mode: string): TierSettings {
   const isNamed = NAMED_TIERS.includes(mode);
   const include = [isNamed ? `{src,test}/**/*.${mode}.test.ts` : "{src,test}/**/*.test.ts"];
-  const exclude = [...defaultExclude];
+  const exclude = [...EXCLUDED_FILES];
   if (mode === "quick") exclude.push(`**/*.{${NAMED_TIERS.join(",")}}.test.ts`);
 
   // These tiers share the processors with compilers, so a run in real time could miss a timeout.

@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { pathWithPython } from "@gossip-glomers/config/python";
-import { preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
+import { globalSetup, preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 
 export default defineConfig(({ mode }) => {
@@ -16,7 +16,7 @@ export default defineConfig(({ mode }) => {
       // This package has most of the long tests, so they outlast those of the others.
       maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
       pool: "forks",
-      globalSetup: "test/utils/copy-fixtures.ts",
+      globalSetup: [globalSetup, "test/utils/copy-fixtures.ts"],
       // Import the nodes untransformed, as `glomers` does.
       server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
     },

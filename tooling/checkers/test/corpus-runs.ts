@@ -2,8 +2,9 @@
  * Finds the stored runs that the checkers are tested against: a sample in `corpus/`, and all runs in the
  * folder `GLOMERS_CORPUS`. Adding a run's folder adds a test.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import type { RequiredAvailability } from "../src/availability/availability.ts";
 
 export const SAMPLE: string = join(import.meta.dirname, "corpus");
@@ -31,10 +32,10 @@ export function corpusRuns(workload: string): readonly CorpusRun[] {
 
 function runsIn(root: string, workload: string): readonly CorpusRun[] {
   const index = readFileSync(join(root, "INDEX.md"), "utf8");
-  const numbered = listFolder(join(root, workload)).map((entry) =>
+  const numbered = listIfPresent(join(root, workload)).map((entry) =>
     corpusRun(root, join(workload, entry), indexRow(index, workload, entry)),
   );
-  const defects = listFolder(join(root, "defects"))
+  const defects = listIfPresent(join(root, "defects"))
     .filter((entry) => entry.startsWith(`${workload}--`))
     .map((entry) => corpusRun(root, join("defects", entry), metaArguments(join(root, "defects", entry))));
   return [...numbered, ...defects].filter(({ directory }) =>
@@ -42,8 +43,8 @@ function runsIn(root: string, workload: string): readonly CorpusRun[] {
   );
 }
 
-function listFolder(directory: string): readonly string[] {
-  return existsSync(directory) ? readdirSync(directory).sort() : [];
+function listIfPresent(directory: string): readonly string[] {
+  return existsSync(directory) ? listFolder(directory).sort() : [];
 }
 
 /** Returns a run's row in INDEX.md, which contains its command line. */

@@ -1,6 +1,7 @@
 /** The checkers can be audited one folder at a time: no folder of `src` depends on itself through others. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 
 const SOURCE = join(import.meta.dirname, "../src");
@@ -11,7 +12,7 @@ type ImportGraph = ReadonlyMap<string, ReadonlySet<string>>;
 function readImportGraph(folder: string): ImportGraph {
   const topLevelEntry = (path: string): string => path.split(sep)[0] ?? path;
   const graph = new Map<string, Set<string>>();
-  for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+  for (const path of listFolder(folder, { recursive: true })) {
     if (!path.endsWith(".ts") || path.endsWith(".test.ts")) continue;
     const importer = topLevelEntry(path);
     const imported = graph.get(importer) ?? new Set<string>();
@@ -32,9 +33,7 @@ function findEntriesOnCycles(graph: ImportGraph): readonly string[] {
   });
 }
 
-const FOLDERS = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter(
-  (path) => !path.endsWith(".ts"),
-);
+const FOLDERS = listFolder(SOURCE, { recursive: true }).filter((path) => !path.endsWith(".ts"));
 
 test.each([".", ...FOLDERS])("the files and folders in src/%s have no import cycles", (folder) => {
   expect(findEntriesOnCycles(readImportGraph(join(SOURCE, folder)))).toEqual([]);

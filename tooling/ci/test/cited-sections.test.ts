@@ -2,8 +2,9 @@
  * Comments cite docs/internals/MAELSTROM.md by section, as in `MAELSTROM.md 10.7 and 14.2`. Those sections
  * must exist.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 
 const root = resolve(import.meta.dirname, "../../..");
@@ -32,14 +33,14 @@ function findCitations(source: string): readonly string[] {
 }
 
 const sources = ["packages", "tooling"].flatMap((group) =>
-  readdirSync(join(root, group)).flatMap((name) =>
+  listFolder(join(root, group)).flatMap((name) =>
     ["src", "test", "bench", "scripts"].flatMap((folder) => listSourceFiles(join(group, name, folder))),
   ),
 );
 
 function listSourceFiles(folder: string): readonly string[] {
   try {
-    return readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+    return listFolder(join(root, folder), { recursive: true })
       .filter((name) => /\.m?[jt]s$/.test(name))
       .map((name) => join(folder, name));
   } catch {

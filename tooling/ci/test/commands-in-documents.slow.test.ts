@@ -1,6 +1,7 @@
 /** The commands in the docs, except those of the pages that use the real clock. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { documents, root } from "./documents.ts";
 import { checkPage, createReadersProject, pages, REGISTRY_COMMAND, testPages } from "./run-pages.ts";
@@ -26,7 +27,7 @@ test("a wrong example fails, although its page shows no output", async () => {
 
 test("install and pnpm commands name packages and scripts that exist", () => {
   const manifests = ["packages", "tooling"].flatMap((group) =>
-    readdirSync(join(root, group)).map((name) => join(group, name, "package.json")),
+    listFolder(join(root, group)).map((name) => join(group, name, "package.json")),
   );
   // The docs may install our own packages, and tools that we depend on.
   const names = manifests.flatMap((path): string[] => {

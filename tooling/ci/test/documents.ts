@@ -1,6 +1,7 @@
 /** The Markdown pages that the documentation tests check, and that the site shows. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 
 export const root: string = resolve(import.meta.dirname, "../../..");
 
@@ -10,12 +11,12 @@ export interface Document {
 }
 
 const listPages = (folder: string): readonly string[] =>
-  readdirSync(join(root, folder))
+  listFolder(join(root, folder))
     .filter((name) => name.endsWith(".md"))
     .map((name) => join(folder, name));
 
 const listReadmes = (folder: string): readonly string[] =>
-  readdirSync(join(root, folder))
+  listFolder(join(root, folder))
     .map((name) => join(folder, name, "README.md"))
     .filter((path) => existsSync(join(root, path)));
 

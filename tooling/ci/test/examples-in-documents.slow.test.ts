@@ -1,15 +1,8 @@
 /** Type-checks the TypeScript examples in the docs, and in the libraries' doc comments. */
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
 import { documents, root } from "./documents.ts";
@@ -23,8 +16,7 @@ function linkDependencies(): void {
   const scope = join(scratch, "node_modules/@gossip-glomers");
   mkdirSync(scope, { recursive: true });
   for (const group of ["packages", "tooling"]) {
-    for (const name of readdirSync(join(root, group)))
-      symlinkSync(join(root, group, name), join(scope, name));
+    for (const name of listFolder(join(root, group))) symlinkSync(join(root, group, name), join(scope, name));
   }
   symlinkSync(join(root, "tooling/glomers"), join(scratch, "node_modules/glomers"));
   const ciModules = join(root, "tooling/ci/node_modules");
@@ -69,7 +61,7 @@ const DOC_EXAMPLE = /\* @example\n(.*?)\*\/\s*(?:export declare (?:class|const|f
 /** Lists the examples in a library's built declarations, which are what an editor shows. */
 function listDocExamples(library: string): { readonly name: string; readonly source: string }[] {
   const dist = join(root, "packages", library, "dist");
-  const files = readdirSync(dist, { recursive: true, encoding: "utf8" });
+  const files = listFolder(dist, { recursive: true });
   const declarations = files.filter((file) => file.endsWith(".d.ts"));
   const text = declarations.map((file) => readFileSync(join(dist, file), "utf8")).join("\n");
   return [...text.matchAll(DOC_EXAMPLE)].map(([, comment = "", name = ""]) => {

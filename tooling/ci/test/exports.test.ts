@@ -1,6 +1,7 @@
 /** An editor reaches a package's sources by a condition in its `exports`, which no tarball may have. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
 
@@ -17,7 +18,7 @@ interface Workspace {
 
 // `glomers` is assembled from the builds of the others, and has no sources.
 const workspaces: readonly Workspace[] = ["packages", "tooling"]
-  .flatMap((group) => readdirSync(join(root, group)).map((name) => join(group, name)))
+  .flatMap((group) => listFolder(join(root, group)).map((name) => join(group, name)))
   .filter((folder) => existsSync(join(root, folder, "src")))
   .map((folder) => ({ folder, ...JSON.parse(readFileSync(join(root, folder, "package.json"), "utf8")) }));
 

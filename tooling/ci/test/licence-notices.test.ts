@@ -1,14 +1,15 @@
 /** The built scripts and pages carry the licences of the packages that are bundled into them. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
 
 const dist = join(root, "tooling/glomers/dist");
 
 test("the command line has the licence of its argument parser", () => {
-  const scripts = readdirSync(dist).filter((name) => name.endsWith(".js"));
+  const scripts = listFolder(dist).filter((name) => name.endsWith(".js"));
   const hasNotice = (name: string): boolean =>
     /^commander:\n\n.*MIT License/m.test(readFileSync(join(dist, name), "utf8"));
   expect(scripts.some(hasNotice)).toBe(true);
@@ -20,7 +21,7 @@ test("TypeScript's compiler has its licence", () => {
 });
 
 test("the command line has the fonts of its pages, which carry their licence", () => {
-  const scripts = readdirSync(dist).filter((name) => name.endsWith(".js"));
+  const scripts = listFolder(dist).filter((name) => name.endsWith(".js"));
   const hasFonts = (name: string): boolean =>
     readFileSync(join(dist, name), "utf8").includes("@font-face{font-family:Inter;");
   expect(scripts.some(hasFonts)).toBe(true);

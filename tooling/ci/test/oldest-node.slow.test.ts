@@ -1,6 +1,7 @@
 /** Everything names the same oldest Node. `.ci/old-nodes` runs the bins on real old Nodes; here the version is faked. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { runProgram } from "./run-program.ts";
 
@@ -21,7 +22,7 @@ function runOn(version: string, name: string, ...args: string[]) {
 
 test("every package asks for the root's Node", () => {
   const paths = ["packages", "tooling"].flatMap((parent) =>
-    readdirSync(join(root, parent)).map((name) => join(parent, name, "package.json")),
+    listFolder(join(root, parent)).map((name) => join(parent, name, "package.json")),
   );
   for (const path of paths.filter((candidate) => existsSync(join(root, candidate)))) {
     const manifest = JSON.parse(read(path));

@@ -1,6 +1,7 @@
 /** No release of a toolchain, and no new image of GitHub's, may decide whether a commit passes or is published. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { root } from "./documents.ts";
@@ -22,7 +23,7 @@ const EXACT_VERSION = /^\d+(\.\d+){2,}$/;
 
 const readText = (path: string): string => readFileSync(join(root, path), "utf8");
 const listFiles = (folder: string): string[] =>
-  readdirSync(join(root, folder)).map((name) => `${folder}/${name}`);
+  listFolder(join(root, folder)).map((name) => `${folder}/${name}`);
 
 const workflows = listFiles(".github/workflows").filter((path) => !path.endsWith("/newest.yml"));
 const jobs = workflows.flatMap((path) =>

@@ -1,15 +1,16 @@
 /** The tests of released behaviour are filed by subject, so only their first lines say since when they hold. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
 
 const FIRST_LINE = /^\/\/ Holds since release [0-9a-f]{7,}\.\n/;
 
 function listReleasedTests(group: string): string[] {
-  const folders = readdirSync(join(root, group)).map((name) => join(root, group, name, "test/released"));
+  const folders = listFolder(join(root, group)).map((name) => join(root, group, name, "test/released"));
   return folders.filter(existsSync).flatMap((folder) => {
-    const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
+    const files = listFolder(folder, { recursive: true });
     return files.filter((file) => file.endsWith(".test.ts")).map((file) => join(folder, file));
   });
 }

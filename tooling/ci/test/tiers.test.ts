@@ -1,16 +1,17 @@
 /** A test's file name says its tier, and only a script of its package runs that tier. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
 
 const workspaces = ["packages", "tooling"].flatMap((group) =>
-  readdirSync(join(root, group)).map((name) => join(group, name)),
+  listFolder(join(root, group)).map((name) => join(group, name)),
 );
 
 function hasTests(workspace: string, tier: string): boolean {
   const folders = ["src", "test"].map((name) => join(root, workspace, name)).filter(existsSync);
-  const files = folders.flatMap((folder) => readdirSync(folder, { recursive: true, encoding: "utf8" }));
+  const files = folders.flatMap((folder) => listFolder(folder, { recursive: true }));
   return files.some((file) => file.endsWith(`.${tier}.test.ts`));
 }
 

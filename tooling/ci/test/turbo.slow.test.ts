@@ -3,9 +3,10 @@
  * nothing.
  */
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, join, matchesGlob, resolve } from "node:path";
 import { listSolutions } from "@gossip-glomers/config/published";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { ViteUserConfig } from "vitest/config";
 import { listReachedFiles } from "./reached-files.ts";
@@ -22,6 +23,7 @@ interface Task {
   readonly outputs: readonly string[] | null;
   readonly excludedOutputs: readonly string[] | null;
   readonly dependencies: readonly string[];
+  readonly resolvedTaskDefinition: { readonly inputs: readonly string[] };
 }
 
 interface Plan {
@@ -73,6 +75,15 @@ test("a build's inputs include its configuration, and exclude tests and docs", (
   }
 });
 
+// An explicit glob also matches ignored files. `.ci/run` could then not reuse the results of `.ci/bare-machine`.
+test("a task that hashes a whole folder excludes Finder's files", () => {
+  for (const { taskId, resolvedTaskDefinition } of tasks) {
+    const globs = resolvedTaskDefinition.inputs;
+    const hashesFolder = globs.some((glob) => !glob.startsWith("!") && glob.endsWith("*"));
+    if (hashesFolder) expect(globs, taskId).toContain("!../../**/.DS_Store");
+  }
+});
+
 test("an edit of a README repeats no build", () => {
   for (const task of tasks.filter(({ task }) => task === "build")) {
     const readmes = [...collectHashedFiles(task)].filter((file) => basename(file) === "README.md");
@@ -82,10 +93,11 @@ test("an edit of a README repeats no build", () => {
 
 /** Lists the modules of `config` that nothing in `packages/` uses. */
 function listToolingHelpers(): string[] {
-  // The preset names its setup file by a URL, and does not import it.
+  // The preset names its setup files by URL, and does not import them.
   const entries = [
     ...tracked.filter((file) => file.startsWith("packages/")),
     "tooling/config/vitest.setup.ts",
+    "tooling/config/vitest.global-setup.ts",
   ];
   const used = listReachedFiles(entries, { root, tracked, readsData: false });
   return tracked.filter((file) => matchesGlob(file, "tooling/config/**/*.ts") && !used.includes(file));
@@ -155,7 +167,7 @@ function listJudgeSources(): string[] {
 }
 
 test("every package of packages/ that has a bin is run on Maelstrom", () => {
-  const withBins = readdirSync(join(root, "packages")).filter((name) =>
+  const withBins = listFolder(join(root, "packages")).filter((name) =>
     existsSync(join(root, "packages", name, "src/bin.ts")),
   );
   expect(solutions).toEqual(withBins);

@@ -1,6 +1,7 @@
 /** Somebody who keeps only `tooling/config` of the tooling can still release all of `packages/`. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { describe, expect, test } from "vitest";
 import { root } from "./documents.ts";
 
@@ -14,7 +15,7 @@ interface Manifest {
 const readText = (path: string): string => readFileSync(join(root, path), "utf8");
 const readManifest = (folder: string): Manifest => JSON.parse(readText(`${folder}/package.json`));
 
-const packageFolders = readdirSync(join(root, "packages")).map((name) => `packages/${name}`);
+const packageFolders = listFolder(join(root, "packages")).map((name) => `packages/${name}`);
 const keptFolders = [...packageFolders, "tooling/config"];
 const keptNames = keptFolders.map((folder) => readManifest(folder).name);
 

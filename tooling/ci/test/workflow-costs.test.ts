@@ -1,6 +1,7 @@
 /** A private copy of this repository pays for each minute on GitHub's runners, and ten times as much on macOS. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { root } from "./documents.ts";
@@ -15,7 +16,7 @@ interface Job {
 /** Lists the jobs of all workflows that the event triggers. */
 function listJobs(event: string): readonly (Job & { readonly id: string })[] {
   const folder = join(root, ".github/workflows");
-  return readdirSync(folder).flatMap((file) => {
+  return listFolder(folder).flatMap((file) => {
     const { on, jobs } = parse(readFileSync(join(folder, file), "utf8"));
     if (!(event in on)) return [];
     return Object.entries<Job>(jobs).map(([name, job]) => ({ ...job, id: `${file} ${name}` }));

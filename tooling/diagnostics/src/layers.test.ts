@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listLayerViolations } from "@gossip-glomers/config/layers";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, it } from "vitest";
 
 /** The entries of this folder, from the lowest layer to the highest. */
@@ -45,7 +46,7 @@ it("no file imports from a higher layer", () => {
 });
 
 it("only the constructors of steps give words to a message", () => {
-  const files = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" });
+  const files = listFolder(import.meta.dirname, { recursive: true });
   const sources = files.filter((file) => /(?<!\.test)\.ts$/.test(file));
   const citing = sources.filter((file) =>
     /\bcite\(/.test(readFileSync(join(import.meta.dirname, file), "utf8")),

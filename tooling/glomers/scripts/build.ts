@@ -8,8 +8,9 @@
  *
  * `glomers` does not depend on our other packages, so they are bundled, with common code in shared chunks.
  */
-import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
 import { bin } from "@gossip-glomers/config/tsup";
 import { build } from "tsup";
 import glomersManifest from "../package.json" with { type: "json" };
@@ -61,7 +62,7 @@ cpSync(join(import.meta.dirname, "../../../glomers.json"), "dist/glomers.json");
 const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
 // The task `manuals` may be rewriting the workbench's manuals now, so this build gets its own from the source.
 const isManual = (path: string): boolean => /\/library\/vendor\/.*\.md$/.test(path);
-cpSync(workbench, "dist", { recursive: true, filter: (path) => !isManual(path) });
+copyFolder(workbench, "dist", (path) => !isManual(path));
 copyTypes(workbench, "dist");
 for (const { folder, outputPath } of libraries) copyTypes(join(folder, "dist"), `dist/${outputPath}`);
 acceptServersOfProtocol("dist/simulate/api.d.ts");
@@ -84,7 +85,7 @@ function acceptServersOfProtocol(file: string): void {
 
 /** Copies declaration files, and rewrites their imports of our packages to those of `glomers`. */
 function copyTypes(from: string, to: string): void {
-  for (const file of readdirSync(from, { recursive: true, encoding: "utf8" })) {
+  for (const file of listFolder(from, { recursive: true })) {
     // The projects of `glomers new --library` import the packages by their own names.
     if (!file.endsWith(".d.ts") || file.startsWith("templates/")) continue;
     const text = readFileSync(join(from, file), "utf8");

@@ -6,8 +6,9 @@
  * The runs come from test/corpus, and from the folder `GLOMERS_CORPUS` if it is set. src/edn/corpus.test.ts
  * checks that they are also printed unchanged.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { describe, expect, test } from "vitest";
 import { type Datum, type DatumRecord, EdnList, isRecord, isVector, Tagged } from "../src/datum.ts";
 import { printEdn } from "../src/edn/print.ts";
@@ -79,7 +80,7 @@ const journals = runs.filter(([, directory]) => existsSync(join(directory, "net-
 describe("a journal", () => {
   test.each(journals)("of %s has no gaps, and as many events as results.edn counts", (_, directory) => {
     const folder = join(directory, "net-journal");
-    const events = readdirSync(folder).flatMap((name) => parseStripe(readFileSync(join(folder, name))));
+    const events = listFolder(folder).flatMap((name) => parseStripe(readFileSync(join(folder, name))));
     const numbers = events.map(({ sequence }) => sequence).sort((a, b) => a - b);
     expect(numbers).toEqual(numbers.map((_, index) => index + (numbers[0] ?? 0)));
     const results = join(directory, "results.edn");

@@ -2,9 +2,10 @@
  * Reads the files that the page embeds. The solutions are those of the packages, and the templates those of
  * `glomers new`, so that the page agrees with both. `turbo.json` lists these files as inputs of the build.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, extname, join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { PARTS } from "@gossip-glomers/engine/data";
 import { workloadContracts } from "@gossip-glomers/protocol";
 
@@ -78,7 +79,7 @@ function readRequestFields(): Record<string, Record<string, string>> {
 /** Returns the text of each file, by its name without the extension. */
 function readDirectory(directory: string): Record<string, string> {
   const texts: Record<string, string> = {};
-  for (const file of readdirSync(directory)) {
+  for (const file of listFolder(directory)) {
     texts[basename(file, extname(file))] = readFileSync(join(directory, file), "utf8");
   }
   return texts;

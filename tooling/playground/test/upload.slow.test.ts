@@ -1,9 +1,10 @@
 /** The page must check an uploaded run exactly as `glomers check` does. */
 
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
@@ -19,12 +20,12 @@ import { browserTest, openIsolatedPage, openPage, PAGE_URL, servePage, waitForSt
 const CORPUS = join(import.meta.dirname, "../../workbench/test/corpus");
 
 const runs = ["broadcast", "txn-rw-register", "unique-ids"].map((workload) => {
-  const [run = ""] = readdirSync(join(CORPUS, workload)).sort();
+  const [run = ""] = listFolder(join(CORPUS, workload)).sort();
   return `${workload}/${run}`;
 });
 
 function readRunFiles(run: string): { readonly [path: string]: Uint8Array } {
-  const names = readdirSync(join(CORPUS, run), { recursive: true, encoding: "utf8" });
+  const names = listFolder(join(CORPUS, run), { recursive: true });
   const files = names.filter((name) => disk.isFile(join(CORPUS, run, name)));
   return Object.fromEntries(
     files.map((name) => [`store/${run}/${name}`, new Uint8Array(readFileSync(join(CORPUS, run, name)))]),

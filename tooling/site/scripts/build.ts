@@ -1,6 +1,7 @@
 /** Builds what GitHub Pages serves: the playground as `dist/index.html`, and the manual in `dist/manual`. */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
 import { build } from "vitepress";
 import { root } from "../../ci/test/documents.ts";
 import { writeApi } from "./api.ts";
@@ -9,15 +10,9 @@ import { pages } from "./pages.ts";
 
 for (const folder of ["pages", "dist"]) rmSync(folder, { recursive: true, force: true });
 
-const pictureFolders = [
-  "docs",
-  ...readdirSync(join(root, "packages")).map((name) => `packages/${name}/docs`),
-];
+const pictureFolders = ["docs", ...listFolder(join(root, "packages")).map((name) => `packages/${name}/docs`)];
 for (const folder of pictureFolders.filter((path) => existsSync(join(root, path)))) {
-  cpSync(join(root, folder), join("pages", folder), {
-    recursive: true,
-    filter: (path) => !path.endsWith(".md"),
-  });
+  copyFolder(join(root, folder), join("pages", folder), (path) => !path.endsWith(".md"));
 }
 for (const { path, text } of pages) {
   mkdirSync(join("pages", dirname(path)), { recursive: true });

@@ -2,12 +2,13 @@
  * Checks the built pages. The tests of the documents cover the Markdown as GitHub shows it, but not the menus, the
  * front page or the API, and VitePress checks no anchors.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 
 export function listDeadLinks(folder: string): readonly string[] {
   const pages = new Map<string, string>();
-  for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+  for (const path of listFolder(folder, { recursive: true })) {
     if (path.endsWith(".html")) pages.set(path, readFileSync(join(folder, path), "utf8"));
   }
   const deadLinks: string[] = [];

@@ -7,11 +7,12 @@
  * Python, and four stores that fail only under machine faults.
  */
 import { execFile } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -62,7 +63,7 @@ function print(name: string, figures: readonly (number | string)[]): void {
 
 const found: (readonly number[])[] = [];
 print("", COLUMNS);
-for (const file of readdirSync(variants)) {
+for (const file of listFolder(variants)) {
   const name = file.replace(".mjs", "");
   if (name === "bugs" || !file.includes(filter)) continue;
   const { options } = await import(join(variants, file));

@@ -1,6 +1,7 @@
 /** Copies our libraries into `dist/templates`, so that `glomers new --library` needs no registry. */
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
 
 const SOURCE_MAP_COMMENT = /^\/\/# sourceMappingURL=.*$/m;
 
@@ -13,11 +14,11 @@ for (const library of ["protocol", "kv-client"]) {
     readFileSync(join(source, "package.json"), "utf8"),
   );
   // Source maps would double the size, and the manuals are left to `copy-manuals.ts`.
-  const options = { recursive: true, filter: (path: string) => !/\.(map|md)$/.test(path) };
+  const isWanted = (path: string): boolean => !/\.(map|md)$/.test(path);
   for (const file of files) {
-    if (existsSync(join(source, file))) cpSync(join(source, file), join(target, file), options);
+    if (existsSync(join(source, file))) copyFolder(join(source, file), join(target, file), isWanted);
   }
-  for (const file of readdirSync(target, { recursive: true, encoding: "utf8" })) {
+  for (const file of listFolder(target, { recursive: true })) {
     if (!/\.[jt]s$/.test(file)) continue;
     const path = join(target, file);
     writeFileSync(path, readFileSync(path, "utf8").replace(SOURCE_MAP_COMMENT, ""));

@@ -4,9 +4,10 @@
  * A build ends with this script, but neither hashes nor caches the manuals, so an edit of a README repeats no
  * build. They belong to the task `manuals`, which runs the script again.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { relink } from "@gossip-glomers/config/relink";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 
 const VENDOR = "dist/templates/library/vendor";
 const PACKAGES = "node_modules/@gossip-glomers";
@@ -31,7 +32,7 @@ function listManuals(library: string): string[] {
 function listFiles(path: string): string[] {
   if (!existsSync(path)) return [];
   if (!statSync(path).isDirectory()) return [path];
-  return readdirSync(path, { recursive: true, encoding: "utf8" }).map((file) => join(path, file));
+  return listFolder(path, { recursive: true }).map((file) => join(path, file));
 }
 
 /** @param path - relative to the repository's root */

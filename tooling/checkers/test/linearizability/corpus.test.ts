@@ -1,6 +1,7 @@
 /** Checks logs whose verdicts are known: a sample of ours, and in the full corpus those of Porcupine's tests. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkLinearizableByKey } from "../../src/maelstrom/lin-kv.ts";
@@ -11,7 +12,7 @@ const folders = [SAMPLE, CORPUS].filter((root) => root !== "").map((root) => joi
 
 describe.each(folders)("the register logs in %s", (folder) => {
   const index = readFileSync(join(folder, "INDEX.md"), "utf8");
-  const logs = readdirSync(folder).filter((file) => file.endsWith(".log"));
+  const logs = listFolder(folder).filter((file) => file.endsWith(".log"));
 
   test.each(logs)("%s has its known verdict under both kinds", (file) => {
     const isLinearizable = index.includes(`| ${file} | yes |`);

@@ -1,7 +1,8 @@
 /** The pages of a package, as its tarball has them: with links that work there, and written for npm. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { relink } from "../../relink.ts";
+import { listFolder } from "../../stray-files.ts";
 import type { Manifest } from "./published.ts";
 
 export interface Edit {
@@ -23,7 +24,7 @@ export function relinkPages(
   const hasFile = (path: string): boolean => packed.some((entry) => `${path}/`.startsWith(`${entry}/`));
   const baseUrl = repository?.url.replace(/^git\+(.*)\.git$/, "$1/blob/main");
 
-  const docs = files.includes("docs") ? readdirSync(join(folder, "docs")) : [];
+  const docs = files.includes("docs") ? listFolder(join(folder, "docs")) : [];
   const pages = ["README.md", ...docs.filter(isPage).map((name) => join("docs", name))];
   return pages.flatMap((file) => {
     const before = readFileSync(join(folder, file), "utf8");

@@ -1,6 +1,7 @@
 /** The packages of the workspace that are published, as their manifests describe them. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "../../stray-files.ts";
 
 type Exports = Readonly<Record<string, string | { readonly default: string }>>;
 
@@ -23,7 +24,7 @@ export interface Manifest {
 /** Every package below `packages/` and `tooling/` that is not private. */
 export function publishedPackages(root: string): readonly { manifest: Manifest; folder: string }[] {
   return ["packages", "tooling"]
-    .flatMap((group) => readdirSync(join(root, group)).map((name) => join(root, group, name)))
+    .flatMap((group) => listFolder(join(root, group)).map((name) => join(root, group, name)))
     .filter((folder) => existsSync(join(folder, "package.json")))
     .map((folder) => ({ folder, manifest: readManifest(join(folder, "package.json")) }))
     .filter(({ manifest }) => manifest.private !== true);

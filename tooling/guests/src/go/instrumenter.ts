@@ -58,7 +58,10 @@ export function createInstrumenter(notify: (text: string) => void): Instrumenter
 }
 
 function readSources(folder: string): Sources {
-  const names = readdirSync(join(SOURCE_FOLDER, folder)).sort();
+  // Go ignores a hidden file such as `._hooks.go`, but would compile it once `placeSources` has added a prefix.
+  const names = readdirSync(join(SOURCE_FOLDER, folder))
+    .filter((name) => !name.startsWith("."))
+    .sort();
   return names.map((name) => [name, readFileSync(join(SOURCE_FOLDER, folder, name), "utf8")]);
 }
 

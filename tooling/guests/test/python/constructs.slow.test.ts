@@ -1,13 +1,13 @@
 /** The rewriting of syntax trees keeps the meaning of the language. The plain interpreter is the oracle. */
 import { spawnSync } from "node:child_process";
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { Recorder } from "../../src/record/recorder.ts";
 import { loadJudged, readFixture } from "./record-python.ts";
 import { describeOnPythons, load } from "./run-python.ts";
 
-const NAMES = readdirSync(join(import.meta.dirname, "fixtures/constructs"));
+const NAMES = listFolder(join(import.meta.dirname, "fixtures/constructs"));
 const FILES = Object.fromEntries(NAMES.map((name) => [name, readFixture(`constructs/${name}`)]));
 
 describeOnPythons("a rewritten program", (createProgram) => {

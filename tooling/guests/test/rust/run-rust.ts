@@ -1,9 +1,10 @@
 /** Builds the programs in `fixtures`, and runs them in this thread. */
 import { execFile } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { canTest } from "@gossip-glomers/config/languages";
+import { copyFolder } from "@gossip-glomers/config/stray-files";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { onTestFinished } from "vitest";
 import { readSource } from "../../src/files.ts";
@@ -41,7 +42,7 @@ async function prepareTools(folder: string): Promise<{ shim: string; hookFlags: 
 
 /** Compiles `fixtures/NAME/main.rs` in an empty folder. */
 export async function compileFixture(name: string, root: string): Promise<RustProgram> {
-  cpSync(join(FIXTURES, name), root, { recursive: true });
+  copyFolder(join(FIXTURES, name), root);
   const { shim, hookFlags } = await prepareTools(root);
   await execute("rustc", ["main.rs", "--edition=2021", "-g", "--cap-lints=allow", ...hookFlags], root);
   return describeFixture(join(root, "main"), root, shim);
@@ -49,7 +50,7 @@ export async function compileFixture(name: string, root: string): Promise<RustPr
 
 /** Builds `fixtures/crates` in an empty folder, with Debian's crates if it has tokio. */
 export async function buildCrates(folder: string): Promise<RustProgram> {
-  cpSync(FIXTURES, folder, { recursive: true });
+  copyFolder(FIXTURES, folder);
   const root = join(folder, "crates");
   if (existsSync(DEBIAN_CRATES) && readdirSync(DEBIAN_CRATES).some((crate) => crate.startsWith("tokio-"))) {
     mkdirSync(join(root, ".cargo"));

@@ -2,8 +2,9 @@
  * Round-trips the EDN files that Maelstrom wrote: reading and printing each must give the same text. The
  * files come from test/corpus, and from the folder `GLOMERS_CORPUS` if it is set.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { describe, expect, test } from "vitest";
 import { prettyEdn, printEdn } from "./print.ts";
 import { readEdn } from "./read.ts";
@@ -14,7 +15,7 @@ const CORPUS = process.env.GLOMERS_CORPUS ?? "";
 
 function findFiles(root: string, name: string): readonly string[] {
   if (!existsSync(root)) return [];
-  return readdirSync(root, { recursive: true, encoding: "utf8" })
+  return listFolder(root, { recursive: true })
     .filter((path) => path.endsWith(`/${name}`))
     .sort()
     .map((path) => join(root, path));

@@ -55,7 +55,10 @@ export function readJournal(
 
 function mergeStripes(directory: string, files: Files): readonly JournalEvent[] | null {
   const folder = joinPath(directory, "net-journal");
-  const names = (files.list(folder) ?? []).filter((name) => name.endsWith(".fressian"));
+  // Skip hidden files, because an archive made on macOS has `._0.fressian` next to `0.fressian`.
+  const names = (files.list(folder) ?? []).filter(
+    (name) => name.endsWith(".fressian") && !name.startsWith("."),
+  );
   if (names.length === 0) return null;
   const messages: MessagesById = new Map();
   const events = names.flatMap((name) => readStripe(joinPath(folder, name), messages, files));

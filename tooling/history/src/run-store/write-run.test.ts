@@ -159,7 +159,7 @@ describe("the store of a run", () => {
     const command = `ulimit -n 256 && exec "${process.execPath}" "${program}" "${root}" 300`;
     const { stderr } = spawnSync("/bin/sh", ["-c", command], { encoding: "utf8" });
     expect(stderr).toMatch(/n\d+\.log cannot be created: EMFILE.*no more files open.*fewer nodes/);
-    expect(stderr).not.toContain("folder");
+    expect(stderr).not.toContain("choose a folder");
   });
 
   test("reports a folder that is in the way of a link", () => {

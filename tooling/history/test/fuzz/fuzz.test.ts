@@ -5,17 +5,10 @@
  * To try more and different inputs:
  * `FUZZ_CASES=1000000 FC_SEED=7 GLOMERS_CORPUS=… npx vitest run test/fuzz --testTimeout=0`.
  */
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { type Datum, EdnList, isRecord, isVector, Tagged } from "../../src/datum.ts";
 import { printEdn } from "../../src/edn/print.ts";
@@ -156,7 +149,7 @@ test("damaged files of a run throw only StoreError", () => {
 });
 
 function listFiles(folder: string): readonly string[] {
-  return existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
+  return existsSync(folder) ? listFolder(folder).map((name) => join(folder, name)) : [];
 }
 
 function readLines(path: string): readonly string[] {

@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
 import { getSolution, getStarterCode, isSolution, isStarterCode } from "./sources.ts";
 import { CHALLENGE_STARTS, getPart, getStep, STEPS } from "./steps.ts";
@@ -22,6 +23,6 @@ test("the previous solution with its header, which earlier releases have saved, 
 });
 
 test("only the first step of each challenge has a starter file", () => {
-  const files = readdirSync(new URL("../../starters", import.meta.url));
+  const files = listFolder(new URL("../../starters", import.meta.url));
   expect(files.toSorted()).toEqual(CHALLENGE_STARTS.map(({ id }) => `${id}.ts`));
 });

@@ -10,8 +10,11 @@ const FILE_NAME = "build-id.txt";
 
 const ID_DIGITS = 12;
 
-/** Later tasks of the build write the manuals and the playground, and Python writes its cache at any time. */
-const OMITTED_PATHS = /\.md$|^playground\.html\.br$|(^|\/)__pycache__\//;
+/**
+ * Later tasks of the build write the manuals and the playground. Python's cache and Finder's hidden files may
+ * appear at any time.
+ */
+const OMITTED_PATHS = /\.md$|^playground\.html\.br$|(^|\/)(__pycache__\/|\.)/;
 
 /** Hashes a bundle once, at the end of its build, so that no command has to. */
 export function writeBuildId(folder: string): void {

@@ -1,5 +1,5 @@
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import type { FilePart, Project } from "./project.ts";
@@ -31,10 +31,19 @@ export function writeProject(
       if (text.startsWith("#!")) chmodSync(file, 0o755);
     }
     for (const [path, template] of project.folders) {
-      cpSync(join(templates, template), join(root, path), { recursive: true, force: false });
+      cpSync(join(templates, template), join(root, path), {
+        recursive: true,
+        force: false,
+        filter: isTemplateFile,
+      });
     }
   } catch (error) {
     if (error instanceof OptionError || !(error instanceof Error)) throw error;
     throw new OptionError(`${folder} cannot be created: ${error.message}`);
   }
+}
+
+/** Finder and editors may have left hidden files and backups among the installed templates. */
+function isTemplateFile(path: string): boolean {
+  return !/^\.|[~#]$/.test(basename(path));
 }

@@ -6,8 +6,9 @@
  *
  * `CLAIM_SEEDS=20` runs each node with that many seeds.
  */
-import { readdirSync } from "node:fs";
+
 import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { workloadNames } from "@gossip-glomers/engine/data";
@@ -75,7 +76,7 @@ function verifyCulprits(findings: readonly Finding[], full: Run): readonly strin
   return innocent.map(({ sentence }) => `Innocent request: ${sentence}`);
 }
 
-test.each(readdirSync(STORIES))("all claims hold about the recorded run %s", (name) => {
+test.each(listFolder(STORIES))("all claims hold about the recorded run %s", (name) => {
   const { header, events } = readTrace(join(STORIES, name));
   verifyReducedRun(header.workload, events);
 });

@@ -4,7 +4,6 @@
  */
 import {
   chmodSync,
-  cpSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -15,6 +14,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { copyFolder } from "@gossip-glomers/config/stray-files";
 import type { TestProject } from "vitest/node";
 
 declare module "vitest" {
@@ -27,9 +27,9 @@ declare module "vitest" {
 export function setup(project: TestProject): () => void {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "glomers-test-")));
   const fixturesFolder = join(folder, "test/fixtures");
-  cpSync(join(import.meta.dirname, "../fixtures"), fixturesFolder, { recursive: true });
+  copyFolder(join(import.meta.dirname, "../fixtures"), fixturesFolder);
   makeScriptsExecutable(fixturesFolder);
-  cpSync(join(import.meta.dirname, "../variants"), join(folder, "test/variants"), { recursive: true });
+  copyFolder(join(import.meta.dirname, "../variants"), join(folder, "test/variants"));
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
   symlinkSync(join(import.meta.dirname, "../../node_modules"), join(folder, "node_modules"));
   project.provide("fixturesFolder", fixturesFolder);

@@ -1,0 +1,11 @@
+/** Copies the files that the CLI reads at run time into `dist`. */
+import { copyFileSync } from "node:fs";
+import { copyFolder } from "@gossip-glomers/config/stray-files";
+
+const GUESTS = "node_modules/@gossip-glomers/guests/dist";
+
+copyFolder("templates", "dist/templates");
+copyFolder(`${GUESTS}/go/instrumenter`, "dist/instrumenter");
+copyFolder(`${GUESTS}/python/runner`, "dist/runner");
+copyFolder(`${GUESTS}/rust/shim`, "dist/shim");
+copyFileSync("src/program/find/config/glomers.schema.json", "dist/glomers.schema.json");
