@@ -11,5 +11,5 @@ export {
   signalGroup,
 } from "./host/process/process-groups.ts";
 export { ProcessHost, type ProcessHostOptions } from "./host/process/process-host.ts";
-export { resolveProgram } from "./host/process/resolve-program.ts";
+export { isExecFormatError, resolveProgram } from "./host/process/resolve-program.ts";
 export { RunFolders } from "./host/process/run-folders.ts";

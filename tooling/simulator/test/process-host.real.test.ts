@@ -1,11 +1,12 @@
 /** Tests the behaviour that is specific to `ProcessHost`. The shared contract is in `host-compliance.ts`. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { chmod, mkdtemp, realpath, rename, rm, symlink, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, readFile, realpath, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import * as pipes from "../src/host/process/spawn-with-pipes.ts";
 import type { HostedNode } from "../src/index.ts";
 import { ProcessHost, type ProcessHostOptions, WallClock } from "../src/node.ts";
 import { HostHarness, isFault } from "./host-harness.ts";
@@ -138,6 +139,14 @@ describe("a failed start names its cause when", () => {
     );
   });
 
+  test("it has CRLF line endings, which the suggested command removes", async () => {
+    const bin = join(directory, "my node's script");
+    await rename(await writeScript("#!/bin/sh\r\nread answer\r\n"), bin);
+    const [, command = ""] = (await getStartError({ bin })).split("for example: ");
+    spawnSync("/bin/sh", ["-c", command]);
+    expect(await readFile(bin, "utf8")).toBe("#!/bin/sh\nread answer\n");
+  });
+
   test("it is empty", async () => {
     expect(await getStartError({ bin: await writeScript("") })).toMatch(/it is empty; build it again$/);
   });
@@ -152,6 +161,13 @@ describe("a failed start names its cause when", () => {
       /the system refuses \(E2BIG\); check its arguments/,
     );
   });
+});
+
+test("a script without a shebang line runs even if the system refuses it, as macOS does", async () => {
+  const refusal = Object.assign(new Error("spawn Unknown system error -8"), { errno: -8 });
+  vi.spyOn(pipes, "spawnWithPipes").mockRejectedValueOnce(refusal);
+  await startNode({ bin: await writeScript('exec "$@"\n'), args: [process.execPath, PUPPET_NODE] });
+  expect(started[0]?.programWarning).toContain("no shebang line");
 });
 
 describe("the program warning", () => {

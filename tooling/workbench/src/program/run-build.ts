@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { OptionError } from "@gossip-glomers/engine";
+import { isExecFormatError } from "@gossip-glomers/simulator/node";
 import type { Table } from "./cargo/crate.ts";
 import type { Build } from "./find/discovery/candidate.ts";
 
@@ -59,7 +60,14 @@ function startBuild(
   if (build === null) return spawn(command, { ...options, shell: true, cwd: directory });
   const [tool = "", ...args] = build.words;
   if (build.cargoBinary !== undefined) args.push("--message-format=json-render-diagnostics");
-  return spawn(tool, args, { ...options, cwd: resolve(directory, build.folder) });
+  const cwd = resolve(directory, build.folder);
+  try {
+    return spawn(tool, args, { ...options, cwd });
+  } catch (error) {
+    if (!isExecFormatError(error)) throw error;
+    // On macOS, only a shell can start a script without a shebang line. It does not interpret the arguments.
+    return spawn("/bin/sh", ["-c", 'exec "$0" "$@"', tool, ...args], { ...options, cwd });
+  }
 }
 
 /**

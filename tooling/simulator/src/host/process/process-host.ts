@@ -15,7 +15,7 @@ import { classifyOverlongLine, quoteLine, quotePrefix, sendOutputLine } from "..
 import { adoptGroup, killGroup, signalGroup, withMarker } from "./process-groups.ts";
 import { DEFAULT_RATE_LIMIT, type RateLimit } from "./rate-limiter.ts";
 import { type LineReader, type OutputListener, type ReadLimits, readLines } from "./read-lines.ts";
-import { createStartError, getErrorCode, resolveProgram } from "./resolve-program.ts";
+import { createStartError, getErrorCode, isExecFormatError, resolveProgram } from "./resolve-program.ts";
 import type { RunFolders } from "./run-folders.ts";
 import { type PipedProcess, spawnWithPipes } from "./spawn-with-pipes.ts";
 
@@ -91,10 +91,12 @@ export class ProcessHost implements Host {
     });
     try {
       // Like Maelstrom, use no shell. `detached` makes the child a group leader (see `process-groups.ts`).
-      const piped = await spawnWithPipes(this.#options.keepsName ? bin : path, args, {
-        cwd,
-        env: withMarker(withRustBacktrace(nodeEnv)),
-        detached: true,
+      const options = { cwd, env: withMarker(withRustBacktrace(nodeEnv)), detached: true };
+      const file = this.#options.keepsName ? bin : path;
+      const piped = await spawnWithPipes(file, args, options).catch((error: unknown) => {
+        // On Linux, a script without a shebang line falls back to the shell. On macOS, Node does not do that.
+        if (programWarning === null || !isExecFormatError(error)) throw error;
+        return spawnWithPipes("/bin/sh", [file, ...args], options);
       });
       return { piped, programWarning };
     } catch (error) {

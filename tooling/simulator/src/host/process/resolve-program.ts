@@ -4,7 +4,9 @@
  */
 import { constants } from "node:fs";
 import { access, open, realpath, stat } from "node:fs/promises";
+import { constants as osConstants } from "node:os";
 import { extname } from "node:path";
+import { shellQuote } from "@gossip-glomers/history";
 
 /** A program that can be started. */
 export interface ResolvedProgram {
@@ -66,13 +68,19 @@ export function getErrorCode(error: unknown): string {
   return String(error);
 }
 
+/** Compares the error's number, because Node 20 has no name for ENOEXEC. */
+export function isExecFormatError(error: unknown): boolean {
+  return error instanceof Error && "errno" in error && error.errno === -osConstants.errno.ENOEXEC;
+}
+
 /** @param firstLine - the shebang line, including `#!` and any carriage return */
 async function checkInterpreter(bin: string, path: string, firstLine: string): Promise<void> {
   if (firstLine.endsWith("\r")) {
+    // BSD sed requires a suffix after `-i`, and its older versions read `\r` as the letter r.
     throw createStartError(
       bin,
       "its first line has a Windows line ending (CRLF), so its interpreter is not found; " +
-        `save it with Unix line endings, for example: sed -i 's/\\r$//' ${path}`,
+        `save it with Unix line endings, for example: sed -i.old 's/[[:cntrl:]]$//' ${shellQuote(path)}`,
     );
   }
   const interpreter = firstLine.slice(2).trim().split(/\s+/)[0] ?? "";
