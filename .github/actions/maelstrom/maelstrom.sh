@@ -87,7 +87,7 @@ java_state() {
 # The folder that `glomers maelstrom install` installs into.
 cache_folder() {
   if [[ $(uname -s) == Darwin ]]; then
-    printf '%s/Library/Caches/glomers/maelstrom' "$HOME"
+    printf '%s/glomers/maelstrom' "${XDG_CACHE_HOME:-$HOME/Library/Caches}"
   else
     printf '%s/glomers/maelstrom' "${XDG_CACHE_HOME:-$HOME/.cache}"
   fi

@@ -229,7 +229,7 @@ function diskError(error: unknown, folder: string): InstallError {
     ? "about 150 MB are needed while installing and half of that afterwards: free some"
     : "make it writable for you";
   return new InstallError(
-    `${folder} cannot be written (${errorMessage(error)}); ${advice}, or have the cache elsewhere (XDG_CACHE_HOME on Linux)`,
+    `${folder} cannot be written (${errorMessage(error)}); ${advice}, or have the cache elsewhere (XDG_CACHE_HOME)`,
     error,
   );
 }

@@ -58,6 +58,15 @@ describe("locateMaelstrom, in the cache", () => {
     expect(locate({ GLOMERS_MAELSTROM: "" })).toEqual({ found: true, installation });
   });
 
+  it("prefers XDG_CACHE_HOME on macOS, but still finds an installation in ~/Library/Caches", () => {
+    const env = { XDG_CACHE_HOME: join(home, "xdg") };
+    const mac: HostEnvironment = { env, platform: "darwin", home, directory: home };
+    const older = install("Library/Caches/glomers/maelstrom/0.2.4");
+    expect(locateMaelstrom(mac)).toMatchObject({ installation: { launcher: older.launcher } });
+    const newer = install("xdg/glomers/maelstrom/0.2.4");
+    expect(locateMaelstrom(mac)).toMatchObject({ installation: { launcher: newer.launcher } });
+  });
+
   it("finds nothing if the cache is a file", () => {
     writeFileSync(join(home, ".cache"), "");
     expect(locate()).toMatchObject({ found: false, reason: "absent" });

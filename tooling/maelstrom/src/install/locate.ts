@@ -69,10 +69,10 @@ export function homeFolder(sources: readonly (() => string)[] = [homedir, () => 
 export function cacheFolder({ env, platform, home }: Omit<HostEnvironment, "directory">): string {
   if (platform === "win32")
     return win32.join(env.LOCALAPPDATA || win32.join(home, "AppData", "Local"), "glomers", "maelstrom");
-  if (platform === "darwin") return posix.join(home, "Library", "Caches", "glomers", "maelstrom");
+  const defaultCache = posix.join(home, platform === "darwin" ? "Library/Caches" : ".cache");
   // The XDG base directory specification says to ignore a relative path.
   const xdg = env.XDG_CACHE_HOME ?? "";
-  return posix.join(posix.isAbsolute(xdg) ? xdg : posix.join(home, ".cache"), "glomers", "maelstrom");
+  return posix.join(posix.isAbsolute(xdg) ? xdg : defaultCache, "glomers", "maelstrom");
 }
 
 /** Finds the installation to use. Does not verify its checksums, which would read 70 MB on every call. */
@@ -80,9 +80,13 @@ export function locateMaelstrom(host: HostEnvironment): Location {
   const named = host.env[installationVariable];
   if (named !== undefined && named !== "") return locateNamed(named, host.directory);
   const cache = cacheFolder(host);
-  for (const version of listInstalledVersions(cache)) {
-    const installation = findInstallation(join(cache, version), "cache", version);
-    if (installation !== null) return { found: true, installation };
+  // Older releases ignore XDG_CACHE_HOME on macOS, so they have installed into the default folder.
+  const folders = host.platform === "darwin" ? [cache, cacheFolder({ ...host, env: {} })] : [cache];
+  for (const folder of folders) {
+    for (const version of listInstalledVersions(folder)) {
+      const installation = findInstallation(join(folder, version), "cache", version);
+      if (installation !== null) return { found: true, installation };
+    }
   }
   const what = `Maelstrom is not installed in ${cache}`;
   return {
