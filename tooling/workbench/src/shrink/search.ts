@@ -97,8 +97,9 @@ export class Search {
   /** Takes edits from the queue, runs them concurrently, and returns those after which the run fails. */
   async #tryBatch(queue: Attempt[]): Promise<readonly Success[]> {
     const current = formatCommand(this.best.options);
+    const batchSize = this.#trials.getBatchSize(this.best.options.nodes.length);
     const batch: Candidate[] = [];
-    while (batch.length < this.#trials.batchSize) {
+    while (batch.length < batchSize) {
       const attempt = queue.shift();
       if (attempt === undefined) break;
       const { edit, seedOffset } = attempt;
@@ -115,7 +116,7 @@ export class Search {
       batch.push({ edit, options, seed });
     }
     // In real time a failure may need luck, so the places that are left in a batch go to further copies.
-    const copies = Math.min(MAX_COPIES, Math.floor(this.#trials.batchSize / batch.length));
+    const copies = Math.min(MAX_COPIES, Math.floor(batchSize / batch.length));
     const successes: (Success | null)[] = await Promise.all(
       batch.map(async ({ edit, options, seed }) => {
         const [run] = await this.#trials.repeat({ options, seed }, copies);

@@ -3,15 +3,21 @@
  * failure.
  */
 
-import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { type CompletedRun, type RunControls, runForVerdict } from "../run/run-test.ts";
+import { Semaphore } from "../run/semaphore.ts";
 import { type Test, type TestCase, vary } from "../run/test.ts";
 
-/** Runs in real time mostly wait, so many share a core. */
-const REAL_TIME_RUNS_PER_CORE = 12;
+/** Runs in real time mostly wait, so even two cores can serve this many at once. */
+const MAX_REAL_TIME_BATCH_SIZE = 24;
+
+/**
+ * The most nodes that run at once in real time, because memory and a user's processes are limited. It allows the
+ * final repetitions of a five-node run (three results, ten times each) to run together.
+ */
+const MAX_NODE_PROCESSES = 150;
 
 // Captured at load time, because events are counted within the handlers of nodes, where the global throws.
 const readClock = performance.now.bind(performance);
@@ -40,6 +46,7 @@ export class Trials {
   readonly #showsFailure: FailureTest;
   readonly #start = readClock();
   readonly #budget: Budget;
+  readonly #freeProcesses = new Semaphore(MAX_NODE_PROCESSES);
   #eventCount = 0;
   /** The fraction of the budget at which the current step must stop. */
   #deadlineFraction = 1;
@@ -61,9 +68,10 @@ export class Trials {
     return this.#original.subject.kind !== "bin";
   }
 
-  /** The number of candidates to try at once. In virtual time it is 1, so that the search ignores the number of cores. */
-  get batchSize(): number {
-    return this.isDeterministic ? 1 : REAL_TIME_RUNS_PER_CORE * availableParallelism();
+  /** Returns the number of candidates to try at once, if none has more than `nodeCount` nodes. */
+  getBatchSize(nodeCount: number): number {
+    if (this.isDeterministic) return 1;
+    return Math.min(MAX_REAL_TIME_BATCH_SIZE, Math.floor(MAX_NODE_PROCESSES / countPermits(nodeCount)));
   }
 
   get isInterrupted(): boolean {
@@ -117,10 +125,17 @@ export class Trials {
     if (this.isInterrupted) return null;
     this.count += 1;
     const test = vary(this.#original, candidate);
-    const result = await (this.isDeterministic
-      ? this.#runWithinBudget(test)
-      : runForVerdict(test, this.#controls));
+    const result = await (this.isDeterministic ? this.#runWithinBudget(test) : this.#runAsProcesses(test));
     return result !== null && this.#showsFailure(result.outcome) ? result : null;
+  }
+
+  async #runAsProcesses(test: Test): Promise<CompletedRun | null> {
+    const release = await this.#freeProcesses.acquire(countPermits(test.options.nodes.length));
+    try {
+      return this.isInterrupted ? null : await runForVerdict(test, this.#controls);
+    } finally {
+      release();
+    }
   }
 
   /** A single candidate may cost more than the whole budget, if its nodes flood each other. Then it is abandoned. */
@@ -159,6 +174,11 @@ export class Trials {
       clearInterval(timer);
     }
   }
+}
+
+/** A cluster that exceeds the limit takes every permit, and so runs alone. */
+function countPermits(nodeCount: number): number {
+  return Math.min(nodeCount, MAX_NODE_PROCESSES);
 }
 
 function countValues(json: unknown): number {
