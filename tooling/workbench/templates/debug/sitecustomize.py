@@ -62,11 +62,11 @@ def create_debugger(terminal):
             sys.__excepthook__(kind, *error)
 
     sys.excepthook = report_unless_quit
-    library = getattr(
-        sys,
-        "stdlib_module_names",
-        ("codecs", "encodings", "json", "threading", "queue", "asyncio", "selectors"),
-    )
+    library = getattr(sys, "stdlib_module_names", None)
+    if library is None:
+        # Python 3.9 has no such list, so read the standard library's folder.
+        files = os.listdir(os.path.dirname(os.__file__))
+        library = [name.partition(".")[0] for name in files]
     skip = [pattern for name in library for pattern in (name, name + ".*")]
     return Debugger(
         stdin=open(terminal),

@@ -5,7 +5,7 @@ require 'json'
 require 'open3'
 
 conversation = JSON.parse(File.read(File.join(__dir__, 'conversation.json')))
-Open3.popen2(File.join(__dir__, 'node.rb')) do |stdin, stdout|
+Open3.popen2('./node.rb', chdir: __dir__) do |stdin, stdout|
   conversation.each_with_index do |(request, reply), number|
     stdin.puts JSON.generate({ src: 'c1', dest: 'n1', body: request.merge('msg_id' => number) })
     actual = JSON.parse(stdout.readline)['body']
