@@ -22,7 +22,7 @@ export function server(node: Node): void {
 }
 `;
 
-const COLUMNS = 60;
+const COLUMNS = 72;
 
 /** A pipe has no width of its own. */
 const SET_COLUMNS = `--import=data:text/javascript,process.stdout.columns=${COLUMNS}`;

@@ -13,11 +13,15 @@ text { font: ${FONT_PX}px Menlo, "DejaVu Sans Mono", "Liberation Mono", Consolas
 .bold { font-weight: bold; fill: #fff; }
 .dim { font-weight: normal; fill: #a5aeb8; }
 .red { fill: #ff7b72; }
+.cyan { fill: #56d4dd; }
 `;
 
 /** The classes that each SGR code of a report sets, and those that it clears. */
-const SET_BY_CODE: Readonly<Record<string, string>> = { 1: "bold", 2: "dim", 31: "red" };
-const CLEARED_BY_CODE: Readonly<Record<string, readonly string[]>> = { 22: ["bold", "dim"], 39: ["red"] };
+const SET_BY_CODE: Readonly<Record<string, string>> = { 1: "bold", 2: "dim", 31: "red", 36: "cyan" };
+const CLEARED_BY_CODE: Readonly<Record<string, readonly string[]>> = {
+  22: ["bold", "dim"],
+  39: ["red", "cyan"],
+};
 
 const CONTROL_SEQUENCE = "\u001b[";
 

@@ -9,9 +9,9 @@
 /** Control characters except newline and tab, bidirectional controls, and Unicode's line separators. */
 const UNSAFE_CHARACTER = /[^\P{Cc}\n\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
 
-/** The codes that our reports use: bold, dim, red, green and yellow, and their resets. */
+/** The codes that our reports use: bold, dim, red, green, yellow and cyan, and their resets. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the codes start with ESC
-const OWN_COLOUR_CODE = /(\u001b\[(?:1|2|22|31|32|33|39)m)/;
+const OWN_COLOUR_CODE = /(\u001b\[(?:1|2|22|31|32|33|36|39)m)/;
 
 /** A longer line would push the report off the screen. The store has the whole line. */
 const MAX_QUOTE_LENGTH = 500;

@@ -19,7 +19,14 @@ import { renderPartVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
-import { leadsWithError, renderEvidence, renderOverload, renderVerdict, renderWarning } from "./findings.ts";
+import {
+  leadsWithError,
+  renderEvidence,
+  renderLead,
+  renderOverload,
+  renderVerdict,
+  renderWarning,
+} from "./findings.ts";
 import { renderScreen, type ShrunkRun } from "./screen.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
 import { createStyle, DEFAULT_COLUMNS, type Palette, type Style } from "./style.ts";
@@ -58,19 +65,20 @@ export function renderRunReport(judged: RunResult, options: RunReportOptions): s
   return addEnding(renderRunDetails(judged, options), ending, judged, options);
 }
 
-/** A failure's headline is repeated if it would have scrolled out of the terminal. */
+/** A failure's headline and cause are repeated if they would have scrolled out of the terminal. */
 function addEnding(
   body: string,
   ending: readonly string[],
   judged: RunResult,
   options: RunReportOptions,
 ): string {
-  const { rows = Number.POSITIVE_INFINITY, columns = DEFAULT_COLUMNS } = options;
+  const { rows = Number.POSITIVE_INFINITY } = options;
+  const style = createStyle(options.colours, options.columns);
   const report = joinParagraphs([[body], ending]);
-  const headline = hasBriefReport(judged) ? judged.findings[0]?.story.headline : undefined;
+  const story = hasBriefReport(judged) ? judged.findings[0]?.story : undefined;
   // The shell's prompt takes a row, too.
-  if (headline === undefined || countRows(report) < rows) return report;
-  return joinParagraphs([[body], [...wrapText(escapeControls(headline), columns), ...ending]]);
+  if (story === undefined || countRows(report, style.columns) < rows) return report;
+  return joinParagraphs([[body], [renderLead(style.palette.red("✗"), story, [], style), ...ending]]);
 }
 
 /** Whether a run has failed, and a finding says why. Any other report is short as it is. */

@@ -103,7 +103,8 @@ test("puts services after the nodes, with their full names", () => {
 
 test("wraps sentences beside the lifelines", () => {
   expect(draw(steps.slice(0, 1), 52)).toEqual([
-    "         n1    (┃ once a node has received the value)",
+    "         (┃ once a node has received the value)",
+    "         n1",
     "  1.500  ●     n1 is given 7",
     "         ┃     (operation 4, message 9)",
   ]);

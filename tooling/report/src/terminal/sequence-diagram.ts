@@ -25,6 +25,7 @@ const NO_BREAK_SPACE = "\u00a0";
 const LIFELINE = "│";
 /** The lifeline of a node that was sent the value in question. The trace cannot show whether it kept it. */
 const INFORMED_LIFELINE = "┃";
+const LEGEND = `(${INFORMED_LIFELINE} once a node has received the value)`;
 
 const MARKS: { readonly [role in StepRole]: string } = {
   request: "●",
@@ -102,8 +103,10 @@ function drawDiagram(
     }
   }
   if (lanes.width === 0) return rows;
-  const legend = needsLegend ? palette.dim(`(${INFORMED_LIFELINE} once a node has received the value)`) : "";
-  return [`${gutter}${lanes.drawHeading()}${legend}`.trimEnd(), ...rows];
+  const heading = gutter + lanes.drawHeading();
+  if (!needsLegend) return [heading.trimEnd(), ...rows];
+  if (LEGEND.length <= sentenceColumns) return [heading + palette.dim(LEGEND), ...rows];
+  return [gutter + palette.dim(LEGEND), heading.trimEnd(), ...rows];
 }
 
 function repeatsSource(

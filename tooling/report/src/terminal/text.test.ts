@@ -2,7 +2,7 @@ import { splitShellWords } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import wrapAnsi from "wrap-ansi";
-import { alignColumns, wrapCommand, wrapText } from "./text.ts";
+import { alignColumns, countRows, wrapCommand, wrapText } from "./text.ts";
 
 test("the fast path for simple text wraps exactly like wrap-ansi", () => {
   const word = fc.string({ unit: fc.constantFrom("a", "-", "(a\u00a01)"), maxLength: 45 });
@@ -51,4 +51,9 @@ test("a command is wrapped only between its words, and stays the same command", 
 
 test("a time is not separated from its unit", () => {
   expect(wrapText("it arrives at 10.435 s or so", 21)).toStrictEqual(["it arrives at", "10.435 s or so"]);
+});
+
+test("countRows counts empty and wrapped lines, but not colour codes", () => {
+  const lines = ["", "x".repeat(81), `\u001b[31m${"x".repeat(80)}\u001b[39m`];
+  expect(countRows(lines.join("\n"), 80)).toBe(4);
 });

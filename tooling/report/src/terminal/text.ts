@@ -84,8 +84,11 @@ export function renderCommand(
   return hangLines(label, labelWidth, wrapCommand(escapeControls(command), columns - labelWidth));
 }
 
-export function countRows(text: string): number {
-  return text.split("\n").length;
+/** Counts the rows that a text takes in a terminal, which wraps long lines such as links. */
+export function countRows(text: string, columns: number): number {
+  let rows = 0;
+  for (const line of text.split("\n")) rows += Math.max(Math.ceil(visibleLength(line) / columns), 1);
+  return rows;
 }
 
 /** Joins lines into paragraphs with a blank line between them, and skips those without lines. */

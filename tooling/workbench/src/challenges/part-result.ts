@@ -1,5 +1,6 @@
 /** The result of a part: its verdict, and the report on it. It must survive JSON, because a child process may send it. */
 import type { Verdict } from "@gossip-glomers/engine";
+import type { Headline } from "@gossip-glomers/report";
 import type { MovedRun } from "@gossip-glomers/report/terminal";
 import type { FalseStart } from "../program/find/wrong-guess.ts";
 import type { Result } from "../result/result.ts";
@@ -28,8 +29,8 @@ export interface DecidedPart extends Decision {
 export interface Report extends Result {
   /** The explanation of a failure. Empty if there is none. */
   readonly text: string;
-  /** The headline of the shrunk run, if `text` explains that run. The findings always describe the original. */
-  readonly shrunkHeadline?: string | undefined;
+  /** The headline and cause in `text`. They may describe a shrunk run, while the findings describe the original. */
+  readonly lead?: Headline;
   /** Why the challenge has the hard run that failed, or empty. */
   readonly basis: string;
   /** Whether the explanation leaves the remedy to the challenge's hints. */

@@ -152,3 +152,16 @@ describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
     expect(screen).toContain("onInit");
   });
 });
+
+test("a challenge that passes warns of timeouts during a partition, but does not list their code", async () => {
+  const setup = [
+    'const share = message("share");',
+    "node.on(share, ({ values }) => { for (const value of values) seen.add(value); });",
+    "node.every(500, () => { for (const peer of node.peers) node.rpc(peer, share, { values: [...seen] }).then(() => {}); });",
+  ].join(" ");
+  const command = "challenges 3c --module server.mjs --virtual --seed 1";
+  const { code, out } = await glomers(createServerProject({ setup }), ...command.split(" "));
+  expect(code, out).toBe(exitCode.valid);
+  expect(out).toMatch(/timeout[^"]*",\s+from\s+server\.mjs:4/);
+  expect(out).not.toContain("node.peers");
+});

@@ -4,12 +4,19 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Finding, phrase } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";
-import { createStyle, renderAlsoFound } from "@gossip-glomers/report/terminal";
+import { countRows, createStyle, renderAlsoFound } from "@gossip-glomers/report/terminal";
 import { afterAll, expect, it } from "vitest";
 import { stateVerdict } from "../../src/challenges/print/conclude.ts";
-import { createTempDirectory, fixture, glomers, glomersAtHeight } from "../utils/glomers.ts";
+import {
+  createTempDirectory,
+  fixture,
+  glomers,
+  glomersAtHeight,
+  glomersAtSmallTerminal,
+  SMALL_TERMINAL,
+} from "../utils/glomers.ts";
 import { MAX_ROWS, run } from "../utils/one-screen.ts";
-import { expectShown, readFindings, toPattern } from "../utils/wording.ts";
+import { ANY_WORD, expectShown, readFindings, toPattern } from "../utils/wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -39,6 +46,20 @@ it.each(["challenges 3b", "test -w broadcast --node-count 3 --time-limit 2"])(
       return toPattern(finding?.story.headline ?? "none").test(out.split("\n").slice(-9).join("\n"));
     }
     expect([await findInLastLines(12), await findInLastLines(80)]).toEqual([true, false]);
+  },
+);
+
+it.each(["challenges 3c", "test -w broadcast --time-limit 10 --nemesis partition --nemesis-interval 2"])(
+  "the last screen of %s shows the headline and the cause at 80 by 24",
+  async (command) => {
+    const { columns, rows } = SMALL_TERMINAL;
+    const program = ["--module", fixture("subtle-nodes.mjs"), "--seed", "1", "--", "no-retry"];
+    const { out } = await glomersAtSmallTerminal(directory.path, ...command.split(" "), ...program);
+    const [, lead = ""] = /^(?:✗ 3c|INVALID) +(.*\n(?: {9}\S.*\n)+)/m.exec(out) ?? [];
+    const lost = { from: ANY_WORD, to: ANY_WORD, value: ANY_WORD, attemptCount: 1, isFinal: true };
+    expect(lead).toMatch(toPattern(phrase("write-lost", { ...lost, reason: "partition" })));
+    expect(countRows(out.slice(out.indexOf(lead)), columns)).toBeGreaterThan(rows);
+    expect(countRows(out.slice(out.lastIndexOf(lead)), columns), out).toBeLessThanOrEqual(rows);
   },
 );
 

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, test } from "vitest";
-import { fixture, glomers } from "../utils/glomers.ts";
+import { fixture, glomers, glomersAtSmallTerminal, SMALL_TERMINAL } from "../utils/glomers.ts";
 import { script } from "../utils/lines-of-a-lost-value.ts";
 import { omitListing } from "../utils/one-screen.ts";
 
@@ -112,6 +112,9 @@ const PROGRAMS = {
 
 const MAX_LISTING_ROWS = 30;
 
+/** These rows stay whole, so that the user can copy them. */
+const LINK_OR_COMMAND = /^(Page|Logs|More|Again) /;
+
 test.each([
   ["the setup", "gossip", "peer !== self.id", 'peer !== "n2"'],
   ["the handler of the write", "gossip", "outbox.push(message)", "outbox.unshift(message)"],
@@ -130,16 +133,22 @@ test.each([
   ["a write to a service", "counter", "from + request.body.delta", "from + 1"],
   ["the handling of an error", "counter", "return 0", "return 1"],
   ["a replica's store", "replicas", "Number(key)", "key"],
-] as const)("the screen lists a bug in %s", async (_, program, correct, wrong) => {
+] as const)("the screen lists a bug in %s, and fits 80 columns", async (_, program, correct, wrong) => {
   const { source, args } = PROGRAMS[program];
   const line = source.split("\n").findIndex((text) => text.includes(correct)) + 1;
   const folder = createProject({
     "node.mjs": source.replace(correct, wrong),
     "wire.mjs": readFileSync(fixture("lost-values/wire.mjs"), "utf8"),
   });
-  const { code, out } = await glomers(folder, ...args, "--module", "node.mjs", "--seed", "1");
+  const command = [...args, "--module", "node.mjs", "--seed", "1"];
+  const { code, out } = await glomers(folder, ...command);
   expect(code, out).toBe(1);
   expect(out).toMatch(new RegExp(`^[ ▶] [ ⋮] node\\.mjs:${line} `, "m"));
   const listingRows = out.split("\n").length - omitListing(out).split("\n").length;
   expect(listingRows, out).toBeLessThanOrEqual(MAX_LISTING_ROWS);
+
+  const narrow = await glomersAtSmallTerminal(folder, ...command);
+  expect(narrow.out).toContain(` node.mjs:${line} `);
+  const rows = narrow.out.split("\n").filter((row) => !LINK_OR_COMMAND.test(row));
+  expect(rows.filter((row) => row.length > SMALL_TERMINAL.columns)).toEqual([]);
 });

@@ -224,6 +224,13 @@ export function glomersAtHeight(
   return runInProcess({ env: environment }, directory, args, { rows });
 }
 
+export const SMALL_TERMINAL = { columns: 80, rows: 24 } as const;
+
+/** Runs `glomers` in this process, at a terminal of the usual default size. */
+export function glomersAtSmallTerminal(directory: string, ...args: readonly string[]): Promise<CliResult> {
+  return runInProcess({ env: environment }, directory, args, SMALL_TERMINAL);
+}
+
 /** Runs `glomers` in this process, at a terminal whose user presses Ctrl-C once its status line shows `text`. */
 export function glomersInterruptedAt(
   text: string,

@@ -1,5 +1,5 @@
 /** Words the warnings of the runs of a challenge. */
-import { type Finding, showsException } from "@gossip-glomers/diagnostics";
+import { type Finding, getTraits, showsException } from "@gossip-glomers/diagnostics";
 import { nameRun } from "@gossip-glomers/engine";
 import {
   countFurtherCases,
@@ -43,13 +43,18 @@ export async function listException(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   for (const completed of runs) {
-    const finding = listFindings(completed).find(showsException);
+    const finding = listFindings(completed).find(needsListing);
     if (finding === undefined || completed.outcome.kind !== "judged") continue;
     const { run } = completed.outcome.judged;
     const code = await recordException(completed, run, finding, signal);
     return renderCode(finding, code, run, createStyle(colours, columns), { givenPaths: [] })[0];
   }
   return undefined;
+}
+
+/** Timeouts during a network fault are expected, and their listing would push the warnings off the screen. */
+function needsListing(finding: Finding): boolean {
+  return showsException(finding) && getTraits(finding).isDueToFault !== true;
 }
 
 function describeWarning({ story }: Finding): string {
