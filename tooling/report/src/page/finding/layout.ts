@@ -71,12 +71,12 @@ const TEXT_GAP = 32;
 const TEXT_X_WITHOUT_LIFELINES = 88;
 /** Longer sentences wrap before the lifelines are moved closer together. */
 const MIN_TEXT_WIDTH = 240;
-/** The details panel is beside the diagram if this much width remains, and below it otherwise. */
-const DETAILS_WIDTH = { plain: 234, withSource: 400 };
+/** The side panel is beside the diagram if one of these widths remains, and below it otherwise. The first is preferred. */
+const PANEL_WIDTHS = { plain: [234], withCode: [590, 400] };
 
 export function layOutDiagram(
   steps: readonly StoryStep[],
-  { nodes, partitions }: Pick<PageData, "nodes" | "partitions">,
+  { nodes, partitions, code }: Pick<PageData, "nodes" | "partitions" | "code">,
   availableWidth: number,
   measureText: MeasureText,
 ): DiagramLayout {
@@ -84,11 +84,10 @@ export function layOutDiagram(
   const partition = findRelevantPartition(steps, partitions);
   const groups = groupBySide(steps, nodes, partition);
   const longestSentence = Math.max(...steps.map((step) => measureText(labelStep(step), step)));
-  const hasSource = steps.some(({ source }) => source !== undefined);
-  const detailsWidth = hasSource ? DETAILS_WIDTH.withSource : DETAILS_WIDTH.plain;
+  const panelWidths = code === undefined ? PANEL_WIDTHS.plain : PANEL_WIDTHS.withCode;
   const horizontal = isNarrow
     ? layOutNarrow(groups, availableWidth)
-    : layOutWide(groups, availableWidth, longestSentence, detailsWidth);
+    : layOutWide(groups, availableWidth, longestSentence, panelWidths);
   const { rows, pauses, height } = layOutRows(steps, horizontal.text.width, isNarrow, measureText);
   const wallRange = findWallRange(rows, partition, height);
   return { ...horizontal, rows, pauses, wallRange, height, isNarrow };
@@ -106,13 +105,13 @@ function layOutWide(
   groups: Groups,
   availableWidth: number,
   longestSentence: number,
-  detailsWidth: number,
+  panelWidths: readonly number[],
 ): HorizontalLayout {
   const minTextWidth = Math.min(longestSentence, MIN_TEXT_WIDTH);
   const widthForLifelines = availableWidth - LEFT_MARGIN - TEXT_GAP - minTextWidth;
-  // In order of preference: leave room for the details panel, fill the width, overflow.
+  // In order of preference: leave room for the side panel, fill the width, overflow.
   const columns = layOutColumns(groups, LEFT_MARGIN, [
-    widthForLifelines - detailsWidth,
+    ...panelWidths.map((panelWidth) => widthForLifelines - panelWidth),
     widthForLifelines,
     Number.POSITIVE_INFINITY,
   ]);
@@ -120,8 +119,9 @@ function layOutWide(
   // A bare history names no nodes, so its diagram has only sentences.
   const lastColumn = columns.columns.at(-1);
   const textX = lastColumn === undefined ? TEXT_X_WITHOUT_LIFELINES : lastColumn.x + TEXT_GAP;
-  const widthBesideDetails = availableWidth - detailsWidth - textX;
-  const maxTextWidth = widthBesideDetails >= minTextWidth ? widthBesideDetails : availableWidth - textX;
+  const widthsBesidePanel = panelWidths.map((panelWidth) => availableWidth - panelWidth - textX);
+  const maxTextWidth =
+    widthsBesidePanel.find((width) => Math.ceil(width) >= minTextWidth) ?? availableWidth - textX;
   const textWidth = Math.min(longestSentence, maxTextWidth);
   return { ...columns, text: { x: textX, width: textWidth }, width: textX + textWidth };
 }
