@@ -200,6 +200,44 @@ browserTest(
   },
 );
 
+browserTest("on a small laptop, the requirements are in view, and the panes can be resized", async () => {
+  const { page, errors } = await openIsolatedPage(`${PAGE_URL}#3d`, {
+    viewport: { width: 1366, height: 650 },
+  });
+  const measure = (selector: string): Promise<DOMRect> =>
+    page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON());
+  await page.locator(".lesson .aside").waitFor();
+  expect((await measure(".limits")).bottom).toBeLessThanOrEqual((await measure(".next-hint")).top);
+  const initial = await measure(".editor");
+
+  const heightHandle = page.getByRole("separator", { name: "Height" });
+  await heightHandle.press("ArrowUp");
+  expect((await measure(".editor")).height).toBeGreaterThan(initial.height);
+  await heightHandle.press("Enter");
+  expect((await measure(".editor")).height).toBe(initial.height);
+
+  const widthHandle = page.getByRole("separator", { name: "Width" });
+  await widthHandle.hover();
+  await page.mouse.down();
+  await page.mouse.move(683, 300);
+  await page.mouse.up();
+  await page.mouse.move(900, 300);
+  await expect.poll(() => widthHandle.getAttribute("aria-valuenow")).toBe("50");
+  await widthHandle.press("ArrowRight");
+  await expect.poll(() => widthHandle.getAttribute("aria-valuenow")).toBe("55");
+
+  await page.getByRole("button", { name: "Collapse" }).press("Enter");
+  expect(await page.locator(".limits").isVisible()).toBe(false);
+  expect((await measure(".editor")).height).toBeGreaterThan(500);
+
+  // A phone has no button to expand the task again.
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect(await page.locator(".limits").isVisible()).toBe(true);
+  expect(await page.getByRole("separator").count()).toBe(0);
+  expect(errors).toEqual([]);
+  await page.context().close();
+});
+
 const AXE_PATH = createRequire(import.meta.url).resolve("axe-core");
 
 browserTest("axe finds no accessibility violation in any state of the page", async () => {

@@ -16,6 +16,7 @@ import { ChallengeNav } from "./challenge-nav.tsx";
 import { CodePanel } from "./code-panel.tsx";
 import type { DisplayedRun } from "./displayed-run.ts";
 import { GradeBanner } from "./grade-banner.tsx";
+import { Layout } from "./layout.tsx";
 import { Lesson } from "./lesson.tsx";
 import { type Pane, PaneLinks, PaneNav } from "./pane-nav.tsx";
 import { RunPanel } from "./run-panel.tsx";
@@ -84,7 +85,7 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
         <ChallengeNav step={step} onSelect={goToStep} isSolved={isStepSolved} />
         <Actions workspace={workspace} step={step} onUpload={openUpload} />
       </header>
-      <main class={`layout shows-${pane}`}>
+      <Layout pane={pane}>
         <Lesson
           step={step}
           onSelectStep={goToStep}
@@ -129,7 +130,7 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
             )}
           </RunPanel>
         )}
-      </main>
+      </Layout>
       <PaneNav pane={pane} hasRunPassed={visibleRun === null ? null : failure === null} onSelect={setPane} />
       <p class="visually-hidden" role="status">
         {describeStatus(runState, stepRun, grading)}

@@ -12,11 +12,14 @@ interface Props extends TaskProps {
   readonly children?: ComponentChildren;
 }
 
+export const LESSON_ID = "lesson";
+
 type Tab = "Task" | "Reference" | "Messages";
 
 export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element {
   const { step, onSelectStep, isExternalProgram = false } = taskProps;
   const [tab, setTab] = useState<Tab>("Task");
+  const [isCollapsed, setIsCollapsed] = useState(false);
   const section = useRef<HTMLElement>(null);
   const previousStep = useRef(step);
   // A new step starts at the top. Moving the focus does the same for a screen reader.
@@ -24,12 +27,14 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
     if (previousStep.current === step) return;
     previousStep.current = step;
     setTab("Task");
+    setIsCollapsed(false);
     section.current?.scrollTo(0, 0);
     section.current?.focus();
   }, [step]);
 
   const selectTab = (selected: Tab): void => {
     setTab(selected);
+    setIsCollapsed(false);
     if (selected === "Task") section.current?.focus();
   };
   const helpTabs: readonly Tab[] = isExternalProgram ? ["Messages"] : ["Reference", "Messages"];
@@ -38,7 +43,13 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
   const hasSeveralSteps = listChallengeSteps(step).length > 1;
   const title = <h2>{step.title}</h2>;
   return (
-    <section class="lesson" aria-label={`Lesson: ${step.title}`} tabIndex={-1} ref={section}>
+    <section
+      id={LESSON_ID}
+      class={isCollapsed ? "lesson collapsed" : "lesson"}
+      aria-label={`Lesson: ${step.title}`}
+      tabIndex={-1}
+      ref={section}
+    >
       <div class="lesson-bar">
         {hasSeveralSteps ? <StepNav step={step} isSolved={isSolved} onSelectStep={onSelectStep} /> : title}
         <nav class={tab === "Task" ? "tabs links" : "tabs"} aria-label="Help">
@@ -48,6 +59,14 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
             </button>
           ))}
         </nav>
+        <button
+          type="button"
+          class="collapse"
+          aria-expanded={!isCollapsed}
+          onClick={() => setIsCollapsed(!isCollapsed)}
+        >
+          {isCollapsed ? "Expand" : "Collapse"}
+        </button>
       </div>
       {tab === "Task" && (
         <>

@@ -15,6 +15,7 @@ import { getNumberOption, getPartition, withOption, withPartition } from "../wor
 import { loadProgramSettings, saveProgramSettings } from "../workspace/program-settings.ts";
 import { DEFAULT_SEED, type Workspace } from "../workspace/workspace.ts";
 import { ChallengeNav } from "./challenge-nav.tsx";
+import { Layout } from "./layout.tsx";
 import { Lesson } from "./lesson.tsx";
 import { OpenRun } from "./open-run.tsx";
 import { RunPanel } from "./run-panel.tsx";
@@ -83,7 +84,7 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
           <OpenRun onUpload={openUpload} />
         </span>
       </header>
-      <main class="layout shows-all">
+      <Layout pane="all">
         <Lesson
           step={step}
           onSelectStep={goToStep}
@@ -108,7 +109,7 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
             isRealTime={isRealTime}
           />
         )}
-      </main>
+      </Layout>
     </>
   );
 }

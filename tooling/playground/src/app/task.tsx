@@ -22,15 +22,17 @@ const PREVIEW_STEP = getStep("3c");
 export function Task(props: TaskProps): JSX.Element {
   const { step, onSelectStep, limits, hasPartition, isExternalProgram = false } = props;
   const { goal } = getTask(step.id);
-  const paragraphs = isExternalProgram ? [goal] : [goal, step.starterText];
   return (
     <>
-      {paragraphs.map((paragraph) => (
-        <p key={paragraph}>
-          <Markup text={paragraph} />
-        </p>
-      ))}
+      <p>
+        <Markup text={goal} />
+      </p>
       {limits.length > 0 && <Limits limits={limits} hasPartition={hasPartition} />}
+      {!isExternalProgram && (
+        <p>
+          <Markup text={step.starterText} />
+        </p>
+      )}
       <Hints key={step.id} step={step} isExternalProgram={isExternalProgram} />
       {step === FIRST_STEP && !isExternalProgram && (
         <p>
