@@ -1,7 +1,7 @@
 /**
- * Recognises a hard run that is invalid only because its partitions follow each other without a pause.
+ * Recognises a hard run that is invalid only because its partitions follow each other too closely.
  *
- * Maelstrom heals the network for 10 s on average between two partitions. Hard runs skip that pause to stay short, so
+ * Maelstrom heals the network for 10 s on average between two partitions. Hard runs shorten or skip that pause, so
  * a request can wait for one peer during the first partition, and for another peer during the second. Two waits that
  * are each short enough may then exceed the client's timeout, which proves nothing against the node.
  */

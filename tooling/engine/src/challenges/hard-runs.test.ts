@@ -77,10 +77,11 @@ describe.each(PARTS)("the hard runs of $id", (part) => {
     expect(hasLongCut).toBe(officialArgs.includes("--nemesis"));
   });
 
-  it("make no other partition in a run whose partition outlasts a client's timeout", () => {
+  // An earlier partition would excuse the timeout that the long one is meant to cause.
+  it("make no other partition before one that outlasts a client's timeout", () => {
     for (const { args } of hardRuns) {
-      const cuts = parse(args).script?.faults ?? [];
-      if (cuts.some(({ from, to }) => to - from > CLIENT_TIMEOUT_MS * 1e6)) expect(cuts).toHaveLength(1);
+      const laterCuts = parse(args).script?.faults.slice(1) ?? [];
+      expect(laterCuts.filter(({ from, to }) => to - from > CLIENT_TIMEOUT_MS * 1e6)).toEqual([]);
     }
   });
 
@@ -170,11 +171,12 @@ describe("the rolling partition of five nodes", () => {
   });
 
   it("gives every node a new value during each partition, and after the last", () => {
+    const broadcasts = operations.filter(({ f }) => f === "broadcast");
     const afterHeal = { from: cuts.at(-1)?.to ?? 0, to: Number.POSITIVE_INFINITY };
     for (const { from, to } of [...cuts, afterHeal]) {
-      const during = operations.filter(({ at }) => from < at && at < to);
+      const during = broadcasts.filter(({ at }) => from < at && at < to);
       expect(during.map(({ thread }) => nodes[thread])).toEqual(nodes);
     }
-    expect(new Set(operations.map(({ value }) => value)).size).toBe(operations.length);
+    expect(new Set(broadcasts.map(({ value }) => value)).size).toBe(broadcasts.length);
   });
 });

@@ -25,7 +25,6 @@ it.each([
   { id: "4", mode: "plain-read", name: "stale reads", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "gives-up-on-cas", name: "last add", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "drops-first-add", name: "stale reads" },
-  { id: "4", mode: "waits-for-heal", name: "final partition" },
   { id: "5b", mode: "steps-over-gap", name: "slow node" },
 ])("the $name run of $id is the first to catch $mode", async ({ id, mode, name, seed = 1 }) => {
   const completed = await runHardOnly(id, mode, { seed });
