@@ -12,7 +12,10 @@ const EARLIER_VALUES = [60, 61, 62, 63, 64, 65, 66, 67];
 const gossip = (value: number, msgId: number): ExactRecord => ({ type: "gossip", value, msg_id: msgId });
 
 /** n0 is cut off from n1. It tries 71 twice and 70 more often, and handles `meanwhile` after the last try of 71. */
-function explainLoss(meanwhile: (run: RunBuilder) => number | undefined, { triesOfOther = 4 } = {}) {
+function explainLoss(
+  meanwhile: (run: RunBuilder) => number | undefined,
+  { triesOfOther = 4, otherReceiver = "n1", afterFirstTry = (_run: RunBuilder): unknown => undefined } = {},
+) {
   const run = new RunBuilder();
   // These show which field carries the values.
   for (const value of EARLIER_VALUES) {
@@ -24,9 +27,10 @@ function explainLoss(meanwhile: (run: RunBuilder) => number | undefined, { tries
   run.send("n0", "n2", gossip(71, 31));
   let handled: number | undefined;
   for (let round = 1; round <= 4; round++) {
-    if (round <= triesOfOther) run.drop(run.sendInFlight("n0", "n1", gossip(70, 20)));
+    if (round <= triesOfOther) run.drop(run.sendInFlight("n0", otherReceiver, gossip(70, 20)));
     if (round <= 2) run.drop(run.sendInFlight("n0", "n1", gossip(71, 21)));
     run.wait(100);
+    if (round === 1) afterFirstTry(run);
     if (round === 2) handled = meanwhile(run);
     run.wait(400);
   }
@@ -65,6 +69,42 @@ describe("a retry that stops", () => {
       `The nodes do resend messages. But n0 never resent value 71 to n1 after n2's "ok", ${clause}.`,
     );
     expect(marked).toBe(handled);
+  });
+
+  /** n0 resends an earlier value to a peer, which acknowledges it. */
+  function exchange(run: RunBuilder, peer: string, msgId: number): number {
+    run.send("n0", peer, gossip(60, msgId));
+    return run.send(peer, "n0", { type: "ok", in_reply_to: msgId });
+  }
+
+  test("is marked at the receiver's first acknowledgement, and not at another peer's or at an equal msg_id", () => {
+    const { handled, marked } = explainLoss(
+      (run) => {
+        const first = exchange(run, "n1", 40);
+        exchange(run, "n1", 41);
+        exchange(run, "n2", 42);
+        run.send("n2", "n0", { type: "ping", msg_id: 21 });
+        return first;
+      },
+      { otherReceiver: "n3" },
+    );
+    expect(marked).toBe(handled);
+  });
+
+  test("is not put down to either of two messages that fit equally well", () => {
+    const { because } = explainLoss(
+      (run) => {
+        exchange(run, "n1", 40);
+        return acknowledge(31)(run);
+      },
+      { otherReceiver: "n3" },
+    );
+    expect(because).toMatch(/No message containing it ever reached n1\.$/);
+  });
+
+  test("is not put down to a kind of message after which the node did resend", () => {
+    const sendEqualId = (run: RunBuilder) => run.send("n2", "n0", { type: "ping", msg_id: 21 });
+    expect(explainLoss(sendEqualId, { afterFirstTry: sendEqualId }).marked).toBeUndefined();
   });
 
   test("is not put down to a message that has nothing to do with it", () => {

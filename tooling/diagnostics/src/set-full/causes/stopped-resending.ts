@@ -1,16 +1,21 @@
 /**
- * Explains a retry that ended too soon, by the last related message that the sender handled before the next was due.
+ * Explains a retry that ended too soon, by a related message that the sender handled before the next was due.
  *
  *     n1 → n0   gossip   msg_id 5   (lost, as its resend is)
  *     c1 → n1   read     msg_id 5   (marked: n1 never sends that gossip again)
  *
  * The program must have retried another message more often, and while its receiver was still cut off. Otherwise it may
  * have no retries, have used them up, or retry only when it hears from the receiver.
+ *
+ * A busy node receives related messages all the time. So a kind of message is ruled out if the sender ever resent after
+ * receiving one. If two kinds remain that fit equally well, there is no explanation.
  */
 import {
   bodyField,
+  getOrAdd,
   groupBy,
   isBetweenNodes,
+  type Journal,
   perRun,
   type SendEvent,
   senderOf,
@@ -21,6 +26,20 @@ import type { Cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";
 import type { Relation } from "../../wording/phrases/set-full.ts";
 import type { MissingValue } from "../missing-value.ts";
+
+/** A reply about another value counts for more if it comes from the lost message's receiver. */
+type InputKind = Relation | "same-receiver";
+
+/** The stronger evidence comes first. Clients and nodes all count from 1, so an equal `msg_id` is weak evidence. */
+const KINDS_BY_STRENGTH: readonly (readonly InputKind[])[] = [
+  ["in_reply_to", "same-value", "same-receiver"],
+  ["msg_id", "other-value"],
+];
+
+interface Suspect {
+  readonly input: SendEvent;
+  readonly kind: InputKind;
+}
 
 /** @param attempts all messages with the value on one link, each of them lost */
 export function explainStoppedResending(
@@ -43,41 +62,91 @@ export function explainStoppedResending(
     .deliveriesBetween(senderOf(lost), journal.sendPosition(lost), journal.positionAt(lost.at + pause) - 1)
     .map(({ message }) => message);
 
-  const msgId = bodyField(lost, "msg_id");
-  const answers = (input: SendEvent, test: (request: SendEvent) => boolean) => {
-    const request = journal.requestOf(input);
-    return request !== undefined && test(request);
+  const suspect = chooseSuspect(missing, lost, inputs);
+  if (suspect === undefined) return undefined;
+  const { input, kind } = suspect;
+  const resendsAnswered = series.some((copies) => {
+    const [first] = copies;
+    const reply = first && journal.replyTo(first);
+    const arrivedAt = reply && run.deliveries.get(reply.id);
+    return arrivedAt !== undefined && copies.filter(({ at }) => at > arrivedAt).length > 1;
+  });
+  const stop = phrase("stopped-resending", {
+    node: senderOf(lost),
+    to: lost.dest,
+    value: missing.value,
+    from: senderOf(input),
+    type: typeOf(input),
+    relation: kind === "same-receiver" ? "other-value" : kind,
+  });
+  return {
+    facts: [phrase("nodes-resend", { resendsAnswered }), stop],
+    cited: [...(kind === "msg_id" ? [] : [journal.requestOf(input) ?? input]), input],
+    endsInSilence: true,
   };
-  const relations: readonly (readonly [Relation, (input: SendEvent) => boolean])[] = [
-    ["in_reply_to", (input) => journal.isRequest(lost) && bodyField(input, "in_reply_to") === msgId],
-    ["msg_id", (input) => journal.isRequest(lost) && bodyField(input, "msg_id") === msgId],
-    ["same-value", (input) => answers(input, (request) => missing.spread.messages.includes(request))],
-    ["other-value", (input) => answers(input, (request) => typeOf(request) === typeOf(lost))],
-  ];
-  for (const [relation, isRelated] of relations) {
-    const last = inputs.findLast(isRelated);
-    if (last === undefined) continue;
-    const resendsAnswered = series.some((copies) => {
-      const [first] = copies;
-      const reply = first && journal.replyTo(first);
-      const arrivedAt = reply && run.deliveries.get(reply.id);
-      return arrivedAt !== undefined && copies.filter(({ at }) => at > arrivedAt).length > 1;
-    });
-    const stop = {
-      node: senderOf(lost),
-      to: lost.dest,
-      value: missing.value,
-      from: senderOf(last),
-      type: typeOf(last),
-      relation,
-    };
-    return {
-      facts: [phrase("nodes-resend", { resendsAnswered }), phrase("stopped-resending", stop)],
-      cited: [...(relation === "msg_id" ? [] : [journal.requestOf(last) ?? last]), last],
-      endsInSilence: true,
-    };
+}
+
+/** Of several inputs of one kind, this returns the first, because the others found the retry already cancelled. */
+function chooseSuspect(
+  { flow, spread }: MissingValue,
+  lost: SendEvent,
+  inputs: readonly SendEvent[],
+): Suspect | undefined {
+  const sender = senderOf(lost);
+  const harmless = getOrAdd(getHarmlessKindsByNode(flow.run), sender, () => findHarmlessKinds(flow, sender));
+  const suspects: Suspect[] = [];
+  for (const input of inputs) {
+    const kind = classifyInput(flow.journal, input, lost, (request) => spread.messages.includes(request));
+    if (kind !== undefined && !harmless.has(kind)) suspects.push({ input, kind });
+  }
+  for (const kinds of KINDS_BY_STRENGTH) {
+    const [first, ...others] = suspects.filter(({ kind }) => kinds.includes(kind));
+    if (first !== undefined) return others.every(({ kind }) => kind === first.kind) ? first : undefined;
   }
   return undefined;
+}
+
+/** Says how an input is related to a lost message, if at all. */
+function classifyInput(
+  journal: Journal,
+  input: SendEvent,
+  lost: SendEvent,
+  hasValue: (request: SendEvent) => boolean,
+): InputKind | undefined {
+  const hasLostId = (field: string) =>
+    journal.isRequest(lost) && bodyField(input, field) === bodyField(lost, "msg_id");
+  if (hasLostId("in_reply_to")) return "in_reply_to";
+  const request = journal.requestOf(input);
+  if (request !== undefined && hasValue(request)) return "same-value";
+  const answersSameType = request !== undefined && typeOf(request) === typeOf(lost);
+  if (answersSameType && senderOf(input) === lost.dest) return "same-receiver";
+  if (hasLostId("msg_id")) return "msg_id";
+  return answersSameType ? "other-value" : undefined;
+}
+
+const getHarmlessKindsByNode = perRun(() => new Map<string, ReadonlySet<InputKind>>());
+
+/** Finds the kinds of input that a node received between a lost message and its resend. */
+function findHarmlessKinds(flow: ValueFlow, node: string): ReadonlySet<InputKind> {
+  const { run, journal } = flow;
+  const kinds = new Set<InputKind>();
+  for (const copies of listSeries(run)) {
+    for (const [index, lost] of copies.entries()) {
+      const resend = copies[index + 1];
+      if (resend === undefined || senderOf(lost) !== node || !run.drops.has(lost.id)) continue;
+      const [value] = flow.carriedBy(lost);
+      const hasValue = (request: SendEvent) => flow.carriedBy(request).some((carried) => carried === value);
+      for (const { message } of journal.deliveriesBetween(
+        node,
+        journal.sendPosition(lost),
+        journal.sendPosition(resend),
+      )) {
+        const kind = classifyInput(journal, message, lost, hasValue);
+        if (kind !== undefined) kinds.add(kind);
+      }
+    }
+  }
+  return kinds;
 }
 
 /** Groups the messages on each link by their first value, which a batch keeps while it grows. A heartbeat has none. */
