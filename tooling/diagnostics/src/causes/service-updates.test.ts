@@ -1,9 +1,9 @@
-import { type ExactJson, runOfEvents } from "@gossip-glomers/history";
-import { expect, test } from "vitest";
+import { bodyField, type ExactJson, runOfEvents } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { listChangesBefore, listServiceCalls } from "../evidence/service-calls.ts";
 import { render } from "../wording/render.ts";
-import { explainForwardedRefusal, explainOverwrite } from "./service-updates.ts";
+import { explainForwardedRefusal, explainLostUpdate, explainOverwrite } from "./service-updates.ts";
 
 test.each<{ stored: ExactJson; next: ExactJson }>([
   { stored: 3, next: 1 },
@@ -60,4 +60,51 @@ test("a cas that succeeds against an old state of seq-kv is neither a change nor
   const last = listServiceCalls(runOfEvents(run.events)).at(-1);
   expect(last?.previousUpdate?.value).toBe(2);
   expect(last && listChangesBefore(last).map(({ value }) => value)).toEqual([2, 1]);
+});
+
+describe("a lost update during a send to key 1", () => {
+  /** Plays the steps at n0, and returns the key of the write that is blamed. n1 updates each key after n0's read. */
+  function findBlamedKey(
+    beforeSend: readonly string[],
+    duringSend: readonly string[],
+  ): ExactJson | undefined {
+    const builder = new RunBuilder();
+    function callService(node: string, type: string, key: string): void {
+      const msgId = builder.events.length;
+      builder.send(node, "lin-kv", { type, key, msg_id: msgId, ...(type === "write" && { value: msgId }) });
+      builder.send("lin-kv", node, {
+        type: `${type}_ok`,
+        in_reply_to: msgId,
+        ...(type === "read" && { value: 0 }),
+      });
+    }
+    function play(step: string): void {
+      const [type = "", key] = step.split(" ");
+      if (key === undefined) builder.call("n0", { type });
+      else callService("n0", type, key);
+      if (type === "read" && key !== undefined) callService("n1", "write", key);
+    }
+    beforeSend.forEach(play);
+    const send = builder.call("n0", { type: "send", key: "1", msg: 5 });
+    duringSend.forEach(play);
+    builder.reply(send, { type: "send_ok", offset: 0 });
+    const run = runOfEvents(builder.events);
+    const write = explainLostUpdate(run, run.history.slice(-1), "1")?.cited?.at(-1);
+    return write && bodyField(write, "key");
+  }
+
+  test("is not blamed on a concurrent request's write to a similar key", () => {
+    const commit = ["commit_offsets", "write commit/1"];
+    expect(findBlamedKey(["read commit/1"], ["read log/1", ...commit, "write log/1"])).toBe("log/1");
+    expect(findBlamedKey(["read commit/1"], commit)).toBeUndefined();
+  });
+
+  test("is found if the node has cached an earlier read", () => {
+    expect(findBlamedKey(["read log/1"], ["write log/1"])).toBe("log/1");
+  });
+
+  test("gets no cause if writes to two keys fit equally well", () => {
+    const steps = ["commit_offsets", "read commit/1", "read log/1", "write commit/1", "write log/1"];
+    expect(findBlamedKey([], steps)).toBeUndefined();
+  });
 });

@@ -24,8 +24,9 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { listHandlerCalls } from "../evidence/handler-activity.ts";
-import { findHandling } from "../evidence/handling.ts";
+import { findHandling, type Handling } from "../evidence/handling.ts";
 import { mentions } from "../evidence/message-body.ts";
+import { traceCalls } from "../evidence/request-trail.ts";
 import {
   KEY_DOES_NOT_EXIST,
   listChangesBefore,
@@ -50,11 +51,39 @@ export function explainLostUpdate(
   key: string,
 ): Cause | undefined {
   const handlings = operations.flatMap((operation) => findHandling(run, operation) ?? []);
-  const calls = handlings
-    .flatMap((handling) => listHandlerCalls(run, handling))
-    .filter((call) => mayConcernKey(run, call.key, key));
-  const write = calls.find(overwritesUnreadValue);
-  return explainUndoneCas(run, calls) ?? (write && explainOverwrite(write));
+  const listCalls = (handling: Handling) =>
+    listHandlerCalls(run, handling).filter((call) => mayConcernKey(run, call.key, key));
+  const write = chooseOverwrite(
+    handlings.flatMap((handling) => listOverwrites(run, handling, listCalls(handling))),
+  );
+  return explainUndoneCas(run, handlings.flatMap(listCalls)) ?? (write && explainOverwrite(write));
+}
+
+/** A write over an unread value. It may belong to a concurrent request, which uses a key with a similar name. */
+interface Overwrite {
+  readonly write: ServiceCall;
+  /** Whether an unbroken chain of calls leads from the request to the write. Waiting for a lock breaks the chain. */
+  readonly followsRequest: boolean;
+  /** Whether the node read the key while it handled the request. A node with a cache read it earlier. */
+  readonly hasOwnRead: boolean;
+}
+
+function listOverwrites(run: Run, handling: Handling, calls: readonly ServiceCall[]): readonly Overwrite[] {
+  return calls.filter(overwritesUnreadValue).map((write) => ({
+    write,
+    followsRequest: traceCalls(run, handling.request, write.request.at).includes(write.request),
+    hasOwnRead: calls.some((call) => call === write.lastRead),
+  }));
+}
+
+/** Returns undefined if no write can be linked to the requests, or if writes to different keys fit equally well. */
+function chooseOverwrite(overwrites: readonly Overwrite[]): ServiceCall | undefined {
+  const certain = overwrites.find(({ followsRequest, hasOwnRead }) => followsRequest && hasOwnRead);
+  if (certain !== undefined) return certain.write;
+  const [first, ...others] = overwrites.filter(
+    ({ followsRequest, hasOwnRead }) => followsRequest || hasOwnRead,
+  );
+  return others.every(({ write }) => write.key === first?.write.key) ? first?.write : undefined;
 }
 
 /** The ABA problem: the same cas succeeds twice, because a write has restored an earlier value in between. */
