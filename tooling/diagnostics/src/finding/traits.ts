@@ -77,8 +77,14 @@ const PLAIN: FindingTraits = {
 };
 const DELAY: FindingTraits = { ...PLAIN, mayBeDueToLoad: true };
 const CRASH: FindingTraits = { ...PLAIN, question: "crash", reach: "delays", explainsWait: true };
-const BAD_OUTPUT: FindingTraits = { ...PLAIN, question: "bad-output", reach: "requests" };
-const NO_REPLY: FindingTraits = { ...DELAY, question: "no-reply", reach: "requests", absence: "reply" };
+const BAD_OUTPUT: FindingTraits = { ...PLAIN, question: "bad-output", reach: "requests", explainsWait: true };
+const NO_REPLY: FindingTraits = {
+  ...DELAY,
+  question: "no-reply",
+  reach: "requests",
+  absence: "reply",
+  explainsWait: true,
+};
 const MISSING_UPDATE: FindingTraits = { ...DELAY, absence: "update" };
 const NOTHING_CHECKED: FindingTraits = { ...DELAY, absence: "read" };
 const ABOUT_CHECK: FindingTraits = { ...PLAIN, isAboutCheck: true };
@@ -106,13 +112,13 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "malformed-message": BAD_OUTPUT,
   "unknown-address": BAD_OUTPUT,
   "trailing-text": BAD_OUTPUT,
-  "unterminated-reply": { ...BAD_OUTPUT, reach: "delays", explainsWait: true },
+  "unterminated-reply": { ...BAD_OUTPUT, reach: "delays" },
   "malformed-reply": BAD_OUTPUT,
   // A node that relies on a request which the service misunderstood can go wrong in any way.
   "malformed-request": { ...BAD_OUTPUT, reach: "anything" },
   // The client has used the first reply, so nothing is missing.
-  "duplicate-reply": { ...BAD_OUTPUT, reach: null },
-  "unheard-answer": { ...BAD_OUTPUT, explainsWait: true },
+  "duplicate-reply": { ...BAD_OUTPUT, reach: null, explainsWait: false },
+  "unheard-answer": BAD_OUTPUT,
   "unreadable-error": BAD_OUTPUT,
   "logged-data-race": PLAIN,
   unsupported: PLAIN,
@@ -120,10 +126,9 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "uncaught-error": PLAIN,
 
   // Missing replies and failed operations.
-  "late-reply": NO_REPLY,
+  "late-reply": { ...NO_REPLY, explainsWait: false },
   "silent-node": { ...NO_REPLY, reach: "delays" },
-  // The node kept replying to other requests.
-  unanswered: { ...NO_REPLY, explainsWait: true },
+  unanswered: NO_REPLY,
   unresponsive: { ...NO_REPLY, reach: "delays", unavailability: "consequence" },
   "busy-machine": { ...DELAY, question: "busy-machine", reach: "requests", isRoutineWarning: true },
   "never-ok": { ...DELAY, reach: "requests", absence: "success", unavailability: "failures" },

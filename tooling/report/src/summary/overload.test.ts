@@ -86,3 +86,22 @@ it("reports a busy machine only if something went wrong that a wait explains", (
     render(phrase("overload-machine")),
   );
 });
+
+it.each([
+  "not-json",
+  "malformed-message",
+  "unknown-address",
+  "trailing-text",
+  "silent-node",
+  "unresponsive",
+] as const)("does not call a node slow if its clients waited for replies that never came: %s", (kind) => {
+  expect(explain(createRun(130, { findings: [{ kind, severity: "warning" }] }), 400)).toBe("");
+});
+
+it.each(["late-reply", "duplicate-in-read"] as const)(
+  "still calls a node slow beside the warning %s",
+  (kind) => {
+    const run = createRun(130, { findings: [{ kind, severity: "warning" }] });
+    expect(explain(run, 400)).toContain(render(missedRate));
+  },
+);
