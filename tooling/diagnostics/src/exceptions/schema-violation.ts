@@ -22,6 +22,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { type WorkloadName, workloadContracts } from "@gossip-glomers/protocol";
+import { parseJsonPointer } from "../wording/violations.ts";
 import { REPLY_SHAPES, type ReplyShape } from "./reply-shapes.ts";
 
 export type SchemaViolation =
@@ -131,12 +132,6 @@ function findFirstViolation(
   // A wrong number says little by itself, so the collection around it is shown.
   const collection = rest.slice(0, -1).reduce(getChild, value);
   return { shape, violation: { problem: "wrong-entry", field, value: collection } };
-}
-
-/** RFC 6901. */
-function parseJsonPointer(pointer: string): readonly string[] {
-  const tokens = pointer.split("/").slice(1);
-  return tokens.map((token) => token.replaceAll("~1", "/").replaceAll("~0", "~"));
 }
 
 function getChild(parent: ExactJson, key: string): ExactJson {

@@ -13,7 +13,9 @@ import {
   isExactRecord,
   Journal,
   type NodeFaultEvent,
+  printExactJson,
   type Run,
+  schemaView,
   typeOf,
   type UnquotedLine,
 } from "@gossip-glomers/history";
@@ -26,11 +28,14 @@ import { explainExcessiveOutput } from "../triage/excessive-output.ts";
 import { capitalize } from "../wording/english.ts";
 import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import { formatViolation, parseJsonPointer, rewordViolation } from "../wording/violations.ts";
 import { explainBrokenInvariant } from "./broken-invariant.ts";
 import { explainLateReply } from "./late-reply.ts";
 import { explainUnterminatedReply } from "./unterminated-reply.ts";
 
 const MUTED = phrase("advice-maelstrom-mutes-node");
+
+const ENVELOPE_KEYS: readonly string[] = ["id", "src", "dest", "body"];
 
 // Limits on quotations, which keep a sentence readable. The details have the whole line.
 const MAX_LINE_WORDS = 8;
@@ -47,13 +52,7 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
     case "malformed-message": {
       if ("unquoted" in fault) return explainUnquotedLine(run, event, fault.unquoted);
       if (isJsonLog(fault.line)) return explainLogLine(run, event, fault.line);
-      const reason = capitalize(firstWords(fault.reason, MAX_ENVELOPE_ERROR_WORDS));
-      return {
-        ...showLine(run, event, fault.line),
-        headline: phrase("envelope-invalid", { node }),
-        facts: [phrase("parse-error", { node, reason })],
-        advice: [phrase("advice-envelope-fields"), MUTED],
-      };
+      return explainInvalidEnvelope(run, event, fault.line, fault.reason);
     }
     case "unknown-address": {
       const isSender = isSource(fault.address, fault.line);
@@ -139,6 +138,25 @@ function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reaso
   };
 }
 
+function explainInvalidEnvelope(run: Run, event: NodeFaultEvent, line: string, reason: string): CaseDraft {
+  const { node } = event;
+  const envelope = readQuotedMessage(line);
+  const [field = ""] = parseJsonPointer(checkEnvelope(schemaView(envelope))?.path ?? "");
+  const found = isExactRecord(envelope) && ENVELOPE_KEYS.includes(field) ? envelope[field] : undefined;
+  const problem = capitalize(firstWords(rewordViolation(reason), MAX_ENVELOPE_ERROR_WORDS));
+  const evidence = { ...showLine(run, event, line), headline: phrase("envelope-invalid", { node }) };
+  if (found === undefined) {
+    const advice = [phrase("advice-envelope-fields"), MUTED];
+    return { ...evidence, facts: [phrase("parse-error", { node, reason: problem })], advice };
+  }
+  const excerpt = firstWords(printExactJson(found), MAX_ADDRESS_WORDS);
+  return {
+    ...evidence,
+    facts: [phrase("envelope-field-has-wrong-type", { problem, excerpt })],
+    advice: field === "src" ? [phrase("advice-own-address"), MUTED] : MUTED,
+  };
+}
+
 /** Says only what Maelstrom's log proves about a line that it lacks. */
 function explainUnquotedLine(run: Run, { node, at }: NodeFaultEvent, unquoted: UnquotedLine): CaseDraft {
   const note = phrase("line-unquoted", { unquoted });
@@ -158,7 +176,7 @@ function explainUnquotedLine(run: Run, { node, at }: NodeFaultEvent, unquoted: U
   const { path = "", message = "" } = checkEnvelope({ src: node, dest: node, body: "" }) ?? {};
   return {
     headline: phrase("envelope-invalid", { node }),
-    facts: [phrase("parse-error", { node, reason: `${path} ${message}` }), note],
+    facts: [phrase("parse-error", { node, reason: formatViolation({ path, message }) }), note],
     advice: MUTED,
     steps: [],
   };

@@ -119,13 +119,23 @@ The first such line from n0 is "got an echo!". After such a line, Maelstrom itse
       "a reply without an envelope",
       { fault: "malformed-message", line: '{"in_reply_to":1}', reason: "/src must be present" },
       "n0 sent a message with an invalid envelope.",
-      "A message has src, dest and body",
+      "`src` is missing. A message has src, dest and body",
+    ],
+    [
+      "a src that is null",
+      {
+        fault: "malformed-message",
+        line: '{"src":null,"dest":"c0","body":{}}',
+        reason: "/src must be string",
+      },
+      "n0 sent a message with an invalid envelope.",
+      "`src` must be a string, but is null. Set src to the node_id",
     ],
     [
       "an extra field in the envelope",
-      { fault: "malformed-message", line: '{"src":"n0","time":1}', reason: "/time must not be there" },
+      { fault: "malformed-message", line: '{"src":"n0","time":1}', reason: "/time must not be present" },
       "n0 sent a message with an invalid envelope.",
-      "/time must not be there. A message has src, dest and body",
+      "`time` is not allowed. A message has src, dest and body",
     ],
     [
       "a message to an unknown address",

@@ -4,13 +4,24 @@
  *
  * Output that is no message, and a reply that no client could match, have findings of their own.
  */
-import { findUnmatchedReplies, Journal, type Run, type SetupFailure, typeOf } from "@gossip-glomers/history";
+import {
+  findUnmatchedReplies,
+  Journal,
+  type NodeFault,
+  type Run,
+  type SetupFailure,
+  typeOf,
+} from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings } from "../cases/build-findings.ts";
 import { describeExitCause } from "../crashes/crash.ts";
 import { adviseOnLaunch } from "../crashes/launch-advice.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listEntries, listOwnExceptions } from "../logs/entries.ts";
 import { findCountedError } from "../logs/logged-errors.ts";
 import { omitBacktraces } from "../logs/stack-trace.ts";
 import { readStderr } from "../logs/stderr.ts";
+import { explainFault } from "../node-faults/explain-fault.ts";
 import { findCallBlockingInit } from "../replies/failed-operation.ts";
 import { hasUncaughtError } from "../triage/uncaught-error.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -24,6 +35,9 @@ type FailedRequest = Exclude<SetupFailure, { readonly problem: "exit" }>;
 
 /** A program whose own code never ran has logged little else. */
 const LAUNCH_ERROR_LINES = 32;
+
+/** Also matches output that is not JSON, such as Python's `'type': 'init_ok'`. */
+const REPLY_TYPE = /\btype\W+(\w+)_ok\b/;
 
 export function explainSetupFailure(run: Run, failure: SetupFailure): SetupExplanation {
   switch (failure.problem) {
@@ -41,6 +55,23 @@ export function explainSetupFailure(run: Run, failure: SetupFailure): SetupExpla
       };
     }
   }
+}
+
+/** Explains the line with which a node replied to a setup request, if the network rejected that line. */
+export function explainInvalidSetupReply(run: Run, failure: SetupFailure): Finding | undefined {
+  if (failure.problem !== "timeout") return undefined;
+  const event = run.nodeFaults.find(
+    ({ node, fault }) => node === failure.node && isInvalidReplyTo(failure.type, fault),
+  );
+  if (event === undefined) return undefined;
+  return buildFindings(run, "malformed-message", "error", [buildCase(explainFault(run, event))]).at(0);
+}
+
+/** Whether a rejected line was meant as the reply to a request of this type. A log line that mentions the reply is not. */
+export function isInvalidReplyTo(type: string, fault: NodeFault): boolean {
+  const isRejected = ["not-json", "malformed-message", "unknown-address"].includes(fault.fault);
+  if (!isRejected || !("line" in fault)) return false;
+  return fault.line.trimStart().startsWith("{") && REPLY_TYPE.exec(fault.line)?.[1] === type;
 }
 
 function explainEarlyExit(run: Run, node: string): SetupExplanation {

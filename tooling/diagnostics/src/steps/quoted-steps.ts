@@ -51,7 +51,7 @@ export function addMessageStep(run: Run, steps: readonly StoryStep[], id: number
   return sortSteps(run, [...steps, renderStep(run, quotedStep(run, message))]);
 }
 
-/** Appends "but the message is lost" or "is late" to a step's phrase, unless the message was delivered. */
+/** Appends a clause such as "but the message is lost" to a step's phrase, unless the message was delivered. */
 export function appendDeliveryOutcome(run: Run, messageId: number, step: Phrase): Phrase {
   if (run.deliveries.has(messageId)) return step;
   if (run.drops.has(messageId)) return phrase("step-but-lost", { step });

@@ -6,6 +6,7 @@ import {
   describeRestart,
   describeSetupException,
   explainDuplicateReplies,
+  explainInvalidSetupReply,
   explainServiceRequests,
   explainSetupFailure,
   explainUnmatchedReplies,
@@ -17,6 +18,7 @@ import {
   phrase,
   removeColours,
   render,
+  rewordViolation,
 } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import { SetupError } from "@gossip-glomers/simulator";
@@ -37,8 +39,8 @@ interface CrashWording {
 /**
  * Returns the error's message, with evidence from the run inserted after its first line. The message alone
  * can mislead: "n0 did not reply to init within 10 s" is also true of a node that replied immediately with
- * `"in_reply_to": "1"`, and of one whose reply is still in a buffer. So a reply that the client dropped
- * replaces the line about the timeout, and a deadlock precedes it.
+ * `"in_reply_to": "1"`, and of one whose reply is still in a buffer. So a reply that was invalid or that
+ * the client dropped replaces the line about the timeout, and a deadlock precedes it.
  */
 export function explainCrash(
   thrown: unknown,
@@ -61,10 +63,22 @@ export function explainCrash(
   const isTimeout = problem === "timeout";
   const mutingReply = mutesNodes && isTimeout ? findMutingReply(run, node) : undefined;
   if (mutingReply !== undefined) return [...formatWithQuotes(mutingReply), firstLine].join("\n");
+  const invalidReply = explainInvalidSetupReply(run, thrown.failure);
+  if (invalidReply !== undefined) {
+    const restart = describeRestart(run, node).map((line) => render(line));
+    return [
+      invalidReply.story.headline,
+      invalidReply.story.because,
+      ...indentQuotes(invalidReply),
+      ...restart,
+    ].join("\n");
+  }
 
   const ownUnmatched = explainUnmatchedReplies(run).find((finding) => finding.node === node);
   const lines =
-    isTimeout && ownUnmatched !== undefined ? [ownUnmatched.summary] : [firstLine, ...unmatchedReplies];
+    isTimeout && ownUnmatched !== undefined
+      ? [ownUnmatched.summary]
+      : [rewordViolation(firstLine), ...unmatchedReplies];
   const restart = describeRestart(run, node);
   lines.push(...restart.map((line) => render(line)));
   const serviceRequests = explainServiceRequests(run);
@@ -135,9 +149,12 @@ function findMutingReply(run: Run, node: string): Finding | undefined {
     : undefined;
 }
 
-function formatWithQuotes({ story }: Finding): readonly string[] {
-  const quotes = (story.quotes ?? []).map((line) => `  ${line}`);
-  return [`${story.headline} ${story.because}`, ...quotes];
+function formatWithQuotes(finding: Finding): readonly string[] {
+  return [`${finding.story.headline} ${finding.story.because}`, ...indentQuotes(finding)];
+}
+
+function indentQuotes({ story }: Finding): readonly string[] {
+  return (story.quotes ?? []).map((line) => `  ${line}`);
 }
 
 /** A module that throws while it sets up a node has no exit, but its host logs the stack trace. */

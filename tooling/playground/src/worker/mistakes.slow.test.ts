@@ -223,8 +223,8 @@ describe("an error or a slip in the code", () => {
     ["3b", "send", '{ type: "broadcast", message }', "node.send takes (receiver, type, content)"],
     ["3c", "rpc", '{ type: "broadcast", message }', "node.rpc takes (receiver, type, content)"],
     ["3b", "send", "{ message }", "pass (receiver, type, content)"],
-    ["3b", "send", "broadcast.broadcast", "reject this broadcast: `message` must be present"],
-    ["3b", "send", "broadcast.broadcast, { number: message }", "`message` must be present"],
+    ["3b", "send", "broadcast.broadcast", "reject this broadcast: `message` is missing"],
+    ["3b", "send", "broadcast.broadcast, { number: message }", "`message` is missing"],
   ])("in step %s, node.%s(neighbour, %s) is reported at the call", async (stepId, method, rest, text) => {
     expect(await explainSolution(stepId, ["broadcast.broadcast, { message }", rest])).toMatchObject({
       headline: expect.stringContaining(text),

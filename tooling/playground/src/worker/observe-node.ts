@@ -4,7 +4,7 @@
  * The wrappers must not change the run: its trace has to equal that of `glomers test --module`. So they return
  * a callback's own promise, since a derived promise would settle a microtask later.
  */
-import { readOptionWarning } from "@gossip-glomers/diagnostics";
+import { formatViolation, readOptionWarning } from "@gossip-glomers/diagnostics";
 import type { simulatedGlobals } from "@gossip-glomers/engine";
 import {
   type Contract,
@@ -250,7 +250,7 @@ function findSlipInSend(method: string, definition: AnyDefinition, payload: obje
   if (!isObject || Object.values(payload).includes(undefined)) return null;
   const violation = checkRequest?.({ ...payload, type }) ?? null;
   if (violation === null) return null;
-  return `The receiver will reject this ${type}: \`${violation.path.slice(1)}\` ${violation.message}`;
+  return `The receiver will reject this ${type}: ${formatViolation(violation)}`;
 }
 
 /** JSON drops undefined fields, so a helper that is called without an argument sends a message without it. */

@@ -75,10 +75,10 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: (
     "body-as-text",
     255,
     "envelope-invalid",
-    "/body must be object or null",
+    "`body` must be an object or null",
     phrase("line-unquoted", { unquoted: "body" }),
   ],
-  ["null-src", 255, "envelope-invalid", "/src must be string", '"src":null'],
+  ["null-src", 255, "envelope-invalid", "`src` must be a string, but is null", '"src":null'],
   ["no-such-program", 255, "maelstrom-could-not-start", phrase("advice-correct-bin-path")],
   [
     "text-on-stdout",

@@ -28,6 +28,8 @@ export const FAULT_WORDING = {
   "envelope-invalid": (p: { node: string }): string => `${p.node} sent a message with an invalid envelope.`,
   /** `reason` is the parser's error for a line of `node`. */
   "parse-error": (p: { node: string; reason: string }): string => `${p.reason}.`,
+  "envelope-field-has-wrong-type": (p: { problem: string; excerpt: string }): string =>
+    `${p.problem}, but is ${p.excerpt}.`,
   /** `amount` is a phrase such as "more than 50000 lines in a second". */
   "output-limit-exceeded": (p: { node: string; amount: string; stream: string }): string =>
     `${p.node} printed ${p.amount} to ${p.stream}.`,

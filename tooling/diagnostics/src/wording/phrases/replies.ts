@@ -7,6 +7,7 @@ import { firstWords, quoteExcerpt } from "../excerpts.ts";
 import type { BodyValue, NestedPhrase, Operand, Renderer } from "../params.ts";
 import { formatRoughDuration, formatTime } from "../time.ts";
 import { formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
+import { rewordViolation } from "../violations.ts";
 
 export interface ErrorReply {
   readonly code: string;
@@ -147,7 +148,8 @@ export const REPLY_WORDING = {
   "outcome-unusable-reply": "sent no reply that the client could use",
   "outcome-error-reply": (reply: ErrorReply, renderer: Renderer): string =>
     `returned ${renderer.phrase({ id: "error-reply", params: reply })}`,
-  "outcome-error-text": (p: { text: string }): string => `returned the error ${quoteExcerpt(p.text, 8)}`,
+  "outcome-error-text": (p: { text: string }): string =>
+    `returned the error ${quoteExcerpt(rewordViolation(p.text), 8)}`,
   "outcome-error-name": (p: { error: Operand }, renderer: Renderer): string =>
     `returned the error ${firstWords(formatOperand(p.error, renderer, MAX_STEP_VALUE_CHARS), 1)}`,
 } as const;

@@ -13,6 +13,7 @@ import { joinWithAnd, pluralize } from "../english.ts";
 import type { BodyValue, HistoryValue, NestedPhrase, Operand, Renderer } from "../params.ts";
 import { formatDuration, formatTime } from "../time.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
+import { rewordViolation } from "../violations.ts";
 import type { ErrorReply } from "./replies.ts";
 
 export interface RequestedMicroOp {
@@ -150,7 +151,7 @@ export const STEP_WORDING = {
   "step-rejects": (p: { node: string; reason: Operand | null }, renderer: Renderer): string =>
     p.reason === null
       ? `${p.node} returns an error`
-      : `${p.node} returns an error: ${formatValue(p.reason, renderer)}`,
+      : `${p.node} returns an error: ${rewordViolation(formatValue(p.reason, renderer))}`,
   "step-no-reply-to-follow-up": (p: { node: string; type: string; isLate: boolean }): string =>
     `${p.node} does not reply${p.isLate ? " in time" : ""} to the ${p.type} request that followed`,
   "step-no-reply": (p: { node: string; isLate?: boolean }): string =>
@@ -175,7 +176,7 @@ export const STEP_WORDING = {
   "step-but-never-arrives": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but the message never arrives`,
   "step-but-late": (p: InnerStep, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}, but the message is late`,
+    `${renderer.phrase(p.step)}, but the run ends before it arrives`,
   "step-with-msg-id": (p: InnerStep & { msgId: number }, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, msg_id ${p.msgId}`,
   "step-with-outcome": (p: InnerStep & { to: string; outcome: StepOutcome }, renderer: Renderer): string =>
@@ -298,7 +299,7 @@ export const STEP_WORDING = {
   "reply-offset": (p: { offset: Operand }, renderer: Renderer): string =>
     `offset ${formatValue(p.offset, renderer)}`,
   "error-reply": ({ code, name, text }: ErrorReply): string =>
-    `error ${code}${name === null ? "" : `, ${name}`}${text === null ? "" : `: ${text}`}`,
+    `error ${code}${name === null ? "" : `, ${name}`}${text === null ? "" : `: ${rewordViolation(text)}`}`,
 } as const;
 
 /** In the name of an operation, such as `commit-offsets`, the first word is the verb. */

@@ -1,5 +1,6 @@
 /** Handles a guessed program that does not start as a node. The mistake may be ours. */
 import { dirname, join, normalize } from "node:path";
+import { isInvalidReplyTo } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import { type Command, formatCommand, listProgramCommands } from "./ask-for-program.ts";
@@ -11,7 +12,8 @@ import { rankPrograms } from "./discovery/rank-programs.ts";
 import { Folder } from "./folder.ts";
 
 /** Why a run says nothing about a solution. Virtual time may be the cause of the first two. */
-export type FalseStart = "needs real time" | "exited before init" | "did not answer init";
+export type FalseStart =
+  "needs real time" | "exited before init" | "did not answer init" | "invalid reply to init";
 
 export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
   if (outcome.kind !== "crashed") return null;
@@ -21,6 +23,8 @@ export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
     (event) => event.kind === "send" && Object(event.body).type === "init_ok",
   );
   if (outcome.hasSetupFailed !== true || isNode) return null;
+  if (outcome.events.some((event) => "fault" in event && isInvalidReplyTo("init", event.fault)))
+    return "invalid reply to init";
   const hasExited = outcome.events.some((event) => "fault" in event && event.fault.fault === "exited");
   return hasExited ? "exited before init" : "did not answer init";
 }
@@ -77,7 +81,7 @@ export function adviseOnFalseStart(
     const argv = command.argv.filter((word) => word !== "--virtual");
     return ["This runs it as a process:", `  ${formatCommand(fallback.entry, { ...command, argv })}`];
   }
-  if (isKnownNode(guess)) return [];
+  if (isKnownNode(guess) || falseStart === "invalid reply to init") return [];
 
   const ranked = rankPrograms(new Folder(context).contents, goal).filter(
     ({ candidate, fit }) =>

@@ -1,0 +1,46 @@
+/**
+ * Describes a schema violation in plain words: "`echo` is missing".
+ *
+ * The library's error replies and a trace's faults store a violation as text, which consists of a JSON Pointer and the
+ * validator's message: "/echo must be present". Released nodes and stored runs use that format, so this file parses it.
+ */
+import type { Violation } from "@gossip-glomers/protocol";
+import { withArticle } from "./english.ts";
+
+const VIOLATION_TEXT = /(?<=^|: |… |because )(\/\S+|the body|the message) (must .*)/;
+const TYPE_NAME = /(?<=^must be (?:\w+ or )*)(?:string|integer|number|boolean|array|object)\b/g;
+
+export function formatViolation({ path, message }: Violation): string {
+  return `${formatPath(path)} ${formatProblem(message)}`;
+}
+
+/** Rewords the violation in an error's text. Returns any other text unchanged. */
+export function rewordViolation(text: string): string {
+  return text.replace(VIOLATION_TEXT, (original, subject: string, message: string) => {
+    if (!subject.startsWith("/")) return `${subject} ${formatProblem(message)}`;
+    // A node's own error may begin with a file path, so require a message that a validator produces.
+    const isFromValidator = formatProblem(message) !== message || /^must be (an? |"|null)/.test(message);
+    return isFromValidator ? formatViolation({ path: subject, message }) : original;
+  });
+}
+
+/** RFC 6901. */
+export function parseJsonPointer(pointer: string): readonly string[] {
+  const tokens = pointer.split("/").slice(1);
+  return tokens.map((token) => token.replaceAll("~1", "/").replaceAll("~0", "~"));
+}
+
+/** Writes `/msgs/k/0` as `msgs.k[0]`. */
+function formatPath(pointer: string): string {
+  const [field, ...keys] = parseJsonPointer(pointer);
+  if (field === undefined) return "the body";
+  const accessors = keys.map((key) => (/^\d+$/.test(key) ? `[${key}]` : `.${key}`));
+  return `\`${field}${accessors.join("")}\``;
+}
+
+function formatProblem(message: string): string {
+  return message
+    .replace(/^must be present/, "is missing")
+    .replace(/^must not be present(: the schema has no field "(\\.|[^"\\])*"|:.*…)?/, "is not allowed")
+    .replace(TYPE_NAME, (type) => withArticle(type));
+}
