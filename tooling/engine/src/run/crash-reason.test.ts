@@ -174,26 +174,28 @@ test("leads with the deadlock of the peer for which a node waits, in place of ge
 test.each([
   [
     "envelope-invalid",
-    "malformed-message",
-    '{"src":null,"dest":"c0","body":{"type":"init_ok","in_reply_to":1}}',
+    {
+      fault: "malformed-message",
+      line: '{"src":null,"dest":"c0","body":{"type":"init_ok","in_reply_to":1}}',
+      reason: "it is invalid",
+    },
   ],
   [
     "message-not-json",
-    "not-json",
-    "{'src': 'n0', 'dest': 'c0', 'body': {'type': 'init_ok', 'in_reply_to': 1}}",
+    {
+      fault: "not-json",
+      line: "{'src': 'n0', 'dest': 'c0', 'body': {'type': 'init_ok', 'in_reply_to': 1}}",
+      reason: "it is invalid",
+    },
   ],
-] as const)(
-  "an invalid reply to init is quoted instead of the timeout and its advice: %s",
-  (id, kind, line) => {
-    const fault = { fault: kind, line, reason: "it is invalid" };
-    const run = runOfEvents([...initRequest, { kind: "fault", at: 1, node: "n0", fault }]);
-    expect(explainCrash(error, run).split("\n")).toEqual([
-      render(phrase(id, { node: "n0" })),
-      expect.stringContaining("It is invalid"),
-      `  stdout: ${line}`,
-    ]);
-  },
-);
+] as const)("an invalid reply to init is quoted instead of the timeout and its advice: %s", (id, fault) => {
+  const run = runOfEvents([...initRequest, { kind: "fault", at: 1, node: "n0", fault }]);
+  expect(explainCrash(error, run).split("\n")).toEqual([
+    render(phrase(id, { node: "n0" })),
+    expect.stringContaining("It is invalid"),
+    `  stdout: ${fault.line}`,
+  ]);
+});
 
 test("a log line that mentions init_ok is not taken for the reply", () => {
   const fault = { fault: "not-json", line: "sending type init_ok", reason: "it is not" } as const;
