@@ -87,6 +87,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
     case "lost": {
       const { attempts, isFinal } = fate;
       const loss = { from: senderOf(carrier), reason: findCommonDropReason(run, attempts) };
+      const isOnlyAttempt = attempts.length === 1 && isLastOnLink(run, carrier);
       const fact =
         carriers.isCertain && !isUnreadable(carriers)
           ? phrase("write-lost", {
@@ -96,11 +97,18 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
               attemptCount: attempts.length,
               isFinal,
             })
-          : phrase("write-possibly-lost", { ...ends, ...loss, ...message });
+          : phrase("write-possibly-lost", { ...ends, ...loss, ...message, isOnlyAttempt });
       // A shrunk run has too few messages to prove which of them carry a write, so both count as one cause.
       return addBlockedThreads(run, senderOf(carrier), { facts: [fact], cited, signature: "write-lost" });
     }
   }
+}
+
+/** Whether the sender sent the receiver nothing afterwards. That rules out a retry, whatever its format. */
+function isLastOnLink(run: Run, message: SendEvent): boolean {
+  const isOnLink = (other: SendEvent): boolean =>
+    senderOf(other) === senderOf(message) && other.dest === message.dest;
+  return [...run.messages.values()].findLast(isOnLink)?.id === message.id;
 }
 
 /** Returns null if the network dropped the messages for different reasons. */

@@ -1,28 +1,14 @@
-/**
- * Decides which lines of code a report marks. Readers take a mark for the bug, so a line gets one only if something went
- * wrong on it. The line that sent a wrong reply is usually correct, and so is a condition that rejected a value.
- */
+/** Readers take a mark for the bug, so a line gets one only if something went wrong on it. */
 import type { Phrase, Story, StoryStep } from "@gossip-glomers/diagnostics";
 
-const OVERWRITES: readonly Phrase["id"][] = [
-  "overwrote-value",
-  "overwrote-newer-value",
-  "overwrote-with-relayed-value",
-  "write-undid-cas",
-  "writes-reordered",
-];
-
-/**
- * Returns the root cause if its line deserves a mark: it threw, raced or blocked, it overwrote a value in a service, or
- * it sent a message that was lost and never resent.
- */
+/** Returns the root cause if its line threw, raced, blocked, overwrote a value, or sent a lost message only once. */
 export function findFaultyStep({ steps, phrases }: Story): StoryStep | undefined {
   const cause = steps.find(({ isGuilty }) => isGuilty);
-  if (cause === undefined || cause.visit !== undefined) return cause;
-  const isFaulty = phrases.because.some((phrase) =>
-    phrase.id === "write-lost"
-      ? cause.role === "lost" && phrase.params.isFinal && phrase.params.attemptCount === 1
-      : OVERWRITES.includes(phrase.id),
-  );
-  return isFaulty ? cause : undefined;
+  if (cause?.visit !== undefined || cause?.phrase.id === "step-overwrites") return cause;
+  return cause?.role === "lost" && phrases.because.some(provesNoRetry) ? cause : undefined;
+}
+
+function provesNoRetry(fact: Phrase): boolean {
+  if (fact.id === "write-possibly-lost") return fact.params.isOnlyAttempt === true;
+  return fact.id === "write-lost" && fact.params.isFinal && fact.params.attemptCount === 1;
 }

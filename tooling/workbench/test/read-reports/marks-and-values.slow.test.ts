@@ -40,15 +40,15 @@ const SEND = 'for (const peer of self.peers) post(peer, { type: "gossip", messag
 
 test.each([
   { name: "marks an erasure", line: "seen = [];", args: TWO_BROADCASTS, isMarked: true },
-  { name: "marks a lost message that was never resent", line: SEND, args: CUT_OFF, isMarked: true },
+  { name: "marks a message lost without a retry", line: SEND, args: CUT_OFF, isMarked: true },
   {
-    name: "does not mark a lost message that was resent",
+    name: "does not mark a resent message",
     line: SEND,
     after: `setTimeout(() => { ${SEND} }, 100);`,
     args: CUT_OFF,
   },
   { name: "does not mark a rejection", line: "if (message > 50) return;", args: TWO_BROADCASTS },
-  { name: "shows an empty variable that shadows the state", line: "const seen = [];", args: TWO_BROADCASTS },
+  { name: "shows a shadowing declaration", line: "const seen = [];", args: TWO_BROADCASTS },
 ])("the listing $name", async ({ line, after, args, isMarked }) => {
   const { out, listed, marked } = await report(writeBroadcast(line, after), args);
   expect(listed, out).toContain(line);
@@ -72,7 +72,7 @@ on.read = async (request) => {
 
 test.each([
   {
-    name: "the table, if an element's key is computed",
+    name: "the table of a computed key",
     store: "sums[delta % 1] = delta;",
     note: "sums = [4, 0] (was [3, 0])",
   },
