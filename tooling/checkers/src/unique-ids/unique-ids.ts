@@ -41,12 +41,12 @@ export function checkUniqueness(run: Run): Verdict<UniqueIdsAnalysis> {
   };
 }
 
-/** Maps the most frequent ids to their counts, in the ids' natural order. */
+/** Maps the most frequent ids to their counts, in natural order. In a tie, keeps the highest ids, as Jepsen does. */
 function countMostFrequent(duplicates: readonly (readonly Operation[])[]): ReadonlyMap<Datum, Datum> {
   const counts = duplicates
-    .toSorted((a, b) => b.length - a.length)
-    .slice(0, MAX_LISTED_DUPLICATES)
-    .map((group) => [group[0]?.value ?? null, group.length] as const);
+    .map((group) => [group[0]?.value ?? null, group.length] as const)
+    .sort(([a, countA], [b, countB]) => countB - countA || (compareData(b, a) ?? 0))
+    .slice(0, MAX_LISTED_DUPLICATES);
   return new Map(counts.sort(([a], [b]) => compareData(a, b) ?? 0));
 }
 
