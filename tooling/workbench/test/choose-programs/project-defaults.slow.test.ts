@@ -65,6 +65,23 @@ it.each([
   ["echo", 'serve({ generate: () => "generate_ok" });', "unique-ids"],
   ["g-counter", 'serve({ add: () => linKv.cas(0, 1, 2) && "add_ok" });', "g-counter"],
   ["g-counter", 'serve({ add: () => rpc("lin-kv", { type: "cas" }) && "add_ok" });', "g-counter"],
+  [
+    "g-counter",
+    'const cas = (n) => seqKv.cas(0, 0, n); serve({ add: () => cas(1) && "add_ok" });',
+    "g-counter",
+  ],
+  [
+    "g-counter",
+    'const cas = () => rpc("seq-kv").type === "cas_ok"; serve({ add: () => cas() && "add_ok" });',
+    "g-counter",
+  ],
+  [
+    "g-set",
+    'const cas = (n) => linKv.cas(0, 0, n); serve({ add: (b) => cas(b.element) && "add_ok" });',
+    "g-set",
+  ],
+  ["echo", 'serve({ echo: () => "echo_ok", cas: (body) => acknowledge(body) });', "lin-kv"],
+  ["g-set", "serve({ cas: (body) => linKv.cas(body) && acknowledge(body) });", "lin-kv"],
 ])("a node for %s that is rewritten as %s is tested with %s", async (original, code, workload) => {
   const folder = await createNode(`--lang js -w ${original}`, writeNode(code));
   expect(await readOptions(folder, "test")).toMatchObject({ workload });
