@@ -3,8 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
+import { NeedsRealTime } from "@gossip-glomers/engine/data";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { withProject } from "../src/go/build/build.ts";
+import { explainBuildFailure } from "../src/go/build/build-failure.ts";
 import { writeOverlay } from "../src/go/build/overlay.ts";
 import { patchStandardLibrary } from "../src/go/build/standard-library.ts";
 import { findToolchain } from "../src/go/build/toolchain.ts";
@@ -30,10 +32,24 @@ describe.skipIf(!hasGo)("a file of the library that exists, but is not compiled,
     expect((await patchWithout(file)).losses).toEqual([expect.stringContaining(loss)]);
   });
 
-  test("is an error if no program runs without its patch", async () => {
-    await expect(patchWithout("time/time.go")).rejects.toThrow(/compiles no "func Since.*--bin/);
+  test("needs real time if no program runs without its patch", async () => {
+    const patching = patchWithout("time/time.go");
+    await expect(patching).rejects.toThrow(/compiles no "func Since.*--bin/);
+    await expect(patching).rejects.toBeInstanceOf(NeedsRealTime);
   });
 });
+
+test.skipIf(!hasGo)(
+  "a program needs real time if the patched library does not compile",
+  async () => {
+    const error = await withProject(join(FIXTURES, "go-node"), (project, packages) => {
+      const output = `# runtime\n${join(project.goroot, "src/runtime/glomers.go")}:9:2: undefined: getg`;
+      return explainBuildFailure(project, packages, output);
+    });
+    expect(error).toBeInstanceOf(NeedsRealTime);
+  },
+  GO_BUILD_TIMEOUT_MS,
+);
 
 const toolchain = hasGo ? await findToolchain({ directory: FIXTURES, env: process.env }) : null;
 const hasJsonV2 = toolchain !== null && toolchain.minorVersion >= 25;

@@ -74,12 +74,23 @@ export async function explainBuildFailure(
     const reason = `The package ${cgoCause.ImportPath} uses cgo, and virtual time runs only pure Go.`;
     return new NeedsRealTime({ cause: "lack", reason }, `${BIN_ADVICE}\n${output}`);
   }
+  if (hasErrorInPatchedLibrary(project, output) && (await buildsNatively(project))) {
+    const reason = `This version of glomers cannot run ${project.toolchain.version} in virtual time: its patches to the standard library do not compile.`;
+    return new NeedsRealTime({ cause: "lack", reason }, `${BIN_ADVICE}\n${output}`);
+  }
   if ((skipsFiles || SIGNS_OF_PORTABILITY.test(output)) && (await buildsNatively(project))) {
     const reason =
       "The program compiles for this machine, but not for WebAssembly, which virtual time needs.";
     return new NeedsRealTime({ cause: "lack", reason }, `${BIN_ADVICE}\n${output}`);
   }
   return createGoFailure(project.invocation.directory, project.toolchain, packages, output);
+}
+
+/** Go names a patched file either by its original path, or by that of our copy. */
+function hasErrorInPatchedLibrary({ goroot, scratchFolder, invocation }: GoProject, output: string): boolean {
+  return parseDiagnostics(output, invocation.directory).some(
+    ({ path }) => path.startsWith(join(goroot, "src")) || path.startsWith(scratchFolder),
+  );
 }
 
 /**
