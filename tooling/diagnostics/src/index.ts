@@ -71,6 +71,7 @@ export { describeErrorsInLogs, describeOptionWarningsInLogs, quoteErrorInLogs } 
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
+export { HopCounter } from "./triage/hop-counter.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
 export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage.ts";
 export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";

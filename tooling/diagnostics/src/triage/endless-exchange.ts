@@ -14,15 +14,19 @@
 
 import {
   clientRequests,
+  getOrAdd,
   groupBy,
   isBetweenNodes,
   Journal,
   type Nanoseconds,
   type Run,
   type SendEvent,
+  type TraceEvent,
   typeOf,
 } from "@gossip-glomers/history";
 import { fingerprintFields, fingerprintPayload } from "../evidence/message-body.ts";
+import { maxBy } from "../performance/max-by.ts";
+import { type Hop, HopCounter } from "./hop-counter.ts";
 
 /** Retries and fan-out explain fewer copies of one message on one link. */
 export const MIN_REPEATS = 20;
@@ -71,6 +75,44 @@ export function findReplyChain(run: Run, sample: readonly SendEvent[]): readonly
     message = journal.requestOf(message);
   }
   return chain.length < MIN_REPEATS ? null : chain.reverse();
+}
+
+/** Requests that trigger each other, and whose fields may change at every hop. */
+export interface ForwardingLoop {
+  /** The run's first lap, or as much of it as the trace proves. */
+  readonly lap: readonly SendEvent[];
+  /** The most hops of any request in the sample. */
+  readonly hopCount: number;
+}
+
+/** Returns null unless most messages of the sample belong to a loop. */
+export function findForwardingLoop(run: Run, sample: readonly SendEvent[]): ForwardingLoop | null {
+  const counter = new HopCounter(new Set(sample.flatMap(({ src, dest }) => [src, dest])).size);
+  const sampled = new Set<TraceEvent>(sample);
+  const firstHopByType = new Map<string, Hop>();
+  const finalHops: Hop[] = [];
+  for (const event of run.events) {
+    const hop = counter.record(event);
+    if (hop === undefined) continue;
+    getOrAdd(firstHopByType, typeOf(hop.request), () => hop);
+    if (sampled.has(event)) finalHops.push(hop);
+  }
+  const longest = maxBy(finalHops, ({ count }) => count);
+  if (longest === undefined || finalHops.length <= sample.length / 2) return null;
+  const lap = listFirstLap(firstHopByType.get(typeOf(longest.request)));
+  return { lap, hopCount: longest.count };
+}
+
+/** Follows the certain causes of a hop back, and lists the requests until a node sends its second. */
+function listFirstLap(last: Hop | undefined): readonly SendEvent[] {
+  const requests: SendEvent[] = [];
+  for (let hop = last; hop !== undefined; hop = hop.previous) requests.push(hop.request);
+  const lap: SendEvent[] = [];
+  for (const request of requests.reverse()) {
+    if (lap.some(({ src }) => src === request.src)) return [...lap, request];
+    lap.push(request);
+  }
+  return lap;
 }
 
 /** Returns a message with a client's value that the nodes forward whenever they receive it, or null. */

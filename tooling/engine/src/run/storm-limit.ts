@@ -7,9 +7,12 @@
  * and else at most one hop apart. Real time has pauses of its own, so it makes the experiment of circulation-experiment.ts.
  * There, any traffic also fills the memory with its trace, so its size is limited too.
  *
+ * In virtual time, a request that is forwarded in a loop is a repeat even if each hop changes its fields.
+ *
  * A correct node may repeat itself too, while it waits for a lock. polls.ts tells such messages apart, and
  * crash-loops.ts deals with a wait for a handler that only throws.
  */
+import { HopCounter } from "@gossip-glomers/diagnostics";
 import {
   involvesClient,
   isExactRecord,
@@ -91,6 +94,7 @@ export class StormLimit implements TraceSink {
    */
   #postponed: SendEvent[] = [];
   readonly #polls = new Polls();
+  readonly #hops: HopCounter;
   readonly #crashLoops: CrashLoops;
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
@@ -104,6 +108,7 @@ export class StormLimit implements TraceSink {
     // On a slow network, the periodic gossip of a large cluster can arrive without a pause, too.
     const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
+    this.#hops = new HopCounter(nodeCount, (message) => this.#isSenderResuming(message));
     this.#crashLoops = new CrashLoops({
       roundTrip: 2 * Math.max(HOP_NS, latencyMs * 1e6),
       roundTripShortfall: 2 * Math.max(0, HOP_NS - latencyMs * 1e6),
@@ -164,11 +169,12 @@ export class StormLimit implements TraceSink {
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
     if (event.kind === "op") this.#polls.noteOperation(event);
     if (event.kind === "op" && this.#polls.isFaultInForce) this.#gate?.noteFault();
+    const isLooping = !this.#isRealTime && this.#hops.record(event) !== undefined;
     if (event.kind !== "send" || involvesClient(event)) return;
     this.#messages += 1;
     if (!isReply(event)) this.#requests += 1;
     if (this.#isRealTime) this.#limitSize(event);
-    else this.#limitRepeats(event);
+    else this.#limitRepeats(event, isLooping);
   }
 
   #limitSize({ at }: SendEvent, savedMessages = 0): void {
@@ -180,7 +186,7 @@ export class StormLimit implements TraceSink {
     if (this.#messages + savedMessages > limit) this.stop(`stopped by a storm of ${this.#messages} messages`);
   }
 
-  #limitRepeats(event: SendEvent): void {
+  #limitRepeats(event: SendEvent, isLooping: boolean): void {
     if (this.#followsPause(event)) this.#beginBurst(event.at);
     this.#lastSentAt = event.at;
     this.#messagesInBurst += 1;
@@ -196,7 +202,7 @@ export class StormLimit implements TraceSink {
       return;
     }
     for (const earlier of this.#postponed.splice(0)) this.#countRepeat(earlier);
-    const isRepeatedPoll = this.#countRepeat(event);
+    const isRepeatedPoll = this.#countRepeat(event, isLooping);
     if (isRepeatedPoll) this.#limitSize(event);
     if (isRepeatedPoll && mayBeCrashLoop && !isReply(event)) this.#crashLoops.noteRepeatedRequest(event);
 
@@ -208,12 +214,12 @@ export class StormLimit implements TraceSink {
   }
 
   /** Compares a message with the earlier ones of its burst. Returns whether it repeats a poll. */
-  #countRepeat(event: SendEvent): boolean {
+  #countRepeat(event: SendEvent, isLooping = false): boolean {
     const content = printWithoutIds(event);
     const fingerprint = `${event.src} ${event.dest} ${content}`;
-    const isRepeat = this.#fingerprintsInBurst.has(fingerprint);
+    const isRepeat = isLooping || this.#fingerprintsInBurst.has(fingerprint);
     this.#fingerprintsInBurst.add(fingerprint);
-    const isPoll = this.#polls.noteMessage(event, content);
+    const isPoll = this.#polls.noteMessage(event, content) && !isLooping;
     this.#repeats.add(isRepeat, isPoll);
     const isBetweenNodes = !involvesService(event);
     if (isBetweenNodes) this.#repeatsBetweenNodes.add(isRepeat, isPoll);
@@ -240,6 +246,11 @@ export class StormLimit implements TraceSink {
       if (coversGap && (hasSenderResumed || isReply(event))) return true;
     }
     return false;
+  }
+
+  #isSenderResuming({ src, at }: SendEvent): boolean {
+    const resumedAt = this.#host?.latestPreemptions?.get(src)?.to;
+    return resumedAt !== undefined && at >= resumedAt && at <= resumedAt + HOP_NS;
   }
 
   #countFutile({ all, ofPolls }: Repeats): number {

@@ -1,0 +1,187 @@
+/**
+ * Counts how often a request has been forwarded, in virtual time. Comparing bodies is not enough, because each node
+ * may put its own name, a hop count or a timestamp in the request.
+ *
+ * A node *forwards* a request if it sends one of the same type as soon as it has received it. It may call a service in
+ * between. A retry is no forward, because it follows a reply or a timer. A request with more hops than there are
+ * nodes has been sent twice by the same node, so it is in a loop.
+ *
+ * If the trace allows several causes for a request, the count errs on the low side.
+ */
+import {
+  bodyField,
+  getOrAdd,
+  isClient,
+  isService,
+  type Nanoseconds,
+  type SendEvent,
+  type TraceEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+import { flattenFields } from "../evidence/message-body.ts";
+
+export interface Hop {
+  readonly request: SendEvent;
+  /** The hop that caused this one, if the trace leaves no doubt. */
+  readonly previous?: Hop;
+  /** The number of hops so far, including this one. A client's request has none. */
+  readonly count: number;
+}
+
+/** What a message gives its receiver: a request to handle, or the reply to a request of its own. */
+type Input = { readonly received: Hop } | { readonly answered: Hop };
+
+/** The messages that a node receives at one instant before it sends any. It may read them all at once. */
+class Batch {
+  readonly at: Nanoseconds;
+  /** For each type, the received request with the fewest hops. */
+  readonly shortestByType = new Map<string, Hop>();
+  readonly #received: SendEvent[] = [];
+  readonly #answered: SendEvent[] = [];
+  #receivedFields: ReadonlySet<string> | undefined;
+  #answeredFields: ReadonlySet<string> | undefined;
+  #fewestAnsweredHops = Number.POSITIVE_INFINITY;
+  isClosed = false;
+
+  constructor(at: Nanoseconds) {
+    this.at = at;
+  }
+
+  get size(): number {
+    return this.#received.length + this.#answered.length;
+  }
+
+  add(input: Input): void {
+    if ("answered" in input) {
+      this.#answered.push(input.answered.request);
+      this.#fewestAnsweredHops = Math.min(this.#fewestAnsweredHops, input.answered.count);
+      return;
+    }
+    const hop = input.received;
+    const type = typeOf(hop.request);
+    this.#received.push(hop.request);
+    if (hop.count < getOrAdd(this.shortestByType, type, () => hop).count) this.shortestByType.set(type, hop);
+  }
+
+  /** Returns undefined if the request forwards none of this batch, or if one of another type may be its cause. */
+  findNextHop(request: SendEvent): Hop | undefined {
+    const previous = this.shortestByType.get(typeOf(request));
+    if (previous === undefined || this.shortestByType.size > 1) return undefined;
+    if (this.size === 1) return { request, previous, count: previous.count + 1 };
+
+    this.#receivedFields ??= new Set(this.#received.flatMap(listFields));
+    this.#answeredFields ??= new Set(this.#answered.flatMap(listFields));
+    const copied = listFields(request).filter((field) => this.#receivedFields?.has(field));
+    if (copied.length === 0) return undefined;
+    // Two nodes that poll each other's locks may each get a poll and a refusal together. A retry adds no hop.
+    const mayBeRetry = copied.every((field) => this.#answeredFields?.has(field));
+    const count = previous.count + 1;
+    return { request, count: mayBeRetry ? Math.min(count, this.#fewestAnsweredHops) : count };
+  }
+}
+
+function listFields(message: SendEvent): string[] {
+  return Array.from(flattenFields([message]), ([path, value]) => `${path} ${value}`);
+}
+
+/** Whether a thread of the sender has just resumed after a preemption. */
+type IsResuming = (message: SendEvent) => boolean;
+
+export class HopCounter {
+  readonly #nodeCount: number;
+  readonly #isResuming: IsResuming;
+  readonly #inFlight = new Map<number, { readonly dest: string; readonly input: Input }>();
+  /** What the reply to each open request will give its sender, by that sender and the `msg_id`. */
+  readonly #openRequests = new Map<string, Input>();
+  readonly #batchesByNode = new Map<string, Batch>();
+  readonly #latestHopByReceiver = new Map<string, Hop>();
+  /** These nodes have received a client's request since their last looping request. */
+  readonly #nodesWithClientInput = new Set<string>();
+  #latestReceiver: string | undefined;
+
+  constructor(nodeCount: number, isResuming: IsResuming = () => false) {
+    this.#nodeCount = nodeCount;
+    this.#isResuming = isResuming;
+  }
+
+  /** Takes every event in order. Returns the hop if the event sends a looping request, or the reply to one. */
+  record(event: TraceEvent): Hop | undefined {
+    if (event.kind === "recv") this.#noteDelivery(event.id, event.at);
+    if (event.kind === "recv" || event.kind === "drop") this.#inFlight.delete(event.id);
+    if (event.kind !== "send") return undefined;
+    const hop = this.#noteSend(event);
+    if (hop === undefined || hop.count <= this.#nodeCount) return undefined;
+    // A token that collects the clients' requests is making progress.
+    const mayCarryNewInput = hop.request === event && this.#nodesWithClientInput.delete(event.src);
+    return mayCarryNewInput ? undefined : hop;
+  }
+
+  #noteDelivery(id: number, at: Nanoseconds): void {
+    const delivery = this.#inFlight.get(id);
+    this.#latestReceiver = delivery?.dest;
+    if (delivery === undefined) return;
+    const { dest, input } = delivery;
+    let batch = this.#batchesByNode.get(dest);
+    if (batch === undefined || batch.isClosed || batch.at !== at) batch = new Batch(at);
+    this.#batchesByNode.set(dest, batch);
+    batch.add(input);
+    if ("answered" in input) return;
+    if (isClient(input.received.request.src)) this.#nodesWithClientInput.add(dest);
+    else this.#latestHopByReceiver.set(dest, input.received);
+  }
+
+  #noteSend(message: SendEvent): Hop | undefined {
+    const { id, src, dest } = message;
+    const batch = this.#closeBatch(message);
+    const requestId = bodyField(message, "in_reply_to");
+    if (typeof requestId === "number") return this.#noteReply(message, requestId);
+    if (isClient(src)) {
+      this.#inFlight.set(id, { dest, input: { received: { request: message, count: 0 } } });
+      return undefined;
+    }
+    if (isService(dest)) {
+      this.#noteServiceCall(message, batch);
+      return undefined;
+    }
+    const hop = batch?.findNextHop(message) ?? { request: message, count: this.#countWithoutCause(message) };
+    this.#inFlight.set(id, { dest, input: { received: hop } });
+    this.#awaitReply(message, { answered: hop });
+    return hop;
+  }
+
+  /** Returns the batch that may have caused the message. */
+  #closeBatch({ src, at }: SendEvent): Batch | undefined {
+    const batch = this.#batchesByNode.get(src);
+    if (batch?.at !== at) return undefined;
+    batch.isClosed = true;
+    // A lone message is handled before the next delivery. Anything later at this instant comes from a timer.
+    return batch.size > 1 || this.#latestReceiver === src ? batch : undefined;
+  }
+
+  /** A preemption separates a forward from its cause. That pause is ours, so it must not restart the count. */
+  #countWithoutCause(request: SendEvent): number {
+    const latest = this.#isResuming(request) ? this.#latestHopByReceiver.get(request.src) : undefined;
+    return latest !== undefined && typeOf(latest.request) === typeOf(request) ? latest.count : 1;
+  }
+
+  /** The service's reply resumes the handler of a peer's request, if that made the call. */
+  #noteServiceCall(call: SendEvent, batch: Batch | undefined): void {
+    const [handled] = batch?.shortestByType.values() ?? [];
+    const isForPeer = handled !== undefined && handled.count > 0;
+    this.#awaitReply(call, isForPeer ? { received: handled } : { answered: { request: call, count: 0 } });
+  }
+
+  #awaitReply(request: SendEvent, input: Input): void {
+    const id = bodyField(request, "msg_id");
+    if (typeof id === "number") this.#openRequests.set(`${request.src} ${id}`, input);
+  }
+
+  #noteReply({ id, dest }: SendEvent, requestId: number): Hop | undefined {
+    const key = `${dest} ${requestId}`;
+    const input = this.#openRequests.get(key);
+    if (input === undefined) return undefined;
+    this.#openRequests.delete(key);
+    this.#inFlight.set(id, { dest, input });
+    return "answered" in input ? input.answered : undefined;
+  }
+}
