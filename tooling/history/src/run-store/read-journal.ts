@@ -10,7 +10,7 @@
 import type { ExactJson } from "../exact-json.ts";
 import { FressianError, FressianReader, type FressianValue, Struct } from "../fressian.ts";
 import type { Nanoseconds } from "../operation.ts";
-import { type Files, joinPath } from "./files.ts";
+import { type Files, joinPath, listWithExtension } from "./files.ts";
 import { StoreError } from "./store-error.ts";
 
 export interface JournalEvent {
@@ -55,10 +55,7 @@ export function readJournal(
 
 function mergeStripes(directory: string, files: Files): readonly JournalEvent[] | null {
   const folder = joinPath(directory, "net-journal");
-  // Skip hidden files, because an archive made on macOS has `._0.fressian` next to `0.fressian`.
-  const names = (files.list(folder) ?? []).filter(
-    (name) => name.endsWith(".fressian") && !name.startsWith("."),
-  );
+  const names = listWithExtension(files, folder, ".fressian");
   if (names.length === 0) return null;
   const messages: MessagesById = new Map();
   const events = names.flatMap((name) => readStripe(joinPath(folder, name), messages, files));

@@ -91,6 +91,18 @@ describe("a stored run", () => {
     expect(readStoredRun(directory).history).toMatchObject([{ value: "é", time: 1 }, { time: 2 }]);
   });
 
+  test("ignores the hidden files of macOS and Emacs among its logs and its journal", () => {
+    const directory = createFolder("run", {
+      "history.edn": "",
+      "node-logs/._n0.log": "x",
+      "node-logs/.#n0.log": "x",
+      "net-journal/._0.fressian": "x",
+    });
+    const { nodeLogs, journal } = readStoredRun(directory);
+    expect(nodeLogs.size).toBe(0);
+    expect(journal).toBeNull();
+  });
+
   test("has the lines of each node's stderr", () => {
     const directory = createFolder("run", { "history.edn": "", "node-logs/n0.log": "one\n\ntwo\n" });
     expect(readStoredRun(directory).nodeLogs).toStrictEqual(new Map([["n0", ["one", "", "two"]]]));

@@ -9,7 +9,15 @@ import { locateField, type ParsedHistory, parseHistory } from "../history-file/p
 import { decodeUtf8, type TextPosition, toUtf8 } from "../text.ts";
 import { parseTrace, type Trace } from "../trace/read.ts";
 import { splitShellWords } from "./argv.ts";
-import { type Files, findFirstFile, findTraceFile, joinPath, readUtf8, TRACE_FILE } from "./files.ts";
+import {
+  type Files,
+  findFirstFile,
+  findTraceFile,
+  joinPath,
+  listWithExtension,
+  readUtf8,
+  TRACE_FILE,
+} from "./files.ts";
 import { type JournalEvent, readJournal } from "./read-journal.ts";
 import { readLastLines, readLines } from "./read-lines.ts";
 import { restorePollResults } from "./restore-polls.ts";
@@ -174,7 +182,7 @@ export function readNodeLogs(
   files: Files,
 ): Pick<StoredRun, "nodeLogs" | "nodeLogLengths"> {
   const folder = joinPath(directory, "node-logs");
-  const names = (files.list(folder) ?? []).filter((name) => name.endsWith(".log"));
+  const names = listWithExtension(files, folder, ".log");
   const nodeLogs = new Map<string, readonly string[]>();
   const nodeLogLengths = new Map<string, number>();
   for (const name of names.sort()) {

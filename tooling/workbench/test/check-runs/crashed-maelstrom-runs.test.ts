@@ -4,9 +4,10 @@
  * journal is left out.
  */
 
-import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
+import { copyFolder } from "@gossip-glomers/config/stray-files";
 import type { Phrase } from "@gossip-glomers/diagnostics";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { NO_OVERRIDES, readJudgedRun } from "@gossip-glomers/engine/stored";
@@ -32,7 +33,7 @@ async function check(directory: string, path: string, json = false) {
 /** Returns a folder with a copy of a run in `store/echo/2`. */
 function createStore(name: string): string {
   const directory = createProject({});
-  cpSync(join(RUNS, name), join(directory, "store/echo/2"), { recursive: true });
+  copyFolder(join(RUNS, name), join(directory, "store/echo/2"));
   return directory;
 }
 
@@ -158,7 +159,7 @@ test("a reply to init that the journal has, although Maelstrom timed out, is cal
   const directory = createStore("not-flushed");
   const journal = join(directory, "store/echo/2/net-journal");
   rmSync(journal, { recursive: true });
-  cpSync(join(RUNS, "no-topology/net-journal"), journal, { recursive: true });
+  copyFolder(join(RUNS, "no-topology/net-journal"), journal);
   expect((await check(directory, "store")).unwrapped).toContain(render(phrase("replied-after-timeout")));
 });
 
@@ -173,7 +174,7 @@ test("a reply that Maelstrom found late is not excused, although its log has an 
 
 test("a node that Maelstrom has stopped reading is not said to have stopped answering", async () => {
   const directory = createProject({});
-  cpSync(join(SAMPLE, "defects/echo--answers-after-6s"), join(directory, "run"), { recursive: true });
+  copyFolder(join(SAMPLE, "defects/echo--answers-after-6s"), join(directory, "run"));
   const log = [
     "2027-01-01 00:00:00,000{GMT}\tINFO\t[jepsen test runner] jepsen.core: Relative time begins now",
     "2027-01-01 00:00:07,095{GMT}\tWARN\t[n1 stdout] maelstrom.process: Error!",
@@ -196,7 +197,7 @@ test("an envelope is called wrong although Maelstrom quotes it ambiguously", asy
 
 function addTraceback(directory: string): void {
   const logs = join(directory, "store/echo/2/node-logs");
-  cpSync(join(RUNS, "exit-at-init/node-logs"), logs, { recursive: true });
+  copyFolder(join(RUNS, "exit-at-init/node-logs"), logs);
 }
 
 test.each(["not-flushed", "no-topology"])(
@@ -291,9 +292,7 @@ describe("an interrupted run", () => {
   test("is read although its journal is cut off", async () => {
     const directory = createStore("interrupted");
     const stripe = readFileSync(join(RUNS, "exit-at-init/net-journal/0.fressian"));
-    cpSync(join(RUNS, "exit-at-init/net-journal"), join(directory, "store/echo/2/net-journal"), {
-      recursive: true,
-    });
+    copyFolder(join(RUNS, "exit-at-init/net-journal"), join(directory, "store/echo/2/net-journal"));
     writeFileSync(join(directory, "store/echo/2/net-journal/0.fressian"), stripe.subarray(0, 50));
     expect(await check(directory, "store")).toMatchObject({ code: 2, err: "" });
   });
@@ -341,7 +340,7 @@ test("an invalid run names the exception that a node has logged, with its line",
 describe("a store with a finished run and a crashed one", () => {
   function createMixedStore(): string {
     const directory = createStore("exit-at-init");
-    cpSync(join(SAMPLE, "echo/012"), join(directory, "store/echo/1"), { recursive: true });
+    copyFolder(join(SAMPLE, "echo/012"), join(directory, "store/echo/1"));
     return directory;
   }
 
@@ -360,7 +359,7 @@ describe("a store with a finished run and a crashed one", () => {
 
   test("has only the finished runs in JSON, if there are several", async () => {
     const directory = createMixedStore();
-    cpSync(join(SAMPLE, "echo/012"), join(directory, "store/echo/3"), { recursive: true });
+    copyFolder(join(SAMPLE, "echo/012"), join(directory, "store/echo/3"));
     const { code, out, err } = await check(directory, "store", true);
     expect([code, JSON.parse(out)]).toMatchObject([0, [{ agrees: true }, { agrees: true }]]);
     expect(err).toMatch(/^note: store\/echo\/2: /);
@@ -426,7 +425,7 @@ test.each([
   edit(directory, file, (text) => text.replaceAll(place, place + markup));
   const report = await check(directory, "store");
   expect(report.out).toContain("</script>");
-  cpSync(join(directory, "store/echo/2"), join(directory, "store/echo/3"), { recursive: true });
+  copyFolder(join(directory, "store/echo/2"), join(directory, "store/echo/3"));
   const table = await check(directory, "store");
   expect(report.out + table.out).not.toMatch(/(?![\n\t])\p{Cc}/u);
   const run = join(directory, "store/echo/2");
