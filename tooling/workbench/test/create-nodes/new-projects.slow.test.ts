@@ -5,6 +5,7 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { canTest } from "@gossip-glomers/config/languages";
 import { workloadNames } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, expect, it } from "vitest";
@@ -126,3 +127,9 @@ it.each([
     ).toBe("");
   },
 );
+
+it.skipIf(!canTest("ruby"))("the Ruby project's test passes in a path with a space", async () => {
+  const folder = await runNew(directory, "my ruby node", "ruby", "echo");
+  const { status, stderr } = spawnSync("ruby", [join(folder, "node_test.rb")], { encoding: "utf8" });
+  expect(status, stderr).toBe(0);
+});

@@ -1,8 +1,9 @@
 /** `glomers debug` with real programs, including a pdb session in a terminal. */
 import { execFile } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { listPythons } from "@gossip-glomers/config/python";
 import { afterAll, describe, expect, it } from "vitest";
 import {
   bin,
@@ -12,11 +13,22 @@ import {
   glomers,
   type TempDirectory,
 } from "../utils/glomers.ts";
+import { runNew } from "../utils/new-projects.ts";
 
 const scratches: TempDirectory[] = [];
 afterAll(() => {
   for (const folder of scratches) folder.remove();
 });
+
+/** Types the commands into `glomers debug`, which must succeed. Returns what the terminal shows. */
+async function debugInTerminal(cwd: string, commands: readonly string[], env = environment): Promise<string> {
+  const terminal = "import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))";
+  const args = ["-c", terminal, process.execPath, bin, "debug", "store/latest"];
+  const session = promisify(execFile)("python3", args, { cwd, env });
+  // The terminal buffers the keystrokes until pdb reads them.
+  session.child.stdin?.write(`${commands.join("\n")}\n`);
+  return (await session).stdout;
+}
 
 /** Stores a run in which the node receives `value` and is then read. Returns the working directory. */
 async function storeRun(program: string, value: number, ...flags: readonly string[]): Promise<string> {
@@ -74,20 +86,33 @@ describe.concurrent("debug", () => {
 
   it("lets pdb use the terminal while the node reads its messages from stdin", async () => {
     const path = await storeRun("forgets_zero.py", 0);
-    // The terminal buffers the keystrokes until pdb reads them.
-    const keystrokes = ["b keep", "c", "p 'value', value, values", "n", "n", "q", ""].join("\n");
-    const terminal = "import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))";
-    const child = execFile("python3", ["-c", terminal, process.execPath, bin, "debug", "store/latest"], {
-      cwd: path,
-      env: environment,
-    });
-    const shown: string[] = [];
-    child.stdout?.on("data", (text: string) => shown.push(text));
-    child.stdin?.write(keystrokes);
-    const code = await new Promise((resolve) => child.once("close", resolve));
-    expect(shown.join("")).toContain("('value', 0, [])");
-    expect(code).toBe(0);
+    const commands = ["b keep", "c", "p 'value', value, values", "n", "n", "q"];
+    expect(await debugInTerminal(path, commands)).toContain("('value', 0, [])");
   });
+
+  it.each(listPythons())(
+    "stops in the template node's own code on Python $version",
+    async ({ executable }) => {
+      const folder = createTempDirectory();
+      scratches.push(folder);
+      symlinkSync(executable, join(folder.path, "python3"));
+      const env = { ...environment, PATH: `${folder.path}:${process.env.PATH}` };
+      const project = await runNew(folder, "mine", "python", "echo", "--empty");
+      await glomers(
+        project,
+        "test",
+        "-w",
+        "echo",
+        "--bin",
+        "node.py",
+        "--node-count",
+        "1",
+        "--time-limit",
+        "1",
+      );
+      expect(await debugInTerminal(project, ["q"], env)).toMatch(/> .*\/node\.py\(\d+\)/);
+    },
+  );
 });
 
 // Not concurrent: during a run in virtual time, the import of the file loader may count as a node's code.
