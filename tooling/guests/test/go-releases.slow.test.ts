@@ -1,10 +1,11 @@
 /** A release of Go that changes its standard library must not silently take a check away. */
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { NeedsRealTime } from "@gossip-glomers/engine/data";
-import { beforeAll, describe, expect, test, vi } from "vitest";
+import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { withProject } from "../src/go/build/build.ts";
 import { explainBuildFailure } from "../src/go/build/build-failure.ts";
 import { writeOverlay } from "../src/go/build/overlay.ts";
@@ -42,7 +43,10 @@ describe.skipIf(!hasGo)("a file of the library that exists, but is not compiled,
 test.skipIf(!hasGo)(
   "a program needs real time if the patched library does not compile",
   async () => {
-    const error = await withProject(join(FIXTURES, "go-node"), (project, packages) => {
+    const folder = mkdtempSync(join(tmpdir(), "glomers-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, "main.go"), "package main\n\nfunc main() {}\n");
+    const error = await withProject(folder, (project, packages) => {
       const output = `# runtime\n${join(project.goroot, "src/runtime/glomers.go")}:9:2: undefined: getg`;
       return explainBuildFailure(project, packages, output);
     });

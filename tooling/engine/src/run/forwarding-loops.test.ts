@@ -1,6 +1,6 @@
 /** The storm limit in virtual time, with nodes that put a changing field in each request. */
 import { explainStorm } from "@gossip-glomers/diagnostics";
-import { bodyField, type ExactRecord, runOfEvents, type TraceEvent, typeOf } from "@gossip-glomers/history";
+import { bodyField, type ExactRecord, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import {
   type Envelope,
   milliseconds,
@@ -53,7 +53,8 @@ async function run(nodeCount: number, createFields: CreateFields, behaviour: Beh
         return;
       }
       network.send({ src: name, dest: message.src, body: { type: "ok", in_reply_to: id } });
-      if (typeOf(message) === "relay") handle(requests[id]?.hops ?? 0, Number(bodyField(message, "value")));
+      if (bodyField(message, "type") === "relay")
+        handle(requests[id]?.hops ?? 0, Number(bodyField(message, "value")));
     }
     // Like a program that reads chunks from stdin, the node handles the messages of one instant together.
     network.attach(name, (message) => {
