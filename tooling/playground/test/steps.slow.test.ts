@@ -62,8 +62,8 @@ browserTest("the page recovers from a storm, an unhandled rejection and a mispla
   );
   const markedLine = page.locator(".cm-line.has-note");
   const findNote = (text: string) => page.locator(`.cm-line.has-note[data-note*="${text}"]`);
-  await findNote("too many messages").waitFor();
-  expect(await markedLine.textContent()).toContain("for (;;)");
+  await page.locator(".explanation", { hasText: /too many messages.*from line \d/ }).waitFor();
+  expect(await markedLine.count()).toBe(0);
   await page.goto(`${PAGE_URL}${await createLinkWith('Promise.reject(new Error("lost"));')}`);
   await findNote("rejected promise").waitFor();
   expect(await markedLine.textContent()).toContain("Promise.reject");

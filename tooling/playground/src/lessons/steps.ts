@@ -35,7 +35,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     challenge: "Echo",
     title: "Echo a message",
     starterText:
-      "This node’s reply is wrong. The run shows what a client sent and received, and the editor marks the line that replied. Change the code until the run is valid: it runs as you type.",
+      "This node’s reply is wrong. The run shows what a client sent and received. Change the code until the run is valid: it runs as you type.",
     relevantApi: ["node.serve"],
     options: "-w echo --node-count 1 --time-limit 5 --rate 3",
   },

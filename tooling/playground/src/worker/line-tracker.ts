@@ -29,7 +29,6 @@ export class LineTracker {
   readonly #previousLineByMessageId: (number | undefined)[] = [];
   /** Only requests whose receiver has reported no line, by sender and `msg_id`. */
   readonly #lineByRequest = new Map<string, number>();
-  readonly #handlerLineByType = new Map<string, number>();
 
   constructor(code: string) {
     this.#sourceLines = code.split("\n");
@@ -47,10 +46,6 @@ export class LineTracker {
     this.#positionByNode.set(node.id, { line, previousLine, atMs: node.runtime.now() });
   }
 
-  recordHandler(type: string, line: number): void {
-    this.#handlerLineByType.set(type, line);
-  }
-
   recordSend({ id, src, dest, at, body }: SendEvent): void {
     const { msg_id, in_reply_to } = isExactRecord(body) ? body : {};
     const position = this.#positionByNode.get(src);
@@ -64,10 +59,6 @@ export class LineTracker {
     this.#previousLineByMessageId[id] = position.previousLine;
     if (msg_id === undefined || this.#positionByNode.has(dest)) return;
     this.#lineByRequest.set(`${src} ${msg_id}`, position.line);
-  }
-
-  getHandlerLine(type: string): number | null {
-    return this.#handlerLineByType.get(type) ?? null;
   }
 
   getSendingLine(messageId: number): number | null {

@@ -75,14 +75,14 @@ describe("the wording", () => {
 });
 
 describe("the marked line", () => {
-  test("of a stale read from a store is the line that made the request", async () => {
+  test("is absent for a stale read from a store", async () => {
     const { because, markedLine } = await explainSolution("4", ["await kv.sync();", ""]);
     expect(because).toContain(render(phrase("advice-service-may-be-stale", { service: "seq-kv" })));
     expect(because).not.toContain("sync");
-    expect(markedLine).toContain("kv.readOr");
+    expect(markedLine).toBeUndefined();
   });
 
-  test("of reordered messages is the line that sent them", async () => {
+  test("is absent for reordered messages", async () => {
     const reordering = getStep("6c").options.replace(" --fifo", "");
     const lastArrivalWins = editSolution(
       "6a",
@@ -106,18 +106,13 @@ describe("the marked line", () => {
       params: { step: { id: "step-sends-body", params: { from: "n1", to: "n0" } } },
     });
     expect(guilty?.sentence).toMatch(/"replicate".* key \d+, value \d+/);
-    expect(markedLine).toContain("node.send");
+    expect(markedLine).toBeUndefined();
   });
 
-  test("of a value that was not stored is the handler that received it, not the read", async () => {
-    expect(await explainStarter("3a")).toMatchObject({
-      note: "This handler received value 0, but no read on n0 returned it",
-      markedLine: expect.stringContaining("broadcast({ message }) {"),
-    });
-    expect(await explainSolution("3e", ["values) receive(value, src)", "values) value"])).toMatchObject({
-      note: expect.stringMatching(/^This handler received value 0, but no read on n\d+ returned it$/),
-      markedLine: expect.stringContaining("node.on(gossip"),
-    });
+  test("is absent for a value that was not stored", async () => {
+    const { headline, markedLine } = await explainStarter("3a");
+    expect(headline).toMatch(NEVER_READ);
+    expect(markedLine).toBeUndefined();
   });
 
   test("of an invalid destination in a helper is the helper's call", async () => {
@@ -152,16 +147,8 @@ describe("the marked line", () => {
     },
   );
 
-  test("of too many messages is the line that sends the most", async () => {
-    expect(await explainStarter("3d", RETRY_WITH_AWAIT)).toMatchObject({
-      note: "this line sent 4,480 messages",
-      markedLine: expect.stringContaining("src) sendUntilAcknowledged("),
-    });
-    const withoutHelper = await explainStarter("3d", [
-      "src) sendUntilAcknowledged(neighbour, message)",
-      "src)\nnode.rpc(neighbour, broadcast.broadcast, { message })",
-    ]);
-    expect(withoutHelper.markedLine).toContain("node.rpc(");
+  test("is absent for too many messages", async () => {
+    expect((await explainStarter("3d")).markedLine).toBeUndefined();
   });
 });
 

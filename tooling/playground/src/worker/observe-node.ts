@@ -34,8 +34,6 @@ export interface CodeObserver {
   onFatalError(error: unknown): void;
   /** The code used something that only the terminal has. The error names it. */
   onMissingFeature(error: Error): void;
-  /** The code registered a handler that begins on this line. */
-  onHandler(type: string, line: number): void;
   /** The handler that begins on this line is about to run. */
   onHandlerCall(line: number): void;
   /** The callback of a global timer is about to run. */
@@ -52,7 +50,6 @@ export const NULL_OBSERVER: CodeObserver = {
   onUncaughtError() {},
   onFatalError() {},
   onMissingFeature() {},
-  onHandler() {},
   onHandlerCall() {},
   onTimerCall() {},
   onLikelySlip() {},
@@ -132,7 +129,6 @@ function observeHandlers(node: Node, code: string, observer: CodeObserver): void
     // A library's handler is not in the source, but may call code that is.
     if (offset < 0) return reportErrors(handler, onError);
     const line = code.slice(0, offset).split("\n").length;
-    observer.onHandler(definition.type, line);
     return reportErrors(reportSlips(definition, handler, line, observer), onError);
   };
   Object.assign(node, {

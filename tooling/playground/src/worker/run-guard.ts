@@ -111,8 +111,7 @@ export class RunGuard {
     this.#stop(
       createStoppedRun(
         `${error.src} has no handler for “${request && bodyField(request, "type")}”.`,
-        `${this.#notSupportedCount} requests failed with this kind of error. Add a handler with node.on.`,
-        request === undefined ? null : this.#lines.getCallingLine(request.id),
+        `${this.#notSupportedCount} requests failed with this kind of error.${this.#citeSender(request?.id)} Add a handler with node.on.`,
       ),
     );
   }
@@ -130,8 +129,14 @@ export class RunGuard {
     const messageId = guilty ?? messages.findLast((message) => !involvesClient(message))?.id;
     const simulatedSeconds = (this.#events.at(-1)?.at ?? 0) / NANOSECONDS_PER_SECOND;
     const progress = `Stopped after ${simulatedSeconds.toFixed(1)} simulated seconds and ${messages.length} messages.`;
+    const because = `${story?.because ?? ""} ${progress}${this.#citeSender(messageId)}`;
+    this.#stop(createStoppedRun(headline, because.trimStart()));
+  }
+
+  /** Returns a sentence to append. The editor does not mark this line, because the bug is usually elsewhere. */
+  #citeSender(messageId: number | undefined): string {
     const line = messageId === undefined ? null : this.#lines.getCallingLine(messageId);
-    this.#stop(createStoppedRun(headline, `${story?.because ?? ""} ${progress}`.trimStart(), line));
+    return line === null ? "" : ` One of them came from line ${line}.`;
   }
 
   #isStorm(simulatedSeconds: number): boolean {

@@ -24,7 +24,7 @@ import {
 import { type SourceLocation, type TraceEvent, traceHeaderLine, traceLine } from "@gossip-glomers/history";
 import type { Node } from "@gossip-glomers/protocol";
 import { buildPageData } from "@gossip-glomers/report";
-import { blameBusiestLine, blameRootCause, mapStepsToLines } from "./blame.ts";
+import { blameFaultyLine, mapStepsToLines } from "./blame.ts";
 import { ErrorTracker, isProgrammingError } from "./error-tracker.ts";
 import { explainCrash } from "./explain-error.ts";
 import { evaluateLimits } from "./limits.ts";
@@ -156,7 +156,6 @@ function createObserver({ lines, errors }: Trackers, guard: RunGuard): CodeObser
     onUncaughtError: (error) => errors.recordUncaught(error),
     onFatalError: (error) => errors.recordFatal(error),
     onMissingFeature: (error) => guard.stopForMissingFeature(error),
-    onHandler: (type, line) => lines.recordHandler(type, line),
     onHandlerCall: (line) => errors.recordCall(line),
     onTimerCall: () => errors.forgetLastCall(),
     onLikelySlip: (text, line) => errors.recordLikelySlip(text, line),
@@ -182,10 +181,8 @@ async function explainRun(
   const stepLines = mapStepsToLines(findings, result.run, lines);
   const [lead] = findings;
 
-  let blame: LineNote | null = null;
-  if (lead !== undefined && (!isValid || showsException(lead)))
-    blame = blameRootCause(lead.story, stepLines, result.run, lines);
-  else if (violations.some(({ metric }) => metric === "msgs/op")) blame = blameBusiestLine(result.run, lines);
+  const hasFault = lead !== undefined && (!isValid || showsException(lead));
+  const blame = hasFault ? blameFaultyLine(lead, result.run, lines, request.code) : null;
 
   if (lead !== undefined && error !== null)
     findings[0] = { ...lead, story: leadWithError(lead.story, error, findings) };

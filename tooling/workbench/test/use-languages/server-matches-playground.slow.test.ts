@@ -17,6 +17,8 @@ const OPTIONS = "--node-count 2 --time-limit 2 --rate 20";
 
 /** Ends the line that a report must mark. */
 const MARK = "// HERE";
+/** Ends a line that `--json` cites, but that no report marks. */
+const CITATION = "// CITED";
 
 // The playground's worker raises this for its whole thread.
 const { stackTraceLimit } = Error;
@@ -77,12 +79,12 @@ const ROWS: readonly Row[] = [
   },
   {
     server: "counts in its module",
-    ...writeIds("let total = 0;", `generate: () => ({ id: total++ }), ${MARK}`),
+    ...writeIds("let total = 0;", `generate: () => ({ id: total++ }), ${CITATION}`),
     isValid: false,
   },
   {
     server: "counts in globalThis",
-    ...writeIds("globalThis.total ??= 0;", `generate: () => ({ id: globalThis.total++ }), ${MARK}`),
+    ...writeIds("globalThis.total ??= 0;", `generate: () => ({ id: globalThis.total++ }), ${CITATION}`),
     isValid: false,
   },
   {
@@ -160,6 +162,8 @@ export function server(node: Node): void {
 
 interface Outcome {
   readonly isValid: boolean;
+  /** The `line` of `--json`, which the playground does not have. */
+  readonly citedLine?: number | null;
   readonly markedLine: number | null;
   readonly log: readonly string[];
 }
@@ -179,9 +183,15 @@ async function runInTerminal({ workload, source }: Row, file: string): Promise<O
   const { code, out } = await glomers(path, ...args.split(" "));
   expect([exitCode.valid, exitCode.invalid], out).toContain(code);
   const [finding] = JSON.parse(out).tests[0].findings;
+  const mark = /^▶[ ⋮]+server\.ts:(\d+)/m.exec(finding?.quotes.join("\n") ?? "");
+  const isValid = code === exitCode.valid;
+  const citedLine = finding?.file === "server.ts" ? finding.line : null;
+  const listedLine = mark === null ? null : Number(mark[1]);
   return {
-    isValid: code === exitCode.valid,
-    markedLine: finding?.file === "server.ts" ? finding.line : null,
+    isValid,
+    // A valid run has no listing. Its warning names the line that threw.
+    markedLine: isValid ? citedLine : listedLine,
+    citedLine,
     log: listPrinted(readStoredText(join(path, "store/latest/trace.jsonl"))),
   };
 }
@@ -196,13 +206,18 @@ async function runInPlayground({ workload, source }: Row): Promise<Outcome> {
   };
 }
 
+function findLine(source: string, ending: string): number | null {
+  const index = source.split("\n").findIndex((line) => line.endsWith(ending));
+  return index < 0 ? null : index + 1;
+}
+
 test.each(ROWS)("the three forms agree on a server that $server", async (row) => {
-  const markedIndex = row.source.split("\n").findIndex((line) => line.endsWith(MARK));
-  const markedLine = markedIndex < 0 ? null : markedIndex + 1;
+  const markedLine = findLine(row.source, MARK);
   const expected = { isValid: row.isValid, markedLine, log: row.log ?? [] };
+  const inTerminal = { ...expected, citedLine: markedLine ?? findLine(row.source, CITATION) };
   expect({
     module: await runInTerminal(row, "server.ts"),
     bin: await runInTerminal(row, "bin.ts"),
     playground: await runInPlayground(row),
-  }).toEqual({ module: expected, bin: expected, playground: expected });
+  }).toEqual({ module: inTerminal, bin: inTerminal, playground: expected });
 });

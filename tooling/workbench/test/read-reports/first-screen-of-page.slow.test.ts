@@ -1,0 +1,88 @@
+/** On a small laptop, the HTML report starts with the evidence, and marks the same lines as the terminal. */
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
+import { createProject } from "@gossip-glomers/config/create-project";
+import type { Locator } from "playwright-core";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { fixture, glomers } from "../utils/glomers.ts";
+
+const LAPTOP = { width: 1366, height: 650 };
+
+/** The line of the node that `openFailure` fills in. */
+const FAULTY_PLACE = "node.mjs:6";
+
+const SHARE = 'for (const peer of self.peers) post(peer, { type: "share", message });';
+
+async function openFailure(part: string, statement: string) {
+  const source = `import { answer, on, post, self } from "./wire.mjs";
+const seen = new Set();
+on.topology = answer;
+on.broadcast = (request) => {
+  const { message } = request.body;
+  ${statement}
+  seen.add(message);
+  answer(request);
+};
+on.share = ({ body }) => seen.add(body.message);
+on.read = (request) => answer(request, { messages: [...seen] });`;
+  const wire = readFileSync(fixture("lost-values/wire.mjs"), "utf8");
+  const folder = createProject({ "node.mjs": source, "wire.mjs": wire });
+  const { code, out } = await glomers(
+    folder,
+    "challenges",
+    ...part.split(" "),
+    "--module",
+    "node.mjs",
+    "--virtual",
+    "--seed",
+    "1",
+  );
+  expect(code, out).toBe(1);
+
+  const context = await createBrowserContext({ offline: true, viewport: LAPTOP });
+  onTestFinished(() => context.close());
+  const page = await context.newPage();
+  await page.goto(pathToFileURL(join(folder, "store/latest/page.html")).href);
+  await page.locator("#run").waitFor();
+  return { page, out };
+}
+
+function measure(locator: Locator): Promise<DOMRect> {
+  return locator.first().evaluate((element) => element.getBoundingClientRect().toJSON());
+}
+
+describe.skipIf(!hasBrowser)("the first screen", () => {
+  test.each([
+    ["a rejected value", "3a", "if (!message) return answer(request);", []],
+    ["an exception", "3a", "seen.push(message);", [FAULTY_PLACE]],
+    ["a lost message", "3c", SHARE, [FAULTY_PLACE]],
+  ])(
+    "lists the code for %s beside the diagram, with the terminal's marks",
+    async (_, part, statement, marks) => {
+      const { page, out } = await openFailure(part, statement);
+      const shownCase = page.locator(".case").first();
+      const row = await measure(shownCase.locator(".execution tr", { hasText: FAULTY_PLACE }));
+      expect(row.left).toBeGreaterThan((await measure(shownCase.locator(".story"))).right);
+      expect(row.bottom).toBeLessThan(LAPTOP.height);
+      expect(row.bottom).toBeLessThan((await measure(shownCase.locator(".details"))).top);
+      expect(await shownCase.locator(".sender").count()).toBe(0);
+
+      const listMarks = (text: string): readonly string[] => text.match(/(?<=^▶[ ⋮]+)\w+\.mjs:\d+/gm) ?? [];
+      const places = await shownCase.locator(".place").allTextContents();
+      expect({ page: listMarks(places.join("\n")), terminal: listMarks(out) }).toEqual({
+        page: marks,
+        terminal: marks,
+      });
+    },
+  );
+
+  test("starts with the propagation chart if a latency limit was missed", async () => {
+    const { page } = await openFailure("3d --official", `setTimeout(() => { ${SHARE} }, 700);`);
+    const chart = await measure(page.locator(".way"));
+    expect(chart.top).toBeLessThan(LAPTOP.height / 2);
+    expect(chart.bottom).toBeLessThanOrEqual((await measure(page.locator(".case"))).top);
+  });
+});
