@@ -11,7 +11,7 @@ import { joinWithAnd } from "../format.ts";
 import type { Headline } from "../page-data.ts";
 import { escapeControls, quoteLine, quoteSentence } from "./escape.ts";
 import { renderSequenceDiagram } from "./sequence-diagram.ts";
-import type { Palette, Style } from "./style.ts";
+import { DEFAULT_COLUMNS, type Palette, type Style } from "./style.ts";
 import { hangLines, wrapText } from "./text.ts";
 
 /** The width of the column that holds INVALID, WARNING and the like. */
@@ -73,8 +73,12 @@ export function renderLead(
     style,
   );
   const racingLines = race.story.phrases.quotes.filter(({ repeats }) => repeats === "code");
-  const code = renderQuotes(racingLines.map((line) => render(line)));
-  return [lead, note, ...code.map((line) => hangLines("", STATUS_WIDTH, [line]))].join("\n");
+  const code = renderQuotes(
+    racingLines.map((line) => render(line)),
+    style,
+    STATUS_WIDTH,
+  );
+  return [lead, note, ...code.map((line) => hangLines("", STATUS_WIDTH, line.split("\n")))].join("\n");
 }
 
 /**
@@ -158,7 +162,7 @@ export function renderEvidence(
   const [first, ...others] = findings.filter((finding) => !qualifications.includes(finding));
   if (first === undefined) return [];
   const { steps, quotes = [], count } = first.story;
-  const paragraphs = [renderSequenceDiagram(steps, style, isTimed), renderQuotes(quotes), code];
+  const paragraphs = [renderSequenceDiagram(steps, style, isTimed), renderQuotes(quotes, style), code];
   if (count !== 1) {
     const text = `${listFurtherCases(first.story)} ${offerFurtherCases(first.story)}`.trimEnd();
     paragraphs.push(wrapText(quoteSentence(text), style.columns));
@@ -169,11 +173,30 @@ export function renderEvidence(
   return paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
 }
 
-/** Indents every line, so that no line of a node's text can pass for a line of the report. */
-export function renderQuotes(quotes: readonly string[]): readonly string[] {
-  return quotes
-    .slice(0, MAX_QUOTES)
-    .map((quote) => INDENT + quoteLine(quote).replace(/\n(?=.)/g, `\n${INDENT}`));
+/**
+ * Indents every line, so that no line of a node's text can pass for a line of the report. Only a narrow terminal wraps
+ * quotes. Elsewhere, such as in a CI log, they stay whole so that a search finds them.
+ *
+ * @param margin - the columns by which the caller indents the quotes further
+ */
+export function renderQuotes(quotes: readonly string[], { columns }: Style, margin = 0): readonly string[] {
+  const width = columns < DEFAULT_COLUMNS ? columns - margin : Number.POSITIVE_INFINITY;
+  return quotes.slice(0, MAX_QUOTES).map((quote) => {
+    const indented = INDENT + quoteLine(quote).replace(/\n(?=.)/g, `\n${INDENT}`);
+    return indented
+      .split("\n")
+      .map((line) => wrapIndented(line, width))
+      .join("\n");
+  });
+}
+
+/** Wraps a line with a hanging indent. */
+function wrapIndented(line: string, columns: number): string {
+  if (line.length <= columns) return line;
+  const text = line.trimStart();
+  const indent = line.slice(0, line.length - text.length);
+  const hangingIndent = indent + INDENT;
+  return indent + wrapText(text, columns - hangingIndent.length).join(`\n${hangingIndent}`);
 }
 
 /** `30 more findings: 4, 7, 9 and 27 more.` */
