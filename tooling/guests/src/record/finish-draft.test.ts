@@ -14,7 +14,7 @@ it.each([
   }));
   const init = log.createDraft({ kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body: { type: "init" } });
   const statement = { ...createSendStatement({ file: "a.go", line: 1 }), reads: ["n"], declares: ["me"] };
-  log.addValue(log.addLine(init, statement, 1), "me", text);
+  log.addValue(log.addLine(init, statement, 1), { name: "me", text });
   const executions = recorder.select({ messages: new Set([1]), visits: [] });
   expect(executions.map(({ lines }) => lines[0]?.writes)).toEqual([writes]);
 });
