@@ -55,10 +55,11 @@ export function readSources(paths: readonly string[], directory: string): Readon
   return sources;
 }
 
-/** Hashes the contents of all files in and below a folder. */
+/** Hashes the contents of all files in and below a folder, except hidden ones, which Finder and editors leave. */
 export function hashFolder(folder: string): string {
   const hash = createHash("sha256");
   for (const name of readdirSync(folder).sort()) {
+    if (name.startsWith(".")) continue;
     const path = join(folder, name);
     hash.update(isFolder(path) ? hashFolder(path) : readFileSync(path));
   }
