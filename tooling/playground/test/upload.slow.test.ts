@@ -11,7 +11,7 @@ import { disk } from "@gossip-glomers/history/store";
 import type { PageData } from "@gossip-glomers/report";
 import { buildPageData } from "@gossip-glomers/report";
 import { zipSync } from "fflate";
-import { createTarGzip } from "nanotar";
+import { createTar, createTarGzip } from "nanotar";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { ANY_TEXT, ANY_WORD, toPattern } from "../../diagnostics/test/patterns.ts";
@@ -101,7 +101,8 @@ browserTest(
     await waitForReason("history.edn, line 1");
     await chooseFile(page, "run.zip", zipSync({ "history.edn": Buffer.from(history) }).subarray(0, 50));
     await waitForReason("run.zip cannot be read: it seems to be incomplete");
-    await chooseFile(page, "run.tar", execFileSync("tar", ["c", "-C", CORPUS, "echo/012"]).subarray(0, 1600));
+    // The cut falls inside the file's content, which follows a header of 512 bytes.
+    await chooseFile(page, "run.tar", createTar([{ name: "history.edn", data: history }]).subarray(0, 600));
     await waitForReason("run.tar cannot be read: it seems to be incomplete");
     // `store/latest` is a symbolic link, and tar without -h packs only the link.
     const folder = mkdtempSync(join(tmpdir(), "link-"));
