@@ -50,7 +50,7 @@ on.read = (request) => answer(request, { messages: [...seen] });`;
   return { page, out };
 }
 
-function measure(locator: Locator): Promise<DOMRect> {
+function measure(locator: Locator): Promise<Record<"top" | "right" | "bottom" | "left", number>> {
   return locator.first().evaluate((element) => element.getBoundingClientRect().toJSON());
 }
 
