@@ -162,6 +162,6 @@ test("a challenge that passes warns of timeouts during a partition, but does not
   const command = "challenges 3c --module server.mjs --virtual --seed 1";
   const { code, out } = await glomers(createServerProject({ setup }), ...command.split(" "));
   expect(code, out).toBe(exitCode.valid);
-  expect(out).toMatch(/timeout[^"]*",\s+from\s+server\.mjs:4/);
+  expect(out).toMatch(/warning: .*timeout.*server\.mjs:4/s);
   expect(out).not.toContain("node.peers");
 });
