@@ -82,6 +82,7 @@ it.each([
   ],
   ["echo", 'serve({ echo: () => "echo_ok", cas: (body) => acknowledge(body) });', "lin-kv"],
   ["echo", 'serve({ echo: () => "echo_ok", cas: (body) => rpc("lin-kv", body) });', "lin-kv"],
+  ["g-counter", 'serve({ add: ({ delta }) => "add_ok", cas: (body) => rpc("lin-kv", body) });', "lin-kv"],
   ["echo", 'class LinKvNode { cas(body) { this.emit("broadcast", body); } }', "lin-kv"],
   ["g-set", "serve({ cas: (body) => linKv.cas(body) && acknowledge(body) });", "lin-kv"],
 ])("a node for %s that is rewritten as %s is tested with %s", async (original, code, workload) => {
