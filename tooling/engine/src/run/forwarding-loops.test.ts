@@ -165,3 +165,11 @@ test("a token may circulate while it collects the clients' requests", async () =
   };
   expect(await run(3, (_sender, count) => ({ count }), passToken)).toMatchObject({ isStopped: false });
 });
+
+test("a single numbered token may circulate while the clients are idle", async () => {
+  const passToken: Behaviour = (node) => {
+    if (node.index === 0) node.relay(0, 0);
+    return (hops) => node.relay(hops + 1, 0);
+  };
+  expect(await run(3, (_sender, count) => ({ count }), passToken)).toMatchObject({ isStopped: false });
+});

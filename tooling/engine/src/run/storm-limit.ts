@@ -95,6 +95,8 @@ export class StormLimit implements TraceSink {
   #postponed: SendEvent[] = [];
   readonly #polls = new Polls();
   readonly #hops: HopCounter;
+  readonly #loopingRequestsInFlight = new Set<number>();
+  #hasConcurrentLoops = false;
   readonly #crashLoops: CrashLoops;
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
@@ -169,12 +171,25 @@ export class StormLimit implements TraceSink {
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
     if (event.kind === "op") this.#polls.noteOperation(event);
     if (event.kind === "op" && this.#polls.isFaultInForce) this.#gate?.noteFault();
-    const isLooping = !this.#isRealTime && this.#hops.record(event) !== undefined;
+    const isLooping = !this.#isRealTime && this.#trackLoops(event);
     if (event.kind !== "send" || involvesClient(event)) return;
     this.#messages += 1;
     if (!isReply(event)) this.#requests += 1;
     if (this.#isRealTime) this.#limitSize(event);
     else this.#limitRepeats(event, isLooping);
+  }
+
+  /**
+   * Returns whether the event sends a message that counts as a repeat because it is in a loop. A single loop does not
+   * count while the clock advances, because a token ring is a correct design whose traffic does not grow.
+   */
+  #trackLoops(event: TraceEvent): boolean {
+    if (event.kind === "recv" || event.kind === "drop") this.#loopingRequestsInFlight.delete(event.id);
+    const hop = this.#hops.record(event);
+    if (hop === undefined) return false;
+    if (hop.request === event) this.#loopingRequestsInFlight.add(hop.request.id);
+    if (this.#loopingRequestsInFlight.size > 1) this.#hasConcurrentLoops = true;
+    return this.#hasConcurrentLoops || event.at === this.#burstStart;
   }
 
   #limitSize({ at }: SendEvent, savedMessages = 0): void {
