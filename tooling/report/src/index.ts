@@ -3,6 +3,7 @@
 export { isAboutValue } from "./code/blame.ts";
 export { withExecutedLines } from "./code/cite-lines.ts";
 export { listStepMessages, toFailure } from "./code/failure.ts";
+export { isThrowStatement } from "./code/marks.ts";
 export { listShownExecutions } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";

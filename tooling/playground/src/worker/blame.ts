@@ -1,7 +1,7 @@
 /** Maps the steps of an explanation to source lines, and chooses the line to mark in the editor. */
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
-import { toFailure } from "@gossip-glomers/report";
+import { isThrowStatement, toFailure } from "@gossip-glomers/report";
 import type { LineTracker } from "./line-tracker.ts";
 import { type FinishedRun, getStepKey, type LineNote } from "./messages.ts";
 
@@ -30,8 +30,6 @@ function findStepLine({ message, operation, visit }: StoryStep, run: Run, lines:
   return messageId === undefined ? null : lines.getSendingLine(messageId);
 }
 
-const THROW_STATEMENT = /(^\s*|[):] )throw /;
-
 /** Returns the line that the terminal's listing marks, if that can be known without a recording of the values. */
 export function blameFaultyLine(
   finding: Finding,
@@ -43,6 +41,6 @@ export function blameFaultyLine(
   const step = faultyStep ?? steps.find(({ isGuilty }) => isGuilty);
   const line = step === undefined ? null : findStepLine(step, run, lines);
   if (step === undefined || line === null) return null;
-  const hasThrown = isAtNamedLines === true || THROW_STATEMENT.test(code.split("\n")[line - 1] ?? "");
+  const hasThrown = isAtNamedLines === true || isThrowStatement(code.split("\n")[line - 1] ?? "");
   return step === faultyStep || hasThrown ? { line, text: step.sentence } : null;
 }

@@ -8,6 +8,10 @@ export function findFaultyStep({ steps, phrases }: Story): StoryStep | undefined
   return cause?.role === "lost" && phrases.because.some(provesNoRetry) ? cause : undefined;
 }
 
+export function isThrowStatement(source: string): boolean {
+  return /(^\s*|[):] )(throw|raise) /.test(source);
+}
+
 function provesNoRetry(fact: Phrase): boolean {
   if (fact.id === "write-possibly-lost") return fact.params.isOnlyAttempt === true;
   return fact.id === "write-lost" && fact.params.isFinal && fact.params.attemptCount === 1;
