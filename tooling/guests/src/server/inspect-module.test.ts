@@ -17,6 +17,10 @@ test.each([
   "const handle = ({ global }, ...[navigator]) => [global, navigator]; for (const process of []) process.pid;",
   "({ process: 1 }).process; 'process.pid'; // process.pid",
   "mesage.value;",
+  "function retry(attempts = Infinity, now = Date.now, { random = Math.random } = {}) {}",
+  'import { echo } from "library"; const [type = echo.type, max = Number.MAX_SAFE_INTEGER] = [];',
+  'Object.prototype.hasOwnProperty.call({}, "key"); Array.prototype.push.apply([], [1]);',
+  "new BigUint64Array(1); new Uint16Array(1);",
 ])("the nodes may share a realm: %s", (code) => {
   expect(inspect(code).revealing).toBeUndefined();
 });
@@ -35,6 +39,11 @@ test.each([
   ["Math.count = 0;", "Math.count"],
   ["Number.count++;", "Number.count"],
   ["[Map.count] = [1];", "Map.count"],
+  ["[Map.count = 0] = [];", "Map.count"],
+  ["function count(shared = Math) { shared.count = 0; }", "Math"],
+  ["function count(shared = globalThis) { shared.count = 0; }", "globalThis"],
+  ["Array.prototype.push(1);", "Array.prototype.push"],
+  ["Array.prototype.push.call(Array.prototype, 1);", "Array.prototype"],
   ["Object.assign(Map, { count: 0 });", "Map"],
   ['Object.defineProperty(Set.prototype, "last", {});', "Set.prototype"],
   ['import { echo } from "library"; echo.count = 0;', "echo.count"],
