@@ -55,16 +55,16 @@ async function run(ids: readonly string[], facts: Facts | Error, loners: readonl
   return { concurrentIds, out: `${output.printed.join("\n")}\n` };
 }
 
-it("challenges run in parallel, except those with many nodes", async () => {
+it("challenges run in parallel, except those with many nodes, which run last", async () => {
   const { concurrentIds, out } = await run(["1", "3a", "3d", "3e"], passing);
-  expect(concurrentIds).toEqual(["3d", "3e", "1", "1 3a"]);
+  expect(concurrentIds).toEqual(["1", "1 3a", "3d", "3e"]);
   expect(out).toMatch(/ {2}3d +testing .*\n✓ 3d +0\.0 s {3}0\.5 messages per operation, .* {3}store\/1\n/);
   expect(out).not.toContain("a note");
 });
 
 it("a challenge that asks to be alone lets all others go first, and then has the machine to itself", async () => {
   const { concurrentIds } = await run(["1", "2", "3a", "3d"], passing, ["1", "2", "3d"]);
-  expect(concurrentIds).toEqual(["3d", "1", "1 2", "2 3a", "3d", "1", "2"]);
+  expect(concurrentIds).toEqual(["1", "1 2", "2 3a", "3d", "1", "2", "3d"]);
 });
 
 it("with `keepsOrder`, a part's lines wait for the earlier parts, and for no later one", async () => {

@@ -186,8 +186,9 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
   const ownOverlap = mayOverlapRuns ? "own runs" : "none";
   const sharedOverlap = jobs > 1 && parallelTasks.length > 1 ? "other parts" : ownOverlap;
   await Promise.all([
-    ...soloTasks.map((task) => schedule(task, jobs, ownOverlap)),
     ...parallelTasks.map((task) => schedule(task, 1, sharedOverlap)),
+    // Large clusters run last, so that they do not delay the verdicts of the easy parts by minutes.
+    ...soloTasks.map((task) => schedule(task, jobs, ownOverlap)),
   ]).finally(() => board.close());
   return results;
 }
