@@ -173,6 +173,11 @@ export class RunBuilder {
     }
   }
 
+  /** The run is stopped while the client is still waiting. */
+  interrupt(call: Call): void {
+    this.#complete(call, { type: "info", error: keyword("interrupted") });
+  }
+
   /** The operation's first request got `reply`, but a later one timed out. */
   timeOutAfterReply(call: Call, reply: number): void {
     this.wait(CLIENT_TIMEOUT_MS);

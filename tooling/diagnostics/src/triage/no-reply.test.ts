@@ -139,3 +139,14 @@ describe("the story of an unanswered request", () => {
     expect(steps.filter(({ role }) => role === "told")).toEqual([]);
   });
 });
+
+test("an interrupted request is not called unanswered, even if another request timed out", () => {
+  const run = new RunBuilder();
+  run.reply(run.callAdd("n0", 1), { type: "add_ok" });
+  run.reply(run.callAdd("n1", 1), { type: "add_ok" });
+  const timedOut = run.callAdd("n0", 2);
+  run.timeOut(timedOut);
+  for (const call of [run.callAdd("n0", 3), run.callAdd("n1", 4)]) run.interrupt(call);
+  const findings = explainMissingReplies(runOfEvents(run.events));
+  expect(findings.map(({ messages }) => messages)).toEqual([[timedOut.request]]);
+});

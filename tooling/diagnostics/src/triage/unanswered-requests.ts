@@ -55,9 +55,9 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
   const askedAgainAt = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
   for (const [node, received] of groupBy(clientRequests(run), (request) => request.node)) {
     const lastReply = findLastReply(run, node, received);
-    const requests = received.filter(({ request }) => {
+    const requests = received.filter(({ request, isInterrupted }) => {
       const isAfterLastReply = lastReply === null || journal.arrivalPosition(request) > lastReply;
-      return isAfterLastReply && journal.isRequest(request);
+      return isAfterLastReply && !isInterrupted && journal.isRequest(request);
     });
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.

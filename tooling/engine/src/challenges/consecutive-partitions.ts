@@ -11,7 +11,9 @@ import type { RunResult } from "../run/outcome.ts";
 import { lookup } from "./metrics.ts";
 
 export function isOnlyLateAcrossPartitions({ run, results }: RunResult): boolean {
-  const timedOut = clientRequests(run).filter(({ hasTimedOut }) => hasTimedOut);
+  const timedOut = clientRequests(run).filter(
+    ({ hasTimedOut, isInterrupted }) => hasTimedOut || isInterrupted,
+  );
   if (timedOut.length === 0 || !timedOut.every((request) => spansPartitions(run, request))) return false;
 
   const { errors } = checkNodeFaults(run, { maelstromCompat: false }).analysis;

@@ -128,10 +128,11 @@ function pollsSeqKv({ run }: RunResult): boolean {
 /** Whether a client timed out while its node was still asking seq-kv. The node's reply may then come late. */
 function pollsSeqKvUntilTimeout({ run }: RunResult): boolean {
   const calls = [...run.messages.values()].filter(({ dest }) => dest === "seq-kv");
-  return clientRequests(run).some(({ node, at, until, hasTimedOut }) => {
+  return clientRequests(run).some(({ node, at, until, hasTimedOut, isInterrupted }) => {
     // The first half is left out, because a handler that merely forgets its reply asks seq-kv too.
     const midpoint = (at + until) / 2;
-    return hasTimedOut && calls.some((call) => call.src === node && call.at > midpoint && call.at < until);
+    if (!hasTimedOut && !isInterrupted) return false;
+    return calls.some((call) => call.src === node && call.at > midpoint && call.at < until);
   });
 }
 

@@ -1,5 +1,6 @@
 /** The clients' requests in a trace, each with its reply and the time at which the client stopped waiting. */
 
+import { Keyword } from "../datum.ts";
 import type { Nanoseconds } from "../operation.ts";
 import type { OperationEvent, SendEvent } from "../trace/events.ts";
 import { isClient } from "./address.ts";
@@ -17,9 +18,11 @@ export interface ClientRequest {
   readonly until: Nanoseconds;
   /** False for a request that was still open when the run ended. */
   readonly hasTimedOut: boolean;
+  /** Whether the run was stopped while the client was still waiting. `until` is then the time of that stop. */
+  readonly isInterrupted?: boolean;
 }
 
-/** Whether the event completes an operation whose client sent a request, and got no reply in time. */
+/** Whether the event completes an operation whose client sent a request, and got no reply before it timed out or was interrupted. */
 export function hasTimedOut({ op, request, reply }: OperationEvent): boolean {
   return op.type !== "invoke" && request !== undefined && reply === undefined;
 }
@@ -37,8 +40,11 @@ export const clientRequests: (run: Run) => readonly ClientRequest[] = perRun((ru
     const completion = completionByRequest.get(request.id);
     const reply = completion?.reply === undefined ? undefined : run.messages.get(completion.reply);
     const until = completion?.op.time ?? Number.POSITIVE_INFINITY;
-    const isTimeout = completion !== undefined && hasTimedOut(completion);
-    requests.push({ node: request.dest, request, at, reply, until, hasTimedOut: isTimeout });
+    const error = completion?.op.error;
+    const lacksReply = completion !== undefined && hasTimedOut(completion);
+    const isInterrupted = lacksReply && error instanceof Keyword && error.name === "interrupted";
+    const isTimeout = lacksReply && !isInterrupted;
+    requests.push({ node: request.dest, request, at, reply, until, hasTimedOut: isTimeout, isInterrupted });
   }
   return requests.sort((a, b) => a.at - b.at);
 });
