@@ -27,6 +27,7 @@ function inRealTime(id: string, wait: Wait, challenge: string, node: string): Ro
 export const ROWS: readonly Row[] = [
   inVirtualTime("go-save", "save", "3c", "send-once.go"),
   inVirtualTime("go-3d", "pass", "3d", "star.go"),
+  inVirtualTime("go-flood", "failure", "3d", "flood.go"),
   inVirtualTime("go-5b", "pass", "5b", "shared-log.go"),
   inVirtualTime("go-6c", "pass", "6c", "last-write-wins.go"),
 

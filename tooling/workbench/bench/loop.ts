@@ -1,7 +1,7 @@
 /**
  * Measures how long a learner waits for `glomers challenges`, on the nodes in `nodes/`, and for the root's `start`.
  *
- *     node bench/loop.ts [--against COMMIT|FOLDER|real-time] [--rows python,go-save,start] [--rounds 5]
+ *     node bench/loop.ts [--against COMMIT|FOLDER|real-time] [--rows python,go-save,start] [--rounds 5] [--cores 0,1]
  *
  * `--against` names a rival: another commit, the folder of a built clone, or this build with `--bin`. `--rows` selects
  * rows by their ids, or by the word before the hyphen. Times are wall times, so the machine must be idle.
@@ -13,6 +13,9 @@
  * build. The Rust nodes do not use tokio. In docs/reference/speed.md, the virtual-time failures are the best of three
  * rounds, and Python's 2, 3c, 3d and 6c the best of five. The other passes in that table are single rounds.
  *
+ * The rows `course`, `classes` and `solutions` (see course.ts) have their own table, with the medians of CPU time, wall
+ * time and peak memory. They need GNU time. `--cores` runs several of them at once, each pinned to one core.
+ *
  * What a pass waits for:
  * - In virtual time, mostly the one thread that simulates the official test. A short pass waits instead for the process
  *   that confirms it. In Python, the official test of 5b moves to real time.
@@ -23,6 +26,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { findOrBuild, OWN_BIN } from "./build-commit.ts";
+import { measureSteps, STEPS } from "./course.ts";
 import { ROWS, type Row } from "./loop-rows.ts";
 import { measureStart, measureWait } from "./measure-wait.ts";
 import { layOutNode } from "./node-project.ts";
@@ -37,16 +41,25 @@ process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 // The user's remembered programs and passes are neither read nor changed.
 process.env.XDG_STATE_HOME = join(scratch, "state");
 
+function matches(id: string, selector: string): boolean {
+  return id === selector || id.startsWith(`${selector}-`);
+}
+
 function selectRows(selector: string): readonly (Row | typeof START)[] {
   if (selector === START) return [START];
-  const rows = ROWS.filter(({ id }) => id === selector || id.startsWith(`${selector}-`));
-  if (rows.length === 0) throw new Error(`--rows: the benchmark has no row ${selector}`);
+  const rows = ROWS.filter(({ id }) => matches(id, selector));
+  if (rows.length === 0 && !STEPS.some(({ id }) => matches(id, selector)))
+    throw new Error(`--rows: the benchmark has no row ${selector}`);
   return rows;
+}
+
+function listBins(rival: string | undefined): readonly string[] {
+  return rival === undefined || rival === REAL_TIME ? [OWN_BIN] : [OWN_BIN, rival];
 }
 
 /** Returns the measure of this build, and then that of its rival, if it has one. */
 function listMeasures(row: Row | typeof START, rival: string | undefined): readonly Measure[] {
-  const bins = rival === undefined || rival === REAL_TIME ? [OWN_BIN] : [OWN_BIN, rival];
+  const bins = listBins(rival);
   if (row === START) return bins.map((bin) => () => measureStart(bin, scratch));
   const variants = bins.map((bin) => ({ bin, row }));
   if (rival === REAL_TIME) variants.push({ bin: OWN_BIN, row: { ...row, way: "--bin" } });
@@ -85,21 +98,28 @@ function printRow(name: string, figures: readonly string[]): void {
 const { values } = parseArgs({
   options: {
     against: { type: "string" },
-    rows: { type: "string", default: `go,ts,python,rust,real,${START}` },
+    rows: { type: "string", default: `go,ts,python,rust,real,${START},classes,course` },
+    cores: { type: "string" },
     rounds: { type: "string", default: "5" },
   },
 });
 const rounds = Number(values.rounds);
 if (!Number.isInteger(rounds) || rounds < 1)
   throw new Error(`--rounds ${values.rounds} is no positive integer`);
-const rows = values.rows.split(",").flatMap(selectRows);
+const selectors = values.rows.split(",");
+const rows = selectors.flatMap(selectRows);
+const steps = STEPS.filter(({ id }) => selectors.some((selector) => matches(id, selector)));
 const { against } = values;
 const rival = against === undefined || against === REAL_TIME ? against : findOrBuild(against, scratch);
 
 const rivalHeadings = rival === undefined ? [] : ["rival", "spread", "ratio", "range"];
-printRow(`best of ${rounds}`, ["this build", "spread", ...rivalHeadings]);
+if (rows.length > 0) printRow(`best of ${rounds}`, ["this build", "spread", ...rivalHeadings]);
 for (const row of rows) {
   const [own = [], other] = await measureRounds(listMeasures(row, rival), rounds);
   const comparison = other === undefined ? [] : [...formatSeries(other), ...formatRatio(own, other)];
   printRow(row === START ? START : row.id, [...formatSeries(own), ...comparison]);
+}
+if (steps.length > 0) {
+  const cores = values.cores?.split(",") ?? [];
+  await measureSteps(steps, { bins: listBins(rival), rounds, cores, scratch });
 }
