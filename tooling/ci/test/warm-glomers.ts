@@ -70,10 +70,10 @@ export function skipPagesOfValidRuns(): void {
   vi.spyOn(runs, "repeatForSourceLines").mockImplementation(skipValidRuns(repeatForSourceLines));
 }
 
-function skipValidRuns(addLines: typeof runs.withSourceLines): typeof runs.withSourceLines {
-  return async (run, controls) => {
+function skipValidRuns(addLines: typeof runs.repeatForSourceLines): typeof runs.repeatForSourceLines {
+  return async (run, ...rest) => {
     const isValid = run.outcome.kind === "judged" && run.outcome.judged.valid === true;
-    return isValid ? run : addLines(run, controls);
+    return isValid ? run : addLines(run, ...rest);
   };
 }
 

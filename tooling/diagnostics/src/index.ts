@@ -19,6 +19,8 @@ export type { FindingKind } from "./finding/kinds.ts";
 export type { FaultRow, Linearization, OperationRow, Symptom } from "./finding/model-evidence.ts";
 export { renderFinding, renderStory } from "./finding/render-finding.ts";
 export {
+  addStepSource,
+  findLabelledMessage,
   plainStory,
   type StepRole,
   type Story,

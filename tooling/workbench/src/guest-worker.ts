@@ -75,6 +75,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
     signal,
     writeLogFile: context.sendLogFile,
     maxMessages: job.maxMessages,
+    maxEvents: job.maxEvents,
     budget: job.budget,
     endsEarly: job.endsEarly,
     omitsSourceLines: job.omitsSourceLines,

@@ -4,6 +4,7 @@ import {
   isClient,
   isVector,
   type Nanoseconds,
+  perRun,
   type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
@@ -31,7 +32,7 @@ export interface ValueRoutes {
   messagesWith(value: number): readonly SendEvent[];
 }
 
-export function traceValueRoutes(run: Run): ValueRoutes {
+export const traceValueRoutes: (run: Run) => ValueRoutes = perRun((run) => {
   const flow = ValueFlow.of(run);
   const { writtenValues } = flow;
   const arrivalsByIndex = writtenValues.all.map((value) => listArrivals(flow, value));
@@ -54,7 +55,7 @@ export function traceValueRoutes(run: Run): ValueRoutes {
         [...run.messages.values()].filter((message) => carriedBy(message).includes(value)),
       ),
   };
-}
+});
 
 function listArrivals(flow: ValueFlow, value: WrittenValue): readonly Arrival[] {
   const receipts = flow.nodes.flatMap((node) => flow.firstReceiptsAt(node).get(value) ?? []);

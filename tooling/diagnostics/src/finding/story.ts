@@ -13,7 +13,7 @@
  * `type` because TypeScript does not accept an `interface` where JSON is expected.
  */
 
-import type { Nanoseconds, Run, Visit } from "@gossip-glomers/history";
+import type { Nanoseconds, Run, SendEvent, Visit } from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -148,9 +148,17 @@ export function plainStory(headline: HeadlinePhrase, because: readonly Phrase[] 
 
 /** Adds the sentence, and the source line that sent the message if the trace has it. */
 export function renderStep(run: Run, step: Step): StoryStep {
-  const rendered = { ...step, sentence: render(step.phrase) };
+  return addStepSource(run, { ...step, sentence: render(step.phrase) });
+}
+
+export function addStepSource(run: Run, step: StoryStep): StoryStep {
+  const source = findLabelledMessage(run, step)?.source;
+  return source === undefined ? step : { ...step, source };
+}
+
+/** Returns the message whose source line labels the step. */
+export function findLabelledMessage(run: Run, step: StoryStep): SendEvent | undefined {
   const isReply = step.role === "answer" && step.operation !== undefined;
-  const messageId = step.message ?? (isReply ? run.operationEvents.get(step.operation)?.reply : undefined);
-  const source = messageId === undefined ? undefined : run.messages.get(messageId)?.source;
-  return source === undefined ? rendered : { ...rendered, source };
+  const id = step.message ?? (isReply ? run.operationEvents.get(step.operation)?.reply : undefined);
+  return id === undefined ? undefined : run.messages.get(id);
 }

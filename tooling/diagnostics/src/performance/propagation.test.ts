@@ -48,7 +48,10 @@ test("reports no delay for a value that was forwarded immediately", () => {
   expect(explain(forwardAlong(["n0", "n1"], 0))).toBe("Value 7 took 100 ms to reach all nodes.");
 });
 
-test("picks the typical value from the middle of the run", () => {
+test.each([
+  { place: "the middle of a short run", unit: 1, typical: 2 },
+  { place: "the start of a long run", unit: 2e8, typical: 1 },
+])("picks the typical value from $place", ({ unit, typical }) => {
   const values = [
     { start: 0, latency: 5 },
     { start: 10, latency: 20 },
@@ -61,7 +64,10 @@ test("picks the typical value from the middle of the run", () => {
     at,
     message: { kind: "send", at, id: 0, src: "c0", dest: node, body: {} },
   });
-  const arrivals = values.map(({ start, latency }) => [arrive("n0", start), arrive("n1", start + latency)]);
+  const arrivals = values.map(({ start, latency }) => [
+    arrive("n0", start * unit),
+    arrive("n1", start * unit + latency),
+  ]);
   const ways: ValueRoutes = {
     values: [...values.keys()],
     arrivalsOf: (value) => arrivals[value] ?? [],
@@ -70,7 +76,7 @@ test("picks the typical value from the middle of the run", () => {
     messagesWith: () => [],
   };
   expect(pickSampleValues(ways, 2)).toEqual([
-    { name: "typical", value: 2 },
+    { name: "typical", value: typical },
     { name: "fastest", value: 0 },
     { name: "slowest", value: 4 },
   ]);

@@ -24,6 +24,12 @@ export interface SampleValue {
 /** The values in this range of latency quantiles are all close to the median, so any of them is typical. */
 const TYPICAL_QUANTILES = { from: 0.45, to: 0.55 };
 
+/**
+ * The typical value is the one written closest to this time. It has other traffic around it by then, and the repeat
+ * that finds its source lines is still short.
+ */
+const TYPICAL_START_NS: Nanoseconds = 1e9;
+
 /** Picks the typical, the fastest and the slowest of the values that reached all nodes. */
 export function pickSampleValues(routes: ValueRoutes, nodeCount: number): readonly SampleValue[] {
   const delivered: { value: number; start: Nanoseconds; latency: Nanoseconds }[] = [];
@@ -35,15 +41,16 @@ export function pickSampleValues(routes: ValueRoutes, nodeCount: number): readon
   }
   delivered.sort((a, b) => a.latency - b.latency);
 
-  const nearMedian = delivered.slice(
-    Math.floor(delivered.length * TYPICAL_QUANTILES.from),
-    Math.ceil(delivered.length * TYPICAL_QUANTILES.to),
-  );
-  // A value from the middle of the run has the most traffic around it.
+  // Compare latencies instead of ranks, because values with the same latency are equally typical.
+  const low = delivered[Math.floor(delivered.length * TYPICAL_QUANTILES.from)]?.latency ?? 0;
+  const high = delivered[Math.ceil(delivered.length * TYPICAL_QUANTILES.to) - 1]?.latency ?? 0;
+  const nearMedian = delivered.filter(({ latency }) => latency >= low && latency <= high);
   const midpoint = Math.max(...delivered.map(({ start }) => start)) / 2;
-  const typical = maxBy(nearMedian, ({ start }) => -Math.abs(start - midpoint));
+  const preferredStart = Math.min(midpoint, TYPICAL_START_NS);
+  const typical = maxBy(nearMedian, ({ start }) => -Math.abs(start - preferredStart));
   const fastest = delivered[0];
-  const slowest = delivered.at(-1);
+  const tiedForSlowest = delivered.filter(({ latency }) => latency === delivered.at(-1)?.latency);
+  const slowest = tiedForSlowest.find((each) => each !== fastest && each !== typical) ?? delivered.at(-1);
   if (typical === undefined || fastest === undefined || slowest === undefined) return [];
   const samples: readonly SampleValue[] = [
     { name: "typical", value: typical.value },

@@ -87,15 +87,18 @@ export async function streamRun(
   });
   // The playground sets no limit, so it also runs in browsers without `AbortSignal.any`.
   const signals = [stormLimit.signal, config.signal].filter((each) => each !== undefined);
-  const { limitsStorms = false, maxMessages, budget, countSteps } = config;
+  const { limitsStorms = false, maxMessages, maxEvents, budget, countSteps } = config;
   const counter = new MessageCounter();
   const meter =
     budget && new BudgetMeter(budget, { timeLimitSeconds, recoverySeconds, maxMessages, countSteps });
   let overBudget: Crash | null = null;
-  const hasLimit = limitsStorms || maxMessages !== undefined || budget !== undefined;
+  const hasLimit =
+    limitsStorms || maxMessages !== undefined || maxEvents !== undefined || budget !== undefined;
+  let eventCount = 0;
   const limited = hasLimit ? { ...config, signal: AbortSignal.any(signals) } : config;
   const write = (event: TraceEvent): void => {
     if (limitsStorms) stormLimit.write(event);
+    if (eventCount++ === maxEvents) stormLimit.stop(`stopped at ${maxEvents} events`);
     if (maxMessages !== undefined) {
       counter.write(event);
       if (counter.messages > maxMessages) stormLimit.stop(`stopped at ${maxMessages} messages`);

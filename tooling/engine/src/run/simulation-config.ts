@@ -54,6 +54,8 @@ export interface RunConfig {
   readonly limitsStorms?: boolean;
   /** Ends the run once the nodes have sent more messages than this, before its final operations. */
   readonly maxMessages?: number | undefined;
+  /** Ends the run once its trace has more events than this, for a caller who needs only its start. */
+  readonly maxEvents?: number | undefined;
   /** Ends the run as soon as it is heading past this budget, for a caller who can make it in real time instead. */
   readonly budget?: SimulationBudget | undefined;
   /** For the budget's `timersPerSecond`: returns how often nodes have been woken so far. */

@@ -35,7 +35,7 @@ function isFileOrPipe(path: string): boolean {
 
 const READ_CHUNK_BYTES = 2 ** 16;
 
-function* readInChunks(path: string): Iterable<Uint8Array> {
+export function* readInChunks(path: string): Iterable<Uint8Array> {
   const descriptor = openSync(path, "r");
   try {
     for (;;) {

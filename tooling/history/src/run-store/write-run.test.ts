@@ -201,3 +201,15 @@ describe("the store of a run that ends early", () => {
     expect(readTrace(join(root, "current")).events).toHaveLength(5);
   });
 });
+
+test.each([0, 1, 3_000, 5_000])("replacing the first %i of 5,000 events keeps the others", (count) => {
+  const createLogs = (length: number, line: string) =>
+    Array.from({ length }, (_, at): TraceEvent => ({ kind: "log", at, node: "n0", line }));
+  const events = createLogs(5_000, "é\n");
+  const replacements = createLogs(count, "with more detail");
+  const store = createRunStore(root, DESCRIPTION);
+  for (const event of events) store.write(event);
+  store.replaceTrace(replacements);
+  store.close();
+  expect(readTrace(store.directory).events).toEqual([...replacements, ...events.slice(count)]);
+});

@@ -15,7 +15,7 @@
  * In real time, an event is written within one turn of the event loop, so the store of a killed run is
  * complete up to that point.
  */
-import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Json } from "@gossip-glomers/protocol";
 import type { DatumRecord } from "../datum.ts";
@@ -24,6 +24,7 @@ import { printHistoryTextLine } from "../history-file/history-text.ts";
 import { operationDatum } from "../history-file/operation-datum.ts";
 import type { TraceEvent, TraceHeader, TraceSink } from "../trace/events.ts";
 import { traceHeaderLine, traceLine } from "../trace/write.ts";
+import { readInChunks } from "./disk.ts";
 import { compressTrace, LineWriter, makeFolder, replaceLink } from "./file-writing.ts";
 import { TRACE_FILE } from "./files.ts";
 import type { SavedFile } from "./node-files.ts";
@@ -33,6 +34,8 @@ import { withStoreError } from "./store-error.ts";
 // Captured at load time. In virtual time most events are written while a node's handler runs, and the
 // simulator makes the global `setImmediate` throw there.
 const realSetImmediate = setImmediate;
+
+const NEWLINE_BYTE = 0x0a;
 
 export interface RunDescription {
   /** The trace's first line. Its workload names the folder, and its nodes name the log files. */
@@ -47,7 +50,7 @@ export interface RunStore extends TraceSink {
   readonly directory: string;
   /** @throws {StoreError} if this event, or a buffered earlier one, cannot be written */
   write(event: TraceEvent): void;
-  /** Replaces the events of the trace with more detailed ones of the same run. Nothing may be written after it. */
+  /** Replaces the first events of the trace with as many more detailed ones of the same run. Nothing may be written after it. */
   replaceTrace(events: readonly TraceEvent[]): void;
   /** Replaces the logs that the trace has only in part with the whole ones. No event may be written after it. */
   replaceLogs(logs: SpooledLogs): void;
@@ -124,6 +127,7 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
     replacement.append(traceHeaderLine(header));
     for (const event of events) replacement.append(traceLine(event));
     replacement.close();
+    appendRemainingLines(path, `${path}.new`, 1 + events.length);
     renameSync(`${path}.new`, path);
   }
 
@@ -172,6 +176,21 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
   // `exit` listeners also run after an uncaught exception, so a crash loses no events.
   process.on("exit", flush);
   return { directory, write, replaceTrace, replaceLogs, saveFiles, finish, close };
+}
+
+function appendRemainingLines(from: string, to: string, skippedLines: number): void {
+  let linesToSkip = skippedLines;
+  withStoreError(`${to} cannot be written`, "make room, or choose another folder", () => {
+    for (const chunk of readInChunks(from)) {
+      let start = 0;
+      for (; linesToSkip > 0; linesToSkip--) {
+        const end = chunk.indexOf(NEWLINE_BYTE, start);
+        if (end < 0) break;
+        start = end + 1;
+      }
+      if (linesToSkip === 0) appendFileSync(to, chunk.subarray(start));
+    }
+  });
 }
 
 /** Node names come from the command line, and one such as `../n1` must not escape the folder. */

@@ -22,6 +22,7 @@ export interface RunJob extends JudgedJob {
   readonly isDryRun?: boolean;
   readonly baseline?: RunConfig["baseline"];
   readonly maxMessages: RunConfig["maxMessages"];
+  readonly maxEvents: RunConfig["maxEvents"];
   readonly budget: RunConfig["budget"];
   readonly stopsAtRealIo: boolean;
   readonly reportsProgress: boolean;

@@ -111,7 +111,8 @@ export async function runIntoStore(
     if (!isOpen) return store.directory;
     isOpen = false;
     try {
-      if (explained.outcome.events !== run.outcome.events) store.replaceTrace(explained.outcome.events);
+      const { outcome, repeatedEvents } = explained;
+      if (repeatedEvents !== undefined) store.replaceTrace(outcome.events.slice(0, repeatedEvents));
       if (run.longLogs !== undefined) store.replaceLogs(run.longLogs);
       store.saveFiles(listFiles(explained));
       store.finish(explained.outcome.results);

@@ -74,6 +74,7 @@ function createRunJob(kind: "run" | "screen", { runtime }: ResolvedGuest, config
     omitsSourceLines: omitsSourceLines === true,
     ...(baseline && { baseline }),
     maxMessages: config.maxMessages,
+    maxEvents: config.maxEvents,
     budget: config.budget,
     stopsAtRealIo: config.stopsAtRealIo === true,
     reportsProgress: observer?.progress !== undefined,

@@ -2,6 +2,7 @@
  * Runs one test, for every command. An executable (`--bin`) runs as child processes in real time, and a guest
  * (`--module`) in a worker thread in virtual time. The engine does the rest, the same way for both.
  */
+import type { Finding } from "@gossip-glomers/diagnostics";
 import {
   buildTestCommand,
   type CreateEnvironment,
@@ -29,6 +30,7 @@ import { type Executable, toHostOptions } from "../program/executable.ts";
 import type { FunctionSubject, TestSubject } from "../program/resolved-subject.ts";
 import type { ResolvedGuest, SourceLines } from "../program/runtimes/runtime.ts";
 import { isStoppedByStorm } from "./cause.ts";
+import { copySourceLines, countCitedEvents, needsAllLines } from "./cited-lines.ts";
 import type { BaseRunConfig, Execution } from "./execution.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { runGuests } from "./run-guests.ts";
@@ -46,6 +48,8 @@ export interface CompletedRun extends Test, Execution {
   readonly longLogs?: SpooledLogs;
   /** Set if only a repeat can tell which lines sent the messages. */
   readonly omitsSourceLines?: boolean;
+  /** The number of events, from the start of the run, to which a repeat has added source lines. */
+  readonly repeatedEvents?: number;
   /** Set if the run had faults, and a repeat without them had its first kind of error, too. */
   readonly failsWithoutFaults?: boolean;
 }
@@ -107,7 +111,7 @@ function chooseSourceLines(subject: TestSubject): SourceLines {
 /** Adds the source lines if the run's report can cite any. */
 export async function withSourceLines(run: CompletedRun, controls: RunControls): Promise<CompletedRun> {
   const needsRepeat = run.omitsSourceLines === true && mayCiteLines(run.outcome);
-  return needsRepeat ? repeatForSourceLines(run, controls) : run;
+  return needsRepeat ? repeatForSourceLines(run, controls, []) : run;
 }
 
 function mayCiteLines(outcome: RunOutcome): boolean {
@@ -121,19 +125,33 @@ function mayCiteLines(outcome: RunOutcome): boolean {
  * Repeats a run that has no source lines, and finds the line that sent each message.
  *
  * @param controls - must end the repeat where they ended the run
+ * @param objections - what the report shows besides the run's own findings. If this is given, the repeat may end at the
+ *   last message that any of them cites.
  */
 export async function repeatForSourceLines(
   run: CompletedRun,
   { trace: _trace, observer: _observer, ...controls }: RunControls,
+  objections?: readonly Finding[],
 ): Promise<CompletedRun> {
   const { subject, again, outcome } = run;
   if (run.omitsSourceLines !== true || !hasSource(subject) || controls.signal?.aborted === true) return run;
   const repeatControls = { ...controls, again, omitsSourceLines: false, mutesOutput: true };
+  if (objections !== undefined && outcome.kind === "judged" && !needsAllLines(outcome)) {
+    const maxEvents = countCitedEvents(outcome.judged.run, [...objections, ...outcome.judged.findings]);
+    if (maxEvents === 0) return run;
+    const partial = await execute(vary(run, {}), { ...repeatControls, maxEvents });
+    const start = partial.outcome.events.slice(0, maxEvents);
+    if (!isSameRun(outcome.events.slice(0, maxEvents), start)) return run;
+    const judged = copySourceLines(outcome.judged, start);
+    return { ...run, outcome: { ...outcome, judged }, omitsSourceLines: false, repeatedEvents: maxEvents };
+  }
   const repeated = await execute(vary(run, {}), repeatControls);
   // The repeat differs if it was interrupted, or if state has outlived the first run, as in `globalThis`.
   const isSame =
     getStatus(repeated.outcome) === getStatus(outcome) && isSameRun(outcome.events, repeated.outcome.events);
-  return isSame ? { ...run, ...repeated, omitsSourceLines: false } : run;
+  return isSame
+    ? { ...run, ...repeated, omitsSourceLines: false, repeatedEvents: outcome.events.length }
+    : run;
 }
 
 function hasSource(subject: TestSubject): boolean {
@@ -157,7 +175,7 @@ function isSameRun(first: readonly TraceEvent[], second: readonly TraceEvent[]):
   if (first.length !== second.length) return false;
   return first.every((event, index) => {
     const other = second[index];
-    return other !== undefined && traceLine(event) === traceLine(dropSourceLine(other));
+    return other !== undefined && traceLine(dropSourceLine(event)) === traceLine(dropSourceLine(other));
   });
 }
 

@@ -63,7 +63,7 @@ function describeWarning({ story }: Finding): string {
 }
 
 /** The findings of a valid run are warnings. Those of a hard run without that verdict only show its brevity. */
-function listFindings({ outcome }: CompletedRun): readonly Finding[] {
+export function listFindings({ outcome }: CompletedRun): readonly Finding[] {
   return outcome.kind === "judged" && outcome.judged.valid === true ? outcome.judged.findings : [];
 }
 
