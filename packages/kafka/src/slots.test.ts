@@ -73,6 +73,51 @@ test("a catch-up goes on past its largest window, with at most 1,024 reads in fl
   expect(Math.max(...readCountsByTime.values())).toBe(1_024);
 });
 
+test.each([1, 10, 100])("%d concurrent catch-ups read a backlog once, plus one slot each", async (count) => {
+  const { node, advance, settle, writer, reader } = await setUp({ loses: isBetweenNodes });
+  // The windows from 1 to 64 hold 127 slots, so the last one just reaches past the end.
+  const slotCount = 126;
+  for (let index = 0; index < slotCount; index += 1) await settle(writer.claimNext("a"));
+  const lengths: Promise<number>[] = [];
+  for (let index = 0; index < count; index += 1) {
+    lengths.push(reader.catchUp().then(() => reader.length));
+    await advance(1);
+  }
+  expect(await settle(Promise.all(lengths))).toEqual(Array(count).fill(slotCount));
+  expect(node("n1").sent).toHaveLength(slotCount + count);
+});
+
+test("a catch-up delivers slots that an earlier window, still in flight, has found missing", async () => {
+  const { advance, settle, writer, reader, delivered } = await setUp({
+    loses: isBetweenNodes,
+    latencyMs: ({ dest, body }) => (dest === "n1" && body.type === "error" ? 500 : 10),
+  });
+  await settle(writer.claimNext("a"));
+  const earlier = reader.catchUp();
+  await advance(50);
+  for (const value of ["b", "c"]) await settle(writer.claimNext(value));
+  await settle(reader.catchUp());
+  expect(delivered).toEqual(["a", "b", "c"]);
+  await settle(earlier);
+});
+
+test("catch-ups that wait for the same window each time out at their own deadline", async () => {
+  const { world, advance, settle, writer, reader } = await setUp({
+    loses: (message) =>
+      isBetweenNodes(message) || (message.src === "n1" && message.body.key === "kafka/slot/2"),
+  });
+  for (const value of ["a", "b", "c"]) await settle(writer.claimNext(value));
+  const durationsMs: number[] = [];
+  // The first two begin before the window, and the third while it is in flight.
+  for (let count = 0; count < 3; count += 1) {
+    const startedAt = world.now;
+    reader.catchUp().catch(() => durationsMs.push(world.now - startedAt));
+    await advance(15);
+  }
+  await advance(10_000);
+  expect(durationsMs).toEqual([4_500, 4_500, 4_500]);
+});
+
 test("a value that cannot be stored is an error, and not a lost slot", async () => {
   const nodes = await startCluster(() => {});
   const slots = new Slots<number>(nodes.node("n0").node, () => {});

@@ -10,12 +10,12 @@
  * ends at the first missing key.
  */
 import { Deadline, type LinKv, linKv } from "@gossip-glomers/kv-client";
-import { isRpcError, type Json, message, type Node } from "@gossip-glomers/protocol";
+import { isRpcError, type Json, message, type Node, RpcError } from "@gossip-glomers/protocol";
 
 /** After this long without a reply to a compare-and-set, reading the slot is the quicker way to its fate. */
 const CLAIM_TIMEOUT_MS = 1_000;
 
-/** Bounds the reads that one request has in flight. */
+/** Bounds the parallel reads of a backlog. */
 const MAX_WINDOW_SLOTS = 1_024;
 
 export class Slots<Value extends Json> {
@@ -28,6 +28,8 @@ export class Slots<Value extends Json> {
   /** The number of slots delivered, and so the index of the next. */
   #length = 0;
   #freshAt = Number.NEGATIVE_INFINITY;
+  /** The window of parallel reads in flight, which all catch-ups share. See `#readWindow` for its result. */
+  #window: Promise<boolean> | undefined;
 
   /** @param deliver is called once for each slot, in order */
   constructor(node: Node, deliver: (value: Value) => void) {
@@ -65,20 +67,53 @@ export class Slots<Value extends Json> {
     return true;
   }
 
-  /**
-   * Delivers every slot that was decided before this call. One read per round trip would never catch up with
-   * a busy writer, so the window of parallel reads doubles until it reaches past the end.
-   */
+  /** Delivers every slot that was decided before this call. */
   async catchUp(): Promise<void> {
     const startedAt = this.#node.runtime.now();
     const deadline = new Deadline(this.#node.runtime);
-    for (let size = 1; ; size = Math.min(2 * size, MAX_WINDOW_SLOTS)) {
-      const start = this.#length;
-      const reads = Array.from({ length: size }, (_, step) => this.#fetch(start + step, deadline));
-      const areDecided = await Promise.all(reads);
-      if (areDecided.includes(false)) break;
+    const earlierWindow = this.#window;
+    const hasBacklog = await this.#fetch(this.#length, deadline);
+    if (hasBacklog) {
+      // A window that began before this call may have missed a slot that was decided in between. So wait for
+      // it to end, which it does before our deadline, and ignore its result.
+      await Promise.allSettled([earlierWindow]);
+      await this.#readBacklog(deadline);
     }
     this.#freshAt = Math.max(this.#freshAt, startedAt);
+  }
+
+  /**
+   * One read per round trip would never catch up with a busy writer, so the window of parallel reads doubles
+   * until it reaches past the end. Concurrent callers share each window, so the node reads the backlog once.
+   */
+  async #readBacklog(deadline: Deadline): Promise<void> {
+    for (let size = 2; ; size = Math.min(2 * size, MAX_WINDOW_SLOTS)) {
+      this.#window ??= this.#readWindow(size).finally(() => {
+        this.#window = undefined;
+      });
+      const hasReachedEnd = await this.#waitForWindow(this.#window, deadline);
+      if (hasReachedEnd) return;
+    }
+  }
+
+  /** Reads the next `size` slots in parallel, and resolves to whether they reach past the end. */
+  async #readWindow(size: number): Promise<boolean> {
+    // The window has its own deadline, so that one caller's timeout does not fail the others.
+    const deadline = new Deadline(this.#node.runtime);
+    const start = this.#length;
+    const reads = Array.from({ length: size }, (_, step) => this.#fetch(start + step, deadline));
+    const areDecided = await Promise.all(reads);
+    return areDecided.includes(false);
+  }
+
+  /** Settles like `window`, or rejects at the caller's deadline. */
+  #waitForWindow(window: Promise<boolean>, deadline: Deadline): Promise<boolean> {
+    return new Promise((resolve, reject) => {
+      const timer = this.#node.after(deadline.leftMs, () => {
+        reject(RpcError.timeout("the node did not catch up with lin-kv in time"));
+      });
+      void window.then(resolve, reject).finally(() => timer.cancel());
+    });
   }
 
   /** Reads a slot from the store, and resolves to whether it is decided. */
