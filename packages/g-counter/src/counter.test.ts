@@ -124,3 +124,50 @@ test.each(["add", "read"] as const)(
     expect(world.now).toBe(4_500);
   },
 );
+
+describe("in a long outage of seq-kv", () => {
+  test("a node drops the adds that timed out over a minute ago, instead of queueing them all", async () => {
+    let isSilent = false;
+    const { world, start, settle } = await setUp({ loses: () => isSilent });
+    const counter = start("n0");
+    await settle(counter.add(100));
+
+    isSilent = true;
+    for (let count = 0; count < 20; count += 1) {
+      await expect(settle(counter.add(1))).rejects.toMatchObject({ definite: false });
+    }
+    await world.advance(60_000);
+    expect(world.clock.nextDue).toBeUndefined();
+
+    isSilent = false;
+    await settle(counter.add(1_000));
+    expect(await settle(counter.read())).toBe(1_100);
+  });
+
+  // The next add begins 60 s after the abandoned one. Its read arrives 10 ms later, and its write 30 ms later.
+  test.each([
+    { late: "cas", when: "before", delayMs: 50_000, total: 111 },
+    { late: "cas", when: "during", delayMs: 60_020, total: 111 },
+    { late: "cas", when: "after", delayMs: 70_000, total: 101 },
+    { late: "cas_ok", when: "after", delayMs: 70_000, total: 111 },
+  ])("an abandoned add counts at most once if its $late arrives $when the next add", async (row) => {
+    let isSilent = false;
+    const { world, start, settle } = await setUp({
+      loses: ({ body }) => isSilent && !body.type.startsWith("cas"),
+      latencyMs: ({ body }) => (isSilent && body.type === row.late ? row.delayMs : 10),
+    });
+    const counter = start("n0");
+    await settle(counter.add(1));
+
+    isSilent = true;
+    const outageEndsAt = world.now + 60_000;
+    await expect(settle(counter.add(10))).rejects.toMatchObject({ definite: false });
+    await world.advance(outageEndsAt - world.now);
+
+    isSilent = false;
+    await settle(counter.add(100));
+    await world.advance(60_000);
+    expect(await settle(counter.read())).toBe(row.total);
+    expect(await settle(start("n1").read())).toBe(row.total);
+  });
+});

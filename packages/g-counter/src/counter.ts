@@ -32,12 +32,16 @@ export interface Counter {
 /** The value under a node's key. `id` makes it unique, even after adding 0. */
 type Entry = { readonly total: number; readonly id: number };
 
+/**
+ * A call to seq-kv may far outlast the requests that wait for it. A first add needs two round trips, and if it
+ * were cut short on a slow link, the node would never learn its entry. But the call must end eventually,
+ * because every request that is queued behind it stays in memory, even after its error reply.
+ */
+const STORE_DEADLINE_MS = 30_000;
+
 export function createCounter(node: Node, maxStaleMs: number): Counter {
   const { runtime } = node;
-  // Requests have a time limit, but the work behind them has none. A first add needs two round trips, and if
-  // it were cut short on a slow link, the node would never learn its entry and every add would be a first
-  // one.
-  const kv = seqKv<Entry>(node, { deadlineMs: Number.POSITIVE_INFINITY });
+  const kv = seqKv<Entry>(node, { deadlineMs: STORE_DEADLINE_MS });
   /** The last known total of each node, including this one. */
   const totals = new Map<string, number>();
   /** This node's entry in seq-kv. It is unknown at the start, during a write, and after a failed write. */
