@@ -51,6 +51,13 @@ test("an emoji that spans two chunks is decoded intact", () => {
     expect(readLines(splitAt(bytes, [offset]))).toEqual(['"🐢"']);
 });
 
+test("a byte order mark is removed before the first line only, even if it spans two chunks", () => {
+  const bytes = Buffer.from("\uFEFF1\n\uFEFF2\n");
+  for (let offset = 0; offset <= bytes.length; offset++) {
+    expect(readLines(splitAt(bytes, [offset]))).toEqual(["1", "\uFEFF2"]);
+  }
+});
+
 test("blank lines are skipped, including CRLF ones", () => {
   expect(readLines([Buffer.from("\n\r\n1\r\n\n2")])).toEqual(["1\r", "2"]);
 });

@@ -8,6 +8,9 @@
 
 const NEWLINE = 10;
 
+/** Some Windows editors and shells write this before the first line. `JSON.parse` rejects it, so it is removed. */
+const BYTE_ORDER_MARK = "\uFEFF";
+
 /** V8 limits strings to about half a gigabyte. */
 const DEFAULT_MAX_LINE_BYTES = 2 ** 28;
 
@@ -27,6 +30,7 @@ export class LineReader {
   /** The pieces of the unfinished line. */
   #pieces: Buffer[] = [];
   #bufferedBytes = 0;
+  #isFirstLine = true;
 
   constructor({ onLine, onTooLong, maxBytes = DEFAULT_MAX_LINE_BYTES }: LineReaderOptions) {
     this.#onLine = onLine;
@@ -81,7 +85,8 @@ export class LineReader {
 
   /** Splits decoded text. Decoding a chunk's lines together is several times faster than one by one. */
   #emitLines(text: string): void {
-    let start = 0;
+    let start = this.#isFirstLine && text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length : 0;
+    this.#isFirstLine = false;
     for (let end = text.indexOf("\n"); end !== -1; end = text.indexOf("\n", start)) {
       this.#emitLine(text.slice(start, end));
       start = end + 1;

@@ -2,6 +2,7 @@ import { PassThrough, Writable } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type Definition, message } from "../definition.ts";
 import type { Node } from "../node/node.ts";
+import { probe } from "../testing/probe.ts";
 import { serveStreams } from "./serve-streams.ts";
 
 const ask: Definition<{ readonly ms: number }, { readonly ms: number }> = message("ask");
@@ -23,8 +24,8 @@ function start(setup: (node: Node) => void, stdout: Writable = new PassThrough()
   const out: string[] = [];
   if (stdout instanceof PassThrough) stdout.on("data", (chunk: Buffer) => out.push(chunk.toString()));
   const { ended } = serveStreams(setup, { stdin, stdout, stderr: () => stderr });
-  const send = (body: object): void => {
-    stdin.write(`${JSON.stringify({ src: "c1", dest: "n0", body })}\n`);
+  const send = (body: object, src = "c1"): void => {
+    stdin.write(`${JSON.stringify({ src, dest: "n0", body })}\n`);
   };
   send({ type: "init", node_id: "n0", node_ids: ["n0"], msg_id: 1 });
   return { stdin, stdout, stderr, ended, send, log: () => log.join(""), out: () => out.join("") };
@@ -78,6 +79,38 @@ test("end of input: periodic tasks do not delay the exit", async () => {
   node.stdin.end();
   expect(await node.ended).toBe(0);
   expect(vi.getTimerCount()).toBe(0);
+});
+
+test("a client's request without msg_id is handled, and the log says once per type why it gets no reply", async () => {
+  const handled: string[] = [];
+  const node = start((node) => {
+    for (const type of ["add", "read"]) node.on(message(type), () => void handled.push(type));
+  });
+  for (const type of ["add", "read", "add"]) node.send({ type });
+  node.stdin.end();
+  await node.ended;
+  expect(handled).toEqual(["add", "read", "add"]);
+  expect(node.out().trimEnd().split("\n")).toEqual([expect.stringContaining("init_ok")]);
+  expect(node.log().trimEnd().split("\n")).toEqual([
+    expect.stringContaining(`WARN  A client's "add" request has no msg_id, so it gets no reply.`),
+    expect.stringContaining(`WARN  A client's "read" request has no msg_id, so it gets no reply.`),
+  ]);
+});
+
+test("a peer's one-way message, a reply and a msg_id of 0 cause no warning", async () => {
+  const node = start((node) => node.on(ask, ({ ms }) => ({ ms })));
+  node.send({ type: "ask", ms: 1 }, "n1");
+  node.send({ type: "ask_ok", in_reply_to: 7 });
+  node.send({ type: "ask", ms: 1, msg_id: 0 });
+  node.stdin.end();
+  await node.ended;
+  expect(node.log()).toBe("");
+});
+
+test("in a unit test, a client's request without msg_id causes no warning", async () => {
+  const node = await probe((node) => node.on(ask, ({ ms }) => ({ ms })));
+  node.deliver("c1", { type: "ask", ms: 1 });
+  expect(node.logged).toEqual([]);
 });
 
 test("stdin is paused while stdout is blocked", async () => {

@@ -7,7 +7,9 @@
 
 import type { Readable, Writable } from "node:stream";
 import { toText } from "../log/describe-error.ts";
-import { CLIENT_TIMEOUT_MS } from "../node/client-timeout.ts";
+import { warnOnce } from "../log/warn-once.ts";
+import { CLIENT_TIMEOUT_MS, isClient } from "../node/client-timeout.ts";
+import { getInReplyTo, type Incoming, isIncoming } from "../node/incoming.ts";
 import { Node, type NodeOptions } from "../node/node.ts";
 import { type NodeSetup, setUpNode } from "../node/setup.ts";
 import type { HostHooks } from "./host.ts";
@@ -101,7 +103,22 @@ function receiveLine(node: Node, line: string, receivedAt: number): void {
     node.log.warn(`Ignored a line that is not JSON: ${truncate(line)} (${toText(error)})`);
     return;
   }
+  if (isIncoming(message)) warnIfMsgIdIsMissing(node, message);
   node.receiveWithJson(message, receivedAt, () => line);
+}
+
+/**
+ * Explains why a request that was typed by hand gets no reply. `Node` itself does not warn, because unit tests
+ * omit `msg_id` on purpose. So do nodes, in one-way messages to each other.
+ */
+function warnIfMsgIdIsMissing(node: Node, { src, body }: Incoming): void {
+  if (body.msg_id !== undefined || !isClient(src)) return;
+  if (typeof body.type !== "string" || getInReplyTo(body) !== undefined) return;
+  const type = truncate(JSON.stringify(body.type));
+  warnOnce(
+    node.log,
+    `A client's ${type} request has no msg_id, so it gets no reply. Add "msg_id": 1 to its body.`,
+  );
 }
 
 function truncate(line: string): string {
