@@ -27,3 +27,7 @@ test("readonly values can be sent", { timeout: 60_000 }, () => {
 test("a user's first guesses compile", { timeout: 60_000 }, () => {
   expect(compile(FOLDER, ["first-guesses.ts"])).toBe("");
 });
+
+test("node.log accepts any values, and can be faked with vi.fn()", { timeout: 60_000 }, () => {
+  expect(compile(FOLDER, ["log-calls.ts"])).toBe("");
+});
