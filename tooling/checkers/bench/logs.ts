@@ -69,7 +69,7 @@ function generateHistory(lines: number): readonly Operation[] {
       record("ok", process, "poll", [[POLL, new Map(polled.filter(([key]) => logLengths.has(key)))]]);
     }
   }
-  // The last poll has everything, so that nothing remains unseen.
+  // End with a poll that returns every message, so that none is reported as unseen.
   const everything = [...logLengths].map(([key, length]): [string, Datum] => [
     key,
     Array.from({ length }, (_, offset) => [offset, offset + 1]),

@@ -3,7 +3,10 @@
 /** Adya's kinds of dependency cycle, from the most severe to the mildest. */
 export type DataCycleName = "G0" | "G1c" | "G-single-item" | "G-nonadjacent-item" | "G2-item";
 
-/** The suffix says which order of clients' transactions a cycle needs. `PL-1-cycle-exists` shows no cycle. */
+/**
+ * A suffix means that the cycle includes a process or real-time edge. Names like `PL-1-cycle-exists` report
+ * that a cycle exists without listing it.
+ */
 export type CycleName = `${DataCycleName}${"" | "-process" | "-realtime"}` | `${string}-cycle-exists`;
 
 export type ElleAnomalyName =

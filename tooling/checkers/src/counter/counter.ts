@@ -1,9 +1,9 @@
 /**
  * The two verdicts on g-counter and pn-counter.
  *
- * Ours follows the definition in reads.ts. Maelstrom's (MAELSTROM.md 10.5) requires only that each final read
- * is the sum of all acknowledged adds and some of those that ended with `:info`. It ignores earlier reads and
- * open adds, and is valid if there is no final read.
+ * Our verdict follows the definition in reads.ts. Maelstrom's (MAELSTROM.md 10.5) requires only that each
+ * final read is the sum of all acknowledged adds and some of those that ended with `:info`. It ignores
+ * earlier reads and open adds, and is valid if there is no final read.
  */
 import {
   type Call,
@@ -42,15 +42,17 @@ export interface CounterAnalysis {
   readonly finalReads: readonly JudgedRead[];
   /** The adds of unknown outcome. */
   readonly indeterminate: readonly Operation[];
-  /** Earlier reads that no subset of the adds explains. */
+  /** Non-final reads whose value is not the sum of any subset of the adds. */
   readonly impossible: readonly BoundedRead[];
-  /** Reads that lack acknowledged adds, in a history that is judged by Jepsen's bounds. */
+  /** Reads that miss acknowledged adds. Empty unless Jepsen's stale-read check applies. */
   readonly stale: readonly BoundedRead[];
-  /** Whether the caller asked for those bounds. Otherwise they apply for lack of final reads. */
+  /**
+   * Whether the caller requested the stale-read check. It also runs on bare histories with no final reads.
+   */
   readonly forbidsStaleReads: boolean;
-  /** Whether any read had to count the acknowledged adds. */
+  /** Whether at least one read was checked for missing acknowledged adds. */
   readonly isChecked: boolean;
-  /** Whether `impossible` and `isChecked` decide the verdict. They do not decide Maelstrom's. */
+  /** True for our verdict. False for Maelstrom's, which ignores `impossible` and `isChecked`. */
   readonly isByDefinition: boolean;
 }
 
@@ -79,7 +81,8 @@ function judgeByDefinition(
   const earlierReads = listSuccessful(readCalls.filter((call) => !isMarkedFinal(call)));
   const impossible = findImpossibleReads(adds, earlierReads);
 
-  // Jepsen's tests have no final reads. A run of ours or Maelstrom's lacks them only if it was cut short.
+  // Treat a bare history without final reads as a Jepsen test. In a `glomers` or Maelstrom run, missing final
+  // reads only mean that the run was cut short.
   const isJepsenTest = isBareHistory && finalCalls.length === 0;
   const boundedReads = forbidsStaleReads || isJepsenTest ? earlierReads : [];
   const refuted = new Set(impossible.map(({ read }) => read));
@@ -145,7 +148,7 @@ function listSuccessful(calls: readonly Call[]): readonly CounterRead[] {
   return reads.sort((a, b) => a.completion.index - b.completion.index);
 }
 
-/** Computes the totals that the counter can have in the end. */
+/** Computes the counter's possible final totals. */
 function sumCompletedAdds(history: readonly Operation[]): {
   readonly indeterminate: readonly Operation[];
   readonly sums: Sums;

@@ -19,7 +19,10 @@ import { deltaOfCall, isInteger, totalOf } from "./values.ts";
  */
 const MAX_FINAL_RANGES = 10_000;
 
-/** An earlier read may lack any add, so each add of a history costs this much. Beyond it, the bounds decide. */
+/**
+ * The range limit for non-final reads. It is low because these reads may miss any add, so every add requires
+ * a pass over the ranges. Past the limit, only the lowest and highest sums can refute a read.
+ */
 const MAX_EARLIER_RANGES = 100;
 
 /** A read that succeeded. */
@@ -72,7 +75,7 @@ export function sumFinalAdds(acknowledged: number, optionalDeltas: readonly numb
 /** @throws {MalformedOperationError} if a total is not an integer */
 export function judgeFinalReads(adds: readonly PossibleAdd[], reads: readonly CounterRead[]): JudgedRead[] {
   const acknowledgements = adds.map(({ acknowledgedAt }) => acknowledgedAt).sort((a, b) => a - b);
-  // Final reads normally follow all adds, and then share their sums.
+  // Cache the sums. Final reads normally follow all adds, so their possible sums are the same.
   const sumsByAddCounts = new Map<string, Sums>();
   return reads.map(({ invocation, completion }) => {
     const dueCount = countBefore(acknowledgements, (index) => index, invocation.index);
@@ -91,7 +94,7 @@ export function judgeFinalReads(adds: readonly PossibleAdd[], reads: readonly Co
 }
 
 /**
- * Finds the violations of safety. A read of nil says nothing: Jepsen's clients return it before the first add.
+ * Finds reads that violate safety. Ignores nil, which Jepsen's clients return before the first add.
  *
  * @param reads in the order of their completions
  */

@@ -1,8 +1,9 @@
 /**
- * The totals that a counter can have if some of its adds may count or not.
+ * Computes a counter's possible totals when some adds may or may not have taken effect.
  *
- * That is the subset sum problem, which is NP-complete. The least and the greatest sum are always known, so
- * they refute a total before any search. The sums between them are enumerated as ranges, up to a limit.
+ * This is the subset sum problem, which is NP-complete. The lowest and highest sums are always known, so a
+ * total outside them is rejected without a search. The sums between them are enumerated as ranges, up to a
+ * limit.
  */
 import type { Validity } from "../verdict.ts";
 import { addOptionalDelta, type IntegerRange, includes } from "./ranges.ts";

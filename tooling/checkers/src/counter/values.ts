@@ -8,12 +8,15 @@ export function deltaOf(add: Operation): number {
   throw new MalformedOperationError(add, "an integer below 2^53");
 }
 
-/** Only an acknowledgement has to repeat the delta. A client may complete a timeout with any value. */
+/**
+ * Returns an add's delta. Uses the invocation unless the add succeeded, because a client may record any value
+ * for a timeout.
+ */
 export function deltaOfCall({ invocation, completion }: Call): number {
   return deltaOf(completion?.type === "ok" ? completion : invocation);
 }
 
-/** A broken counter may return a total beyond 2^53, which is wrong but not malformed. */
+/** Returns the total of a read. Accepts bigints, because a total beyond 2^53 is wrong but not malformed. */
 export function totalOf(read: Operation): number | bigint {
   const { value } = read;
   if (isInteger(value)) return value;

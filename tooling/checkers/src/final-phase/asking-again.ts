@@ -1,9 +1,10 @@
 /**
- * The end of the final phase: nodes are asked again for each type of request that has timed out or got an error.
+ * At the end of the final phase, clients retry ("ask again") each request type that timed out or got an
+ * error.
  *
- * These requests only test how the node replies. No read follows them, so a workload's checker would take an
- * add among them for lost. They therefore have a function of their own, and all other checkers judge the run up to
- * the first of them.
+ * These retries only test how the node replies. No read follows them, so a workload's checker would report a
+ * retried add as lost. They therefore use a separate `f`, and all other checkers judge only the part of the
+ * run before the first retry.
  */
 import {
   bodyField,
@@ -19,10 +20,13 @@ import {
 } from "@gossip-glomers/history";
 import type { OfficialPart } from "./official-part.ts";
 
-/** The function of these operations. Their value is the body of the request. */
+/** The `f` of a retry operation. The operation's value is the request body. */
 export const ASK_AGAIN = "ask-again";
 
-/** `@gossip-glomers/protocol` sends no reply to a client that has timed out. This line of its log is the only evidence. */
+/**
+ * Matches the line that `@gossip-glomers/protocol` logs when it drops a reply because the client has timed
+ * out. The reply leaves no other trace.
+ */
 const WITHHELD_REPLY = /Dropped the reply to \S+ \(msg_id (?<msgId>\d+)\) from (?<client>\S+) after /;
 
 export function isAskedAgain({ f, final }: Pick<Operation, "f" | "final">): boolean {
@@ -42,9 +46,9 @@ export function selectPartBeforeAskingAgain(run: Run): OfficialPart | undefined 
 }
 
 /**
- * Whether a node that was asked again in vain is only slow. It is if it has answered all earlier requests of that
- * type after all, or has sent a late reply since it was asked again, as a node does that works through a backlog.
- * A reply that the node's library has withheld counts as a late one.
+ * Whether a node that did not answer a retry is slow rather than stuck. True if it eventually answered all
+ * earlier requests of that type, or sent a late reply after the retry, which suggests that it is working
+ * through a backlog. A reply that the node's library dropped counts as a late reply.
  *
  * @param invocation - the first attempt
  */
@@ -60,7 +64,7 @@ export function isOnlySlow(run: Run, invocation: Operation): boolean {
   if (requests.filter(({ id }) => id < asked.id).every(isServed)) return true;
   if ([...withheldAt.values()].some((at) => at >= asked.at)) return true;
 
-  // A reply to a client that has been replaced is recorded as a fault, and any other as a message.
+  // Check both places: late replies to replaced clients are recorded as faults, and others as messages.
   const hasRepliedToReplacedClient = run.nodeFaults.some(
     ({ node, at, fault }) => node === asked.dest && at >= asked.at && fault.fault === "late-reply",
   );

@@ -1,11 +1,11 @@
 /**
  * Judges the final phase of `--final-phase`: once all faults are over, every node must answer.
  *
- * Errors and timeouts are consistent with any history, so no safety checker objects to a dead node. And the weak
- * models let a node return old data for ever. Both are questions of liveness, which a finite run can only
- * decide by a deadline: clients repeat each question until it is *settled*, and a node fails if any client's
- * stays open for the whole `patience`. Whether an answer is consistent with the history is for the workload's
- * checker.
+ * Errors and timeouts are consistent with any history, so no safety checker detects a dead node. Weak models
+ * also let a node return stale data forever. Both are liveness problems, which a finite run can only detect
+ * with a deadline. Clients repeat each request (a "question") until they get an acceptable reply, and a node
+ * fails if any client goes without one for `patience`. The workload's checker decides whether replies are
+ * consistent with the history.
  */
 import {
   type Datum,
@@ -25,14 +25,14 @@ import { selectVerdict, type Verdict } from "../verdict.ts";
 import { isAskedAgain, isOnlySlow } from "./asking-again.ts";
 import { type FailedAttempts, findRefusedType, type NodeCall, type RefusalRules } from "./refusals.ts";
 
-/** A key that an answer lacks, although the node must have it. */
+/** Acknowledged data that is missing from a node's reply. */
 export type Omission =
   | { readonly kind: "lost-commit"; readonly key: Datum }
   | {
       readonly kind: "unread-write";
       readonly key: Datum;
       readonly write: CompletedCall;
-      /** The earlier write whose value the read returned in its place. */
+      /** The earlier write whose value the read returned instead. */
       readonly overwritten?: CompletedCall;
     };
 
@@ -47,15 +47,15 @@ export interface ReplicaRead extends CompletedCall {
   readonly write: CompletedCall | undefined;
 }
 
-/** The demands of one workload on its final phase. */
+/** Workload-specific rules for the final phase. */
 export interface FinalPhaseRules extends RefusalRules {
-  /** Whether an operation that did not succeed counts as answered, as "the key does not exist" does. */
+  /** Whether a failure still counts as an answer, such as "the key does not exist". */
   isRegularFailure?(completion: Operation): boolean;
   /** Whether a cluster may serve through one node, while the others refuse, as Raft's followers do. */
   readonly allowsSingleLeader?: boolean;
-  /** Whether the questions are Maelstrom's own final reads, and so a part of its run. */
+  /** Whether the final requests are the reads that Maelstrom also sends, and so count as part of its run. */
   readonly asksMaelstromsReads?: boolean;
-  /** Returns a function that inspects a successful call of the final phase. */
+  /** Returns a function that checks a successful final-phase call for missing data. */
   inspectAnswers?(finalCalls: readonly CompletedCall[]): (call: CompletedCall) => Omission | undefined;
   findDivergences?(history: readonly Operation[]): readonly Divergence[];
 }
@@ -67,7 +67,7 @@ export interface FinalPhaseOptions extends FinalPhaseRules {
   readonly maelstromCompat: boolean;
 }
 
-/** A question that a node has left open for the whole patience. */
+/** A request that got no acceptable reply from a node within `patience`. */
 export interface OpenQuestion extends FailedAttempts {
   /** Undefined if the last attempt got no answer at all. */
   readonly omission?: Omission | undefined;
@@ -77,12 +77,12 @@ export interface FinalPhaseAnalysis {
   readonly kind: "final-phase";
   /** At most one for each node. */
   readonly open: readonly OpenQuestion[];
-  /** Whether `open` has every node, for one type of request that all have refused. */
+  /** Whether every node refused the same request type. If so, `open` lists all nodes. */
   readonly isRefusedByAll: boolean;
-  /** The questions that followers refused, in a cluster that may serve through its leader alone. */
+  /** Requests that followers refused, if the workload allows serving through the leader alone. */
   readonly refusedByFollowers: readonly OpenQuestion[];
   readonly divergences: readonly Divergence[];
-  /** Whether `open` decides the verdict. It does not decide Maelstrom's. */
+  /** True for our verdict. False for Maelstrom's, which ignores `open`. */
   readonly isByDefinition: boolean;
 }
 
@@ -143,7 +143,7 @@ function addNodes(run: Run, calls: readonly CompletedCall[]): readonly NodeCall[
   return nodeCalls;
 }
 
-/** A client's process grows by the concurrency whenever it is retired. */
+/** Returns the client's number. A retired process is replaced by `process + concurrency`. */
 export function findClient({ process }: Operation, concurrency: number): number {
   return Number(process) % concurrency;
 }
@@ -153,7 +153,7 @@ export function isAnswered(completion: Operation, rules: FinalPhaseRules): boole
   return completion.type === "ok" || rules.isRegularFailure?.(completion) === true;
 }
 
-/** @param calls - those of one client, because an answer to one settles nothing for another */
+/** @param calls - the calls of a single client, because each client needs its own answer */
 function findOpenQuestion(
   node: string,
   calls: readonly CompletedCall[],
@@ -163,7 +163,7 @@ function findOpenQuestion(
   let attempts: CompletedCall[] = [];
   for (const call of calls) {
     const { completion } = call;
-    // The attempt that was under way when the run was stopped says nothing about the node.
+    // Skip an attempt that was interrupted by stopping the run, which is not the node's fault.
     if (readErrorName(completion) === "interrupted") continue;
     const omission = completion.type === "ok" ? findOmission?.(call) : undefined;
     if (isAnswered(completion, options) && omission === undefined) {
@@ -188,7 +188,7 @@ function isRefusal(completion: Operation): boolean {
   return readErrorName(completion) !== "net-timeout";
 }
 
-/** Calls that succeed on two nodes at the same time show that followers serve clients too. */
+/** Whether successful calls on two nodes overlap in time, which shows that followers serve clients too. */
 function doNodesServeAtOnce(callsByNode: readonly (readonly CompletedCall[])[]): boolean {
   const spans = callsByNode.flatMap((calls, node) =>
     calls.map(({ invocation, completion }) => ({ node, start: invocation.index, end: completion.index })),

@@ -3,7 +3,9 @@ import { itemsOf } from "@gossip-glomers/history";
 import type { CompletedCall } from "../echo/echo.ts";
 import type { Omission } from "./final-phase.ts";
 
-/** The operation that lists committed offsets. It names only such keys, and completes with a map of offsets. */
+/**
+ * The operation that lists committed offsets. It requests only committed keys, and returns a map of offsets.
+ */
 export const LIST_OFFSETS = "list-committed-offsets";
 
 export function findUnlistedCommit({ invocation, completion }: CompletedCall): Omission | undefined {

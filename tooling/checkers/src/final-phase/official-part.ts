@@ -4,7 +4,8 @@
  *     transactions   main phase | recovery, questions
  *     kafka          main phase, recovery | questions | final polls | questions
  *
- * Maelstrom's part ends with the last operation that is no question, and pauses while questions are asked.
+ * "Questions" are the requests that the final phase adds. Maelstrom's part excludes the periods in which they
+ * are sent, and ends with the last client operation that is not a question.
  */
 import type { Nanoseconds, Operation, Run, TraceEvent } from "@gossip-glomers/history";
 

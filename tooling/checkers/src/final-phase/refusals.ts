@@ -1,6 +1,6 @@
 /**
- * Finds a type of request that the whole cluster only answers with errors. One node may refuse for ever, as a follower
- * does. But with the network healthy, some node must succeed within the patience.
+ * Finds a request type that every node answers only with errors. A single node, such as a follower, may
+ * refuse forever. But once the network is healthy, some node must succeed within `patience`.
  */
 import { groupBy, isExactRecord, type Nanoseconds, type Operation, wireJson } from "@gossip-glomers/history";
 import type { CompletedCall } from "../echo/echo.ts";
@@ -12,7 +12,7 @@ export interface RefusalRules {
   readonly expectedErrors?: { readonly [type: string]: readonly string[] };
 }
 
-/** A node's attempts at a question that it has not settled. */
+/** A series of attempts at one request, none of which got an acceptable reply. */
 export interface FailedAttempts {
   readonly node: string;
   readonly first: CompletedCall;
@@ -24,13 +24,13 @@ export interface NodeCall extends CompletedCall {
   readonly node: string;
 }
 
-/** Returns the type of the request with which a node was asked again. */
+/** Returns the request type of an `ask-again` operation. */
 export function readAskedType({ value }: Operation): string {
   const body = wireJson(value);
   return isExactRecord(body) ? String(body.type) : "";
 }
 
-/** Whether a node that was asked again has succeeded, or sent an error that only a working node sends. */
+/** Whether a retry succeeded, or got an error that only a working node sends. */
 export function isServed({ invocation, completion }: CompletedCall, rules: RefusalRules): boolean {
   if (completion.type === "ok") return true;
   const expected = rules.expectedErrors?.[readAskedType(invocation)] ?? [];
@@ -63,7 +63,7 @@ export function findRefusedType(
   return [];
 }
 
-/** A request without a reply may still succeed. Whether its node hangs is judged apart. */
+/** Excludes requests without a reply, which may still succeed. Hanging nodes are detected separately. */
 function isRefused({ completion }: CompletedCall): boolean {
   const error = readErrorName(completion);
   return error !== "net-timeout" && error !== "interrupted";

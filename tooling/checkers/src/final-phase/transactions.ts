@@ -1,6 +1,7 @@
 /**
- * In the final phase of a transactional workload, a write in the quiet cluster must be read on every node.
- * Replicas may differ in the keys of the main phase: no weak model says how writes that crossed are resolved.
+ * In the final phase of a transactional workload, a write to the idle cluster must become visible on every
+ * node. Replicas may disagree on keys from the main phase, because no weak model specifies how concurrent
+ * writes are resolved.
  */
 import { type Datum, itemsOf, Keyword, type Operation, pairCalls } from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
@@ -13,7 +14,7 @@ interface Step {
   readonly value: Datum;
 }
 
-/** Returns a function that finds a read of the state from before the latest acknowledged final write. */
+/** Returns a function that detects a read that misses the latest acknowledged final write. */
 export function inspectFinalReads(
   finalCalls: readonly CompletedCall[],
 ): (call: CompletedCall) => Omission | undefined {
@@ -26,7 +27,8 @@ export function inspectFinalReads(
         (write) => isSameDatum(write.key, key) && write.call.completion.index < invocation.index,
       );
       const latest = due.pop();
-      // Any other value is from a write of unknown outcome, which may have taken effect last.
+      // Only values of earlier acknowledged writes are outdated. An indeterminate write may have taken effect
+      // last.
       const isOutdated = (element: Datum) => due.some((write) => isSameDatum(write.value, element));
       if (latest !== undefined && elementsOf(value).every(isOutdated)) {
         const overwritten = due.findLast((write) => isSameDatum(write.value, value))?.call;
@@ -52,7 +54,7 @@ export function findDivergedKeys(history: readonly Operation[]): readonly Diverg
       if (divergences.has(identity) || isSameDatum(elementsOf(first.value), elementsOf(read.value))) continue;
       divergences.set(identity, {
         key: step.key,
-        // Finding the writes takes a pass over the history, and a report shows only a few divergences.
+        // Lazy, because finding the writes scans the history, and a report shows only a few divergences.
         get reads() {
           return [withWrite(history, first), withWrite(history, read)] as const;
         },

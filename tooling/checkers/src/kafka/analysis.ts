@@ -5,7 +5,7 @@ import { collectKeys, type IdentifyKey } from "./keys.ts";
 import { isLogFunction, type LogOperation, type MessagesByKey, parseLogOperation } from "./messages.ts";
 import { type VersionOrders, versionOrders } from "./version-order.ts";
 
-/** A map from a key to a map from a message's value. */
+/** A nested map, indexed by key and then by message value. */
 export type ByMessage<T> = ReadonlyMap<Identity, ReadonlyMap<Identity, T>>;
 
 export interface LogAnalysis {
@@ -56,7 +56,7 @@ export function analyse(run: Run, operations: readonly Operation[] = run.history
   return { run, history, completed, logOperationAt, identifyKey, orders, ...index, mustHaveCommitted };
 }
 
-// Not inlined into its loop, because V8 recompiles a loop over a whole history in the middle of each history.
+// Kept separate from the calling loop for speed: V8 recompiles that long loop partway through each history.
 function addToIndex({ writerOf, readersOf, acknowledgedReads }: MessageIndex, operation: LogOperation): void {
   for (const { key, messages } of operation.sends) {
     const writers = getOrAdd(writerOf, key, () => new Map<Identity, LogOperation>());

@@ -41,7 +41,7 @@ export function findAnomalies(analysis: LogAnalysis): CasesByType {
 }
 
 /**
- * Returns the types that a correct system shows too, as Jepsen's `allowed-error-types` does.
+ * Returns the anomaly types that a correct system can also produce, like Jepsen's `allowed-error-types`.
  *
  * Kafka does not isolate writes, so the sends of transactions interleave. And if consumers subscribe, a key may
  * move to another consumer and back between two polls, which a history does not record.

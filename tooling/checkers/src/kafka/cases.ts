@@ -50,7 +50,8 @@ export function findObserver(
   const writer = writerOf.get(key)?.get(value);
   if (writer !== undefined && containsMessage(writer.sends)) return [writer.operation];
   const readers = readersOf.get(key)?.get(value) ?? [];
-  // `writerOf` misses the earlier sender of a message that was sent twice. Maelstrom's clients never do that.
+  // Scan as a last resort, because `writerOf` keeps only the last sender of a message. Maelstrom's clients
+  // never send a message twice.
   const observer =
     readers.find(({ polls }) => containsMessage(polls)) ??
     completed.find(({ sends }) => containsMessage(sends));

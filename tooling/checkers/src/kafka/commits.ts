@@ -2,7 +2,7 @@
  * `invented-commit`: a node lists a committed offset that no client has committed, so a consumer that resumes
  * there skips messages. A history does not record commits, so this needs the run's messages.
  *
- * An offset with no message before it is exempt. Many nodes list 0 for a key without a commit.
+ * Offsets that skip no message are exempt, because many nodes list 0 for a key with no commit.
  */
 import {
   bodyField,
@@ -22,7 +22,7 @@ export interface InventedCommit {
   readonly reply: SendEvent;
 }
 
-/** Returns the cases in the order of their replies. A commit counts from its request on, whatever its outcome. */
+/** Returns the cases in reply order. A commit counts as soon as it is requested, whatever its outcome. */
 export function findInventedCommits({ run, orders }: LogAnalysis): readonly InventedCommit[] {
   const committedByKey = new Map<string, Set<number>>();
   const invented: InventedCommit[] = [];

@@ -24,7 +24,7 @@ import { type LogOperation, type Message, messagesOf } from "./messages.ts";
 /** A consumer has stalled if its polls were empty for this long: half of the final phase. */
 const MIN_STALL_NS: Nanoseconds = 5e9;
 
-/** A process that sought the beginning of its logs, and whose operations all succeeded from then on. */
+/** A process that rewound to the start of its logs, and whose later operations all succeeded. */
 interface Consumer {
   readonly assign: Operation;
   readonly polls: LogOperation[];
@@ -37,7 +37,10 @@ interface Progress {
   offset: number;
 }
 
-/** Returns the first such message for each consumer and key. Those that no poll at all returned are `unseen`. */
+/**
+ * Returns the first missed message for each consumer and key. Messages that no poll ever returned are
+ * reported as `unseen` instead.
+ */
 export function findUnseenAtEnd(analysis: LogAnalysis): readonly LogCase[] {
   return listFinalConsumers(analysis).flatMap((consumer) => findMissedMessages(analysis, consumer));
 }
@@ -46,7 +49,7 @@ function listFinalConsumers({ history, logOperationAt }: LogAnalysis): readonly 
   const consumers = new Map<Process, Consumer>();
   for (const operation of history) {
     const { type, f, process, index, seekToBeginning, final } = operation;
-    // The questions of `--final-phase` are no part of reading the logs.
+    // Skip the requests added by `--final-phase`, which are not part of the final polls.
     if (type === "invoke" || final === true) continue;
     const poll = logOperationAt.get(index);
     if (type === "ok" && f === "assign" && seekToBeginning === true) {
@@ -54,7 +57,8 @@ function listFinalConsumers({ history, logOperationAt }: LogAnalysis): readonly 
     } else if (type === "ok" && f === "poll" && poll !== undefined && !lacksPollResult(operation)) {
       consumers.get(process)?.polls.push(poll);
     } else {
-      // A poll whose commit fails has moved the consumer past messages that the history does not show.
+      // Stop tracking the consumer: a poll whose commit failed moves it past messages that the history does
+      // not show.
       consumers.delete(process);
     }
   }

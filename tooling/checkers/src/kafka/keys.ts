@@ -1,8 +1,8 @@
 /**
  * Gives a key one identity in all operations.
  *
- * A poll has its keys as the keys of a map, and JSON can write those only as strings: the result of
- * `["send", 7, 1]` is polled as `{"7": …}`. So keys are matched by name, and keep the spelling of their sends.
+ * Poll results use keys as map keys, which JSON turns into strings: `["send", 7, 1]` is polled as `{"7": …}`.
+ * So keys are matched by their text, and keep the spelling used in sends.
  */
 import { type Datum, itemsOf, Keyword, type Operation, printEdn, toName } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";

@@ -40,7 +40,7 @@ export interface LogOperation {
   readonly operation: Operation;
   readonly sends: MessagesByKey;
   readonly polls: MessagesByKey;
-  /** Whether it polled, even if that returned no key. */
+  /** Whether the operation includes a poll, even an empty one. */
   readonly hasPoll: boolean;
 }
 
@@ -93,7 +93,7 @@ function parseSentMessage(operation: Operation, datum: Datum): Message {
 }
 
 function parsePolledMessages(operation: Operation, datum: Datum): Message[] {
-  // Go prints an empty slice as null, which is an empty list to Clojure and hence to Maelstrom.
+  // Treat null as an empty list, as Maelstrom does. Go serializes a nil slice as null.
   const pairs = itemsOf(datum ?? []) ?? throwMalformed(operation);
   return pairs.map((pair) => parsePair(operation, pair));
 }

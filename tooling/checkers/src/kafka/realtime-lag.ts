@@ -43,20 +43,20 @@ const NO_OFFSET = -1;
 interface Position {
   /** The highest offset that it has seen. */
   offset: number;
-  /** The index of the operation that brought it there. */
+  /** The index of the operation that set `offset`. */
   since: number;
-  /** Its place among the consumer's keys. */
+  /** The key's position in the consumer's key list. */
   readonly rank: number;
 }
 
 interface Consumer {
   readonly process: Process;
   positions: Map<Identity, Position>;
-  /** When its latest poll was invoked, and the index of its first poll with that time. */
+  /** The invocation time of the latest poll, and the index of the first poll invoked at that time. */
   latestPoll: { readonly time: Nanoseconds; readonly index: number } | null;
 }
 
-/** A lag, and what decides between equal ones: the earlier poll, and then the earlier key. */
+/** A lag with its tie-breakers: the earlier poll wins, then the earlier key. */
 interface Candidate extends Lag {
   readonly index: number;
   readonly rank: number;
@@ -81,9 +81,9 @@ export function worstRealtimeLag(
 }
 
 /**
- * While a consumer's position in a key stays the same, its lag only grows. So a key is measured just before its
- * position changes, and at the end. To measure all keys at every poll takes quadratic time for a consumer that
- * subscribes once, and collects ever more keys.
+ * Finds the worst lag. Lag only grows while a consumer's position in a key stays the same, so each key is
+ * measured just before its position changes, and at the end. Measuring every key at every poll would take
+ * quadratic time for a consumer that subscribes once and keeps gaining keys.
  */
 class LagSearch {
   readonly #analysis: LogAnalysis;
@@ -143,7 +143,7 @@ class LagSearch {
       }
     }
     if (consumer.latestPoll?.time !== time) consumer.latestPoll = { time, index };
-    // If no poll lags, the first one with a key is the worst.
+    // Default to the first poll that has a key, in case no poll lags.
     if (this.#worst !== null) return;
     const [key] = positions.keys();
     if (key !== undefined) this.#worst = { time, process, key, lag: 0, index, rank: 0 };

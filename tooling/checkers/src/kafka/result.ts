@@ -8,8 +8,8 @@ import { type Lag, lagRecord } from "./realtime-lag.ts";
 import { type Unseen, unseenRecord } from "./unseen.ts";
 
 /**
- * For these types, only the smallest cases are listed, or for skips the largest. Jepsen lists all of its other
- * types.
+ * Limits how many cases of these types are listed: the smallest, or the largest for skips. Other types are
+ * listed in full, as in Jepsen.
  */
 const MAX_LISTED_CASES: readonly (readonly [type: RegExp, limit: number])[] = [
   [/^(duplicate|inconsistent-offsets)$/, 32],

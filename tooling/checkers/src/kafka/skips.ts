@@ -61,7 +61,7 @@ export function internalOrderCases(analysis: LogAnalysis, side: "polls" | "sends
   return cases;
 }
 
-/** A consumer that loses or gains a key during an operation may continue at any offset. */
+/** Whether the consumer lost or gained the key during the operation. If so, it may resume at any offset. */
 function wasRebalanced({ identifyKey }: LogAnalysis, { rebalanceLog }: Operation, key: Identity): boolean {
   for (const rebalance of itemsOf(rebalanceLog) ?? []) {
     if (listKeys(readKeysField(rebalance), identifyKey).includes(key)) return true;
@@ -69,7 +69,7 @@ function wasRebalanced({ identifyKey }: LogAnalysis, { rebalanceLog }: Operation
   return false;
 }
 
-/** In JSON, the name of the field is a string. */
+/** Reads `keys`, whose name is a keyword in EDN and a string in JSON. */
 function readKeysField(rebalance: Datum): Datum | undefined {
   if (rebalance instanceof Map) return rebalance.get("keys");
   return isRecord(rebalance) ? rebalance.keys : undefined;

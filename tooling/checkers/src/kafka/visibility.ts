@@ -71,7 +71,7 @@ function lostWritesOfKey(analysis: LogAnalysis, key: Identity, readValues: Reado
   const { orders, writerOf, readersOf, mustHaveCommitted } = analysis;
   const order = orders.get(key);
   if (order === undefined) return [];
-  // The common case: every message was read.
+  // Fast path: every message was read.
   if (order.isOneToOne && order.byIndex.every((value) => readValues.has(value))) return [];
 
   const { firstIndex, lastIndex } = indexRanges(order);

@@ -30,7 +30,7 @@ export interface Configuration<Op> {
 /** Most lists of a long history are empty, so they share one array. */
 const EMPTY: readonly never[] = [];
 
-/** The next completion. No operation that is invoked after it can be linearized yet. */
+/** Returns the position of the next completion. Operations invoked after it cannot be linearized yet. */
 export function deadline({
   pending,
   optional,
@@ -70,7 +70,7 @@ export function linearize<Op>(
     else if (hidesWrites && isBlindWrite(other)) optional = insert(optional, other);
     else remaining.push(other);
   }
-  // The copy has no spare capacity, which matters because the search retains many of these lists.
+  // Copy the array to drop its spare capacity, because the search retains many of these lists.
   const pending = remaining.length === 0 ? EMPTY : remaining.slice();
   const isSpeculative =
     !Number.isFinite(entry.completedAt) || (hidesWrites && entry.completedAt > deadline(from));

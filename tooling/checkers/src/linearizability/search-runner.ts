@@ -1,4 +1,4 @@
-/** Runs the searches for a linearization in slices, so that they can be followed, stopped and interleaved. */
+/** Runs linearization searches in slices, so that they can be monitored, stopped and interleaved. */
 import type { SearchBudget } from "../search-budget.ts";
 
 /** The budget's hooks are called once per this many steps. */

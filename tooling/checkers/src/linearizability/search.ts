@@ -169,7 +169,7 @@ export class Search<Op> implements ResumableSearch {
   #branchOnIndeterminate(from: Configuration<Op>): void {
     const { pending, optional, value, needsObserver } = from;
     const until = deadline(from);
-    // A cas is tried before a write, which can be used in more places later.
+    // Try a cas before a write, because an unused write is useful in more places later.
     const candidates = this.#pool.available(value, until);
     if (!needsObserver) {
       for (const write of this.#pool.available(NONE, until)) candidates.push(write);

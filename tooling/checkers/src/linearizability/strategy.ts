@@ -70,12 +70,12 @@ export function searchLinearization<Op extends RegisterOp>(
   const configurations = runner.steps;
   const blocked = blockedOp(search);
   if (status === "exhausted" || refuted === null) {
-    // The search has the last word. If it reached its goal, no operation is blocked.
+    // Use the search's result. If it reached its goal, no operation is blocked.
     const valid = status === "paused" ? "unknown" : status === "reached-goal";
     const reached = describeFurthest(history, search);
     return { valid, firstUnlinearizable: blocked?.op ?? null, configurations, reached };
   }
-  // The search's configurations say nothing about the refuted operation unless the search got as far.
+  // Report the search's configurations only if it got as far as the refuted operation.
   const hasReachedRefuted = status === "reached-goal" || blocked === refuted;
   const reached = hasReachedRefuted ? describeFurthest(history, search) : [];
   return { valid: false, firstUnlinearizable: refuted.op, configurations, reached };

@@ -25,7 +25,10 @@ export class UsageCounts {
     this.#counts = new Int32Array(groupCount);
   }
 
-  /** Takes time in proportion to the difference from the previous usage, which backtracking keeps small. */
+  /**
+   * Selects the usage to query. The cost is proportional to the difference from the previous usage, which is
+   * small when backtracking.
+   */
   select(usage: Usage | null): void {
     if (usage === (this.#path.at(-1) ?? null)) return;
     const added: Usage[] = [];

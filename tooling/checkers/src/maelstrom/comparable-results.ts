@@ -1,12 +1,12 @@
 /**
- * Reduces results to the fields that the history determines, so that a stored result can be compared with
- * ours.
+ * Reduces results to their deterministic fields, so that Maelstrom's stored results can be compared with our
+ * own.
  */
 import { type Datum, type DatumRecord, Float, isRecord } from "@gossip-glomers/history";
 
 /**
- * Knossos races two algorithms and takes the first answer. Both report `op` and `previous-ok`. Only one
- * reports configurations, and if there are more than ten it picks any ten.
+ * Keeps only `valid?`, `op` and `previous-ok`. Knossos races two algorithms and takes the first answer. Only
+ * one of them reports configurations, and it picks an arbitrary ten if there are more.
  */
 export function comparableLinKvResult(result: DatumRecord): DatumRecord {
   const results = new Map<Datum, Datum>();
@@ -24,7 +24,8 @@ function comparableKeyResult(result: DatumRecord): DatumRecord {
 }
 
 /**
- * Anomalies of order. With inconsistent offsets, they depend on which of an offset's messages Jepsen picks.
+ * Ordering anomalies. They are not compared if offsets are inconsistent, because they then depend on which
+ * message Jepsen picks for an offset.
  */
 const ORDER_ANOMALY = /-(skip|poll|send)$/;
 
@@ -44,7 +45,7 @@ export function comparableKafkaResult(result: DatumRecord): DatumRecord {
   return Object.fromEntries(fields);
 }
 
-/** If no poll lags, any of them may be named as the worst. */
+/** Keeps only the lag if it is zero, because any poll may then be named as the worst. */
 function comparableLag(worst: DatumRecord): DatumRecord {
   const { lag } = worst;
   const isZero = lag === 0 || (lag instanceof Float && lag.value === 0);

@@ -1,7 +1,7 @@
 /**
- * The two verdicts on kafka (MAELSTROM.md 14). Both count the anomalies of Jepsen's checker. Ours also counts
- * messages that nobody sent, messages that the final polls of some node lack, and offsets that nobody
- * committed. Maelstrom's is unknown wherever its analysis throws, which decides nothing here.
+ * The two verdicts on kafka (MAELSTROM.md 14). Both count the anomalies of Jepsen's checker. Our verdict also
+ * counts messages that nobody sent, messages missing from a node's final polls, and offsets that nobody
+ * committed. If Maelstrom's analysis would throw, only Maelstrom's verdict becomes unknown.
  */
 import {
   completeOpenCalls,
@@ -29,16 +29,16 @@ type BlindSpot = "no-poll" | "unrecorded-polls";
 export interface KafkaAnalysis {
   readonly kind: "kafka";
   readonly log: LogAnalysis;
-  /** The cases of each of Jepsen's types of anomaly that was found and is not allowed, except `unseen`. */
+  /** The disallowed Jepsen anomalies that were found, by type, except `unseen`. */
   readonly anomalies: CasesByType;
-  /** The cases of the types that a correct system shows too. */
+  /** Anomalies that a correct system can also produce. */
   readonly allowed: CasesByType;
   readonly unseen: Unseen | null;
   /** Why the history cannot show that a message was never polled. Unseen messages then do not count. */
   readonly blindSpot: BlindSpot | null;
   readonly unseenAtEnd: readonly LogCase[];
   readonly inventedCommits: readonly InventedCommit[];
-  /** Whether `unseenAtEnd` and `inventedCommits` decide the verdict. They do not decide Maelstrom's. */
+  /** True for our verdict. False for Maelstrom's, which ignores `unseenAtEnd` and `inventedCommits`. */
   readonly isByDefinition: boolean;
   readonly worstLag: Lag | null;
   /** Why Maelstrom's own analysis throws on this history, if it does. */
@@ -99,7 +99,8 @@ function judgeAsMaelstrom(recorded: KafkaAnalysis): Verdict<KafkaAnalysis> {
 
 function judgeByDefinition(analysis: KafkaAnalysis): Verdict<KafkaAnalysis> {
   const { log, unseenAtEnd, inventedCommits, failure } = analysis;
-  // Elle rejects a history without dependencies, although nothing in it is wrong.
+  // Ignore `empty-transaction-graph`: Elle rejects a history without dependencies, although nothing in it is
+  // wrong.
   const anomalies = new Map([...analysis.anomalies].filter(([type]) => type !== "empty-transaction-graph"));
   const all = new Map<string, readonly LogCase[]>(anomalies);
   if (failure?.kind === "phantom") all.set("phantom", failure.cases);
@@ -124,7 +125,7 @@ function buildResult(
   const { log, allowed, unseen, blindSpot, worstLag } = analysis;
   const allowedTypes = new Set<string>(allowed.keys());
   if (blindSpot === "no-poll") allowedTypes.add("unseen");
-  // The unrecorded polls may have returned every message.
+  // Omit unseen messages if unrecorded polls may have returned them.
   const knownUnseen = blindSpot === "unrecorded-polls" ? null : unseen;
   return kafkaResult(log, new Map([...anomalies, ...allowed]), knownUnseen, worstLag, allowedTypes);
 }

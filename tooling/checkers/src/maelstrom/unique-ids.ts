@@ -1,6 +1,6 @@
 /**
- * The two verdicts on unique-ids. Maelstrom's checker throws if two ids have no order, so its verdict is
- * unknown.
+ * The two verdicts on unique-ids. If two ids cannot be compared, Maelstrom's checker throws and its verdict
+ * is unknown.
  */
 
 import type { Run } from "@gossip-glomers/history";

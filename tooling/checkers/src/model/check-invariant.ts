@@ -8,7 +8,7 @@ import { describeValue } from "./state-machine.ts";
 import { isPlainObject } from "./values.ts";
 
 export interface ViolatedInvariant {
-  /** The invariant's own words. */
+  /** The message that the invariant returned. */
   readonly message: string;
   /** The invariant's name for the broken property, if it gives one. */
   readonly name: string | null;

@@ -23,11 +23,17 @@ const DEFAULT_STEPS_PER_OP = 50;
 
 const STEPS_PER_TURN = 500;
 
-/** A search that has used this share of its budget is a hard one, and guided-search.ts then gets its own share. */
+/**
+ * Once a search has used this share of its budget, a guided search (guided-search.ts) is tried with
+ * `GUESS_SHARE` of the budget.
+ */
 const GUESS_AFTER_SHARE = 1 / 100;
 const GUESS_SHARE = 1 / 3;
 
-/** Paused searches hold memory. When they have this many steps together, keys no longer take turns. */
+/**
+ * Limits the memory held by paused searches. Once their steps add up to this, each key runs to completion
+ * instead of taking turns.
+ */
 const MAX_PAUSED_STEPS = 1_000_000;
 
 export interface ModelOptions {
@@ -41,12 +47,13 @@ export interface KeyResult extends Pick<Partition, "key"> {
   readonly valid: Validity;
   readonly steps: number;
   /**
-   * Where the search ended. Null if the key is valid, or if its search was left for another key's verdict.
+   * Where the search ended. Null if the key is valid, or if the search stopped because another key was
+   * refuted.
    */
   readonly deadEnd: DeadEnd | null;
   /** Runs the further searches that only a report needs. Null unless the key is invalid. */
   readonly counterexample: (() => Counterexample) | null;
-  /** If the key is valid, lists the invocations of unknown outcome that have to wait in its last state. */
+  /** For a valid key, lists the indeterminate invocations that the model blocks in the final state. */
   readonly listWaiting?: () => readonly Operation[];
 }
 
@@ -131,7 +138,7 @@ function summarize(
     const listWaiting = () => (lastState === undefined ? [] : listWaitingCalls(model, entries, lastState));
     return { key, valid: true, steps, deadEnd: null, counterexample: null, listWaiting };
   }
-  // A search that only waits for its next turn has no dead end yet, and describing one is expensive.
+  // Describing a dead end is expensive, so skip it for a search that is only waiting for its next turn.
   const hasEnded = status === "exhausted" || runner.isStopped;
   const deadEnd = hasEnded ? describeDeadEnd(model, entries, search) : null;
   if (status === "paused") return { key, valid: "unknown", steps, deadEnd, counterexample: null };
@@ -144,7 +151,7 @@ function summarize(
   };
 }
 
-/** An operation has to wait in a state in which the model gives it no transition. */
+/** Lists the indeterminate operations for which the model has no transition in `state`. */
 function listWaitingCalls(
   model: AnyModel,
   entries: readonly ModelEntry[],

@@ -1,4 +1,4 @@
-/** Collects the evidence for an invalid key. That takes further searches, so it waits until somebody asks. */
+/** Collects the evidence for an invalid key. This is lazy, because it requires further searches. */
 import { lazily } from "@gossip-glomers/history";
 import { type DeadEnd, describeDeadEnd, describeEntry } from "./dead-end.ts";
 import type { DescribedCall } from "./describe-call.ts";

@@ -28,29 +28,35 @@ export interface PossibleState {
 export interface DeadEnd {
   /** The operation that could not be linearized. */
   readonly blocked: DescribedCall;
-  /** The keys and primitive values in its result that no allowed result has, each as a string. */
+  /**
+   * The keys and primitive values, as strings, that occur in the result of `blocked` but in no allowed
+   * result.
+   */
   readonly unexpectedValues: readonly string[];
-  /** The states after all operations that completed earlier. The first is that of `linearization`. */
+  /**
+   * The possible states after all operations that completed before `blocked`. `linearization` ends in the
+   * first one.
+   */
   readonly states: readonly PossibleState[];
   /** Whether other states are possible too. */
   readonly hasMoreStates: boolean;
   /** The last operations of a longest linearization. */
   readonly linearization: readonly LinearizedCall[];
-  /** How many operations precede those, and the state after them. */
+  /** The number of operations omitted before `linearization`. `startState` is the state after them. */
   readonly omittedCount: number;
   readonly startState: string;
   /** The other operations that were invoked before `blocked` completed, and are not linearized. */
   readonly unplaced: readonly DescribedCall[];
   /**
-   * Those of them whose outcome is unknown, and that the model lets take effect in none of these states, nor in
-   * an earlier one of `linearization`. Such a model blames a correct node if the operation did take effect.
+   * The indeterminate operations in `unplaced` that the model allows neither in `states` nor earlier in
+   * `linearization`. If one of them did take effect, the model is blaming a correct node.
    */
   readonly refused: readonly DescribedCall[];
 }
 
 /**
- * @param search one that has not reached its goal
- * @throws {ModelError} if the model does not repeat its answers
+ * @param search a search that has not reached its goal
+ * @throws {ModelError} if the model is not deterministic
  */
 export function describeDeadEnd(
   model: AnyModel,
@@ -117,7 +123,10 @@ function listUnexpectedValues(
   return [...unexpected];
 }
 
-/** An operation that fails in every state, such as a cas from a value that never occurs, is not refused. */
+/**
+ * Whether the operation succeeds in no state, and has no transition at all in at least one. False if it
+ * returns an error in every state, like a cas from a value that never occurs.
+ */
 function isRefused(machine: StateMachine, entry: ModelEntry, states: ReadonlySet<InternedState>): boolean {
   let lacksResult = false;
   for (const state of states) {
@@ -128,7 +137,10 @@ function isRefused(machine: StateMachine, entry: ModelEntry, states: ReadonlySet
   return lacksResult;
 }
 
-/** Returns null if the model fails. The search may never have tried this state, so the verdict stands. */
+/**
+ * Returns null on a `ModelError`. The search may never have tried this state, so the error must not affect
+ * the verdict.
+ */
 function listTransitions(machine: StateMachine, state: InternedState, entry: ModelEntry) {
   try {
     return machine.transitions(state, entry);

@@ -3,7 +3,7 @@ import type { AnyOperation, Transition } from "./model.ts";
 import type { RecordedCall } from "./recorded-operations.ts";
 import { isPlainObject, printValue } from "./values.ts";
 
-/** How an operation ended, or could have ended. `output` is null if there is no result to speak of. */
+/** How an operation ended, or could have ended. `output` is null if there is no meaningful result. */
 export type DescribedOutcome =
   | { readonly type: "ok"; readonly output: string | null }
   | { readonly type: "fail"; readonly error: string | null }
@@ -22,7 +22,7 @@ export function describeCall(
   op: AnyOperation,
   isReadOnly = false,
 ): DescribedCall {
-  // Only `parse` names a bare value. The key of any other object is part of the data.
+  // A lone field name is omitted only if `parse` added it. In unparsed objects, keys are part of the data.
   const isParsed = op.input !== recorded.input || op.output !== recorded.output;
   const text = printCall(op.f, op.input, isParsed);
   return { invocation, completion, text, outcome: describeOutcome(recorded, op, isParsed), isReadOnly };
@@ -40,8 +40,8 @@ function describeOutcome(
   if (type === "info") return { type };
   if (type === "fail") return { type, error: error ?? null };
   const output = printFields(op.output ?? null, isParsed);
-  // In Jepsen's histories, an operation without a result completes with its own arguments.
-  // A null is a result all the same, as when a read without arguments finds nothing.
+  // Hide an output that only repeats the arguments, which is how Jepsen records operations without a result.
+  // Keep null, which can be the result of a read that found nothing.
   const repeatsArguments = output !== "null" && output === printFields(op.input, isParsed);
   const hasResult = output !== "" && !repeatsArguments;
   return { type, output: hasResult ? output : null };
@@ -57,7 +57,7 @@ export function describeTransition(transition: Transition<unknown, unknown>): De
 function printFields(value: unknown, isParsed: boolean): string {
   if (!isPlainObject(value)) return printValue(value);
   const names = Object.keys(value);
-  // An object with other keys, such as account numbers, is data and not a list of arguments.
+  // Keep the braces if the keys look like data, such as account numbers, rather than argument names.
   const hasNamedFields = names.every((name) => /^[a-z_]/i.test(name));
   if (!hasNamedFields) return printValue(value);
   if (names.length === 1 && isParsed) return printValue(Object.values(value)[0]);

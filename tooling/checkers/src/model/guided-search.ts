@@ -2,9 +2,9 @@
  * Guesses a linearization from the values that replies return.
  *
  * Concurrent updates of a queue or a log give a different state in each order, and only a much later reply
- * shows which order was right. Backtracking then takes time exponential in the updates since. But if each
- * update carries a value of its own, the replies say in which order those values came out. So this search
- * tries only the orders in which they also went in that way.
+ * shows which order was right. Backtracking is exponential in the number of updates in between. But if each
+ * update carries a unique value, the replies show the order in which the values came out. This search only
+ * tries orders in which the values went in the same way.
  *
  * It is the ordinary search with fewer moves, and the model checks each of them. An order that it finds is
  * therefore a linearization under any model. If it finds none, that proves nothing.
@@ -15,7 +15,7 @@ import { StateMachine } from "./state-machine.ts";
 
 type Scalar = string | number;
 
-/** The first reply that has an update's value. */
+/** The first reply that contains an update's value. */
 interface Sighting {
   readonly invokedAt: number;
   readonly completedAt: number;
@@ -23,13 +23,13 @@ interface Sighting {
   readonly position: number;
 }
 
-/** Returns null if no reply has the value of an update, so that there is nothing to guess from. */
+/** Returns null if no reply contains an update's value, which leaves nothing to guess from. */
 export function createGuidedSearch(model: AnyModel, entries: readonly ModelEntry[]): ModelSearch | null {
   const producers = findProducers(entries);
   const seen = findSightings(entries, producers);
   if (seen.size === 0) return null;
 
-  // A value that no reply has may have gone to an operation whose reply was lost.
+  // A value that appears in no reply may have been returned in a lost reply.
   const updates = new Set(producers.values());
   const firstLostReply = entries.find((entry) => !isCompleted(entry) && !updates.has(entry));
   const unseen: Sighting = {
@@ -45,7 +45,8 @@ export function createGuidedSearch(model: AnyModel, entries: readonly ModelEntry
     if (!updates.has(entry)) {
       guided.push(entry);
     } else if (isCompleted(entry) || sighting !== undefined) {
-      // An update of unknown outcome is taken to have had its effect before its value was seen, or else never.
+      // Assume that an indeterminate update took effect before its value was seen, or never if the value was
+      // not seen.
       const update = isCompleted(entry)
         ? entry
         : { ...entry, completedAt: sighting?.completedAt ?? entry.completedAt };
@@ -58,7 +59,7 @@ export function createGuidedSearch(model: AnyModel, entries: readonly ModelEntry
   return new ModelSearch(new StateMachine(model), guided, Number.POSITIVE_INFINITY, mustFollow);
 }
 
-/** Maps each value that only one update has among its arguments to that update. */
+/** Maps each argument value that is unique to one update to that update. */
 function findProducers(entries: readonly ModelEntry[]): ReadonlyMap<Scalar, ModelEntry> {
   const producers = new Map<Scalar, ModelEntry>();
   const shared = new Set<Scalar>();
@@ -84,7 +85,7 @@ function findSightings(
     for (const [position, value] of listScalars(op.output).entries()) {
       const producer = producers.get(value);
       if (producer === undefined || producer === reader || sightings.has(producer)) continue;
-      // A reply that came before the update began has the same value only by chance.
+      // Ignore a reply that arrived before the update began, since the match is a coincidence.
       if (producer.invokedAt < completedAt) sightings.set(producer, { invokedAt, completedAt, position });
     }
   }

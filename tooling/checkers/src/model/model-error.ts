@@ -42,7 +42,7 @@ export function thrownBy(part: SpecificationPart, cause: unknown, operation: Ope
   return new ModelError(part, `threw ${text}`, operation, { cause });
 }
 
-/** Calls the user's code. */
+/** Calls the user's code, and wraps any exception in a `ModelError`. */
 export function guard<Result>(
   part: SpecificationPart,
   operation: Operation | null,

@@ -1,7 +1,7 @@
 /**
- * What a workload's author writes to say which histories are correct: a sequential model, an invariant, or
- * both. All values are plain JSON. An EDN keyword is its name, a set is an array, and an integer beyond 2^53
- * is a string of its digits.
+ * The types for specifying which histories of a workload are correct: a sequential model, an invariant, or
+ * both. All values are plain JSON. An EDN keyword becomes its name, a set becomes an array, and an integer
+ * beyond 2^53 becomes a string of digits.
  */
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
@@ -62,13 +62,13 @@ export interface Model<State = unknown, Op extends AnyOperation = ModelOperation
    * exponentially cheaper.
    */
   key?(op: Op): Json;
-  /** Whether the operation changes no state, whichever it meets. This only speeds up the search. */
+  /** Whether the operation leaves every state unchanged. This only speeds up the search. */
   isReadOnly?(op: Op): boolean;
   /**
-   * Whether later updates could build on the state to give a read-only operation its result, as a log leads
-   * to each read that starts with it. The search treats all states that lead to no read as one, since they
-   * must be overwritten unseen. That is only correct if updates always succeed and return nothing about the
-   * state.
+   * Whether further updates could extend `state` into the result of `read`. For example, a log leads to every
+   * read that has it as a prefix. The search merges all states that lead to no read, since they must be
+   * overwritten before being read. This is only correct if updates always succeed and reveal nothing about
+   * the state.
    */
   leadsTo?(state: State, read: Op): boolean;
   /** Whether an operation of unknown outcome can be left out, because no order needs it. */
@@ -81,7 +81,9 @@ export interface Model<State = unknown, Op extends AnyOperation = ModelOperation
   parse?(op: ModelOperation): Op | Malformed;
 }
 
-/** An operation that the workload cannot have. `expected` completes the sentence "its value should be …". */
+/**
+ * Marks an operation as invalid for the workload. `expected` completes the sentence "its value should be …".
+ */
 export interface Malformed {
   readonly expected: string;
 }
@@ -108,7 +110,7 @@ export interface InvariantViolation {
   readonly message: string;
   /** Names the broken property, such as "total". Unlike the message, it does not vary between cases. */
   readonly name?: string;
-  /** The operations that show it. The report draws them, with their messages. */
+  /** The operations that demonstrate the violation. The report draws them with their messages. */
   readonly operations: readonly Pick<OperationFacts, "invokedAt">[];
 }
 

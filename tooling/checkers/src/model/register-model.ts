@@ -14,7 +14,7 @@ import { ModelSearch } from "./search.ts";
 import { StateMachine } from "./state-machine.ts";
 import { findWitness, isContradictory } from "./witness.ts";
 
-/** A value that is not a primitive is its text in EDN. */
+/** Non-primitive values are represented by their EDN text. */
 type Value = null | boolean | number | string;
 
 interface Arguments {
@@ -28,7 +28,10 @@ interface Arguments {
 const MISSING = "key-does-not-exist";
 const MISMATCH = "precondition-failed";
 
-/** A witness is sought among this many of the latest operations, and among fewer if that search is too large. */
+/**
+ * How many of the latest operations to search for a witness. Smaller windows are tried if a search is too
+ * large.
+ */
 const WINDOW_SIZES_OPS: readonly number[] = [60, 20, 8];
 
 /** The search for the picture gets this many steps, plus `PICTURE_STEPS_PER_OP` for each operation. */
@@ -54,8 +57,8 @@ const REGISTER: Model<Value, ModelOperation<string, Arguments, unknown>> = {
 };
 
 /**
- * Returns a few operations that contradict each other whichever others took effect, in the order of their
- * invocations, or null if the latest operations have no such subset.
+ * Returns a few operations that contradict each other regardless of which others took effect, in invocation
+ * order. Returns null if the latest operations contain no such subset.
  *
  * @param blocked an operation at whose completion the history is not linearizable
  */
@@ -80,8 +83,8 @@ export function findRegisterWitness(
 }
 
 /**
- * Replaces the operations before a position by one that may leave any value that they wrote. Those that last
- * beyond it may also take effect later. That only adds orders, so a contradiction that remains is a real one.
+ * Replaces the operations before `start` with one that can write any of their values. Those still running at
+ * `start` may also take effect later. This only adds possible orders, so any remaining contradiction is real.
  */
 function summarizeBefore(start: number, entries: readonly RegisterEntry[]): readonly ModelEntry[] {
   const earlier = entries.filter(({ invokedAt }) => invokedAt < start);

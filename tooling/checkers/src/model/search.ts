@@ -27,9 +27,9 @@ import type { InternedState, StateMachine } from "./state-machine.ts";
 import { printCanonically } from "./values.ts";
 
 /**
- * An indeterminate operation can take effect almost anywhere, so trying them depth-first would try all their
- * permutations before it corrects one early mistake. Each one therefore lowers a path's priority by as much
- * as this many completed operations raise it.
+ * How much each indeterminate operation lowers a path's priority, in units of completed operations. These
+ * operations can take effect almost anywhere, so a plain depth-first search would try all their permutations
+ * before correcting one early mistake.
  */
 const INDETERMINATE_PENALTY = 16;
 
@@ -53,7 +53,10 @@ const OPS_PER_STEP = 8;
 /** The search keeps this many of the furthest configurations, each with a different state. */
 const MAX_FURTHEST_STATES = 100;
 
-/** The `stateKey` of all states that lead to no read. The ids of states are not negative. */
+/**
+ * The `stateKey` of all states that lead to no read. It cannot collide with a state id, which is never
+ * negative.
+ */
 const UNOBSERVABLE = -1;
 
 /** A sequence of linearized operations, newest first. Paths with a common prefix share a tail. */
@@ -193,7 +196,7 @@ export class ModelSearch implements ResumableSearch {
 
   #linearizePending(from: Configuration, position: number): void {
     const entry = from.pending[position];
-    // A pending read is illegal in this state, or `#visit` would have linearized it.
+    // Skip pending reads: `#visit` has already linearized those that are legal in this state.
     if (entry === undefined || entry.isReadOnly) return;
     this.#ownSteps++;
     const mustFollow = this.#mustFollow;
@@ -256,7 +259,7 @@ export class ModelSearch implements ResumableSearch {
     const configuration = { state, stateKey, invoked, pending, usage, path, nextInCache: undefined };
     const setHash = hashLinearizedSet(invoked, pending);
     if (!this.#addToCache(configuration, setHash)) {
-      // The cached configuration stands for this one, but may have another state.
+      // This configuration was merged into a cached one, whose actual state may differ.
       if (stateKey === UNOBSERVABLE) this.#hasMergedStates = true;
       return;
     }
@@ -381,7 +384,7 @@ function isSameExceptUsage(a: Configuration, b: Configuration): boolean {
 
 const FNV_OFFSET_BASIS = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
-/** V8 does not box integers of 30 bits. */
+/** Keeps hashes within 30 bits, so that V8 does not box them. */
 const HASH_MASK = 2 ** 30 - 1;
 
 /** Hashes the set of completed operations that are linearized. */

@@ -1,6 +1,6 @@
 /**
- * Runs a user's model for the search. It interns states, so that the search compares them by reference, and
- * turns each mistake of the model into a `ModelError`, so that none is taken for an anomaly.
+ * Runs a user's model for the search. Interns states, so that the search can compare them by reference. Turns
+ * bugs in the model into `ModelError`s, so that they are not mistaken for anomalies.
  */
 import type { Operation } from "@gossip-glomers/history";
 import type { Transition } from "./model.ts";
@@ -27,7 +27,8 @@ type AnyTransition = Transition<unknown, unknown>;
  */
 const CHARS_PER_STEP = 32;
 /**
- * The same rate for a state that is a string, which needs much less memory than objects that print as long.
+ * Like `CHARS_PER_STEP`, for string states. A string uses much less memory than an object of the same printed
+ * length.
  */
 const STRING_CHARS_PER_STEP = 128;
 
@@ -40,7 +41,10 @@ export class StateMachine {
   /** Whether the search should use the model's `leadsTo`. */
   readonly hasLookahead: boolean;
   readonly #model: AnyModel;
-  /** Primitive states are their own fingerprints. They are kept apart, since "[]" is not []. */
+  /**
+   * Primitive states are their own fingerprints. They get a separate map, so that "[]" does not collide with
+   * [].
+   */
   readonly #primitiveStates = new Map<unknown, InternedState>();
   readonly #fingerprintedStates = new Map<unknown, InternedState>();
   #stateCount = 0;
@@ -66,14 +70,14 @@ export class StateMachine {
     return states;
   }
 
-  /** Returns all that the model allows, whatever the operation's outcome was. */
+  /** Returns every transition that the model allows, regardless of the recorded outcome. */
   transitions(state: InternedState, entry: ModelEntry): readonly AnyTransition[] {
     const returned = this.#step(state, entry);
     const transitions: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
     return transitions.map((transition) => this.#validate(transition, entry));
   }
 
-  /** Without the model's hint, every state may lead to every read. */
+  /** Calls the model's `leadsTo`, or returns true if the model has none. */
   leadsTo(state: InternedState, read: ModelEntry): boolean {
     try {
       return this.#model.leadsTo?.(state.value, read.op) ?? true;
@@ -93,7 +97,7 @@ export class StateMachine {
     try {
       return printValue(value);
     } catch {
-      // A state that has no visible content has a fingerprint.
+      // Fall back to the fingerprint, which every unprintable state must have.
       return String(this.#fingerprint(value, null));
     }
   }
@@ -171,7 +175,7 @@ export class StateMachine {
     try {
       return printCanonically(value);
     } catch (error) {
-      // The only other way to fail is a stack overflow.
+      // Any other error is a stack overflow, caused by a cyclic state.
       const content = error instanceof OpaqueValueError ? error.message : "a cycle";
       const problem = `gave a state with ${content}, which cannot be compared without a \`fingerprint\``;
       throw new ModelError(invocation === null ? "initial" : "step", problem, invocation);
@@ -190,7 +194,10 @@ function isTransition(value: unknown): value is AnyTransition {
   return true;
 }
 
-/** An undefined result, such as the head of an empty list, counts as null. It must not allow every output. */
+/**
+ * Compares the model's output with the recorded one. Undefined, such as the head of an empty list, counts as
+ * null rather than as "any output".
+ */
 function isSameOutput(allowed: unknown, { op, call }: ModelEntry): boolean {
   try {
     return isSameJson(allowed, op.output);

@@ -23,8 +23,8 @@ const TRIAL_STEPS_PER_OP = 20;
 const TOTAL_STEPS = 300_000;
 
 /**
- * Returns the failed operations, latest first, of which each would make the history linearizable up to the
- * completion of `blocked`, if it took effect.
+ * Returns each failed operation that, if it took effect, would make the history linearizable up to the
+ * completion of `blocked`. The latest comes first.
  *
  * @param calls of all keys, in the order of their invocations
  */
@@ -57,13 +57,13 @@ export function findSuspectFailures(
       const others = relevant.filter((entry) => entry.call !== call);
       const relaxed = [...others, candidate].sort((a, b) => a.invokedAt - b.invokedAt);
       if (runTrial(relaxed) !== "reached-goal") continue;
-      // An error that the model verifies is also an observation, which the trial has dropped. If that alone
-      // allows an order, nothing suggests that the call took effect.
+      // The trial also dropped what the call's error revealed about the state. Skip the call if that alone
+      // makes the history linearizable, since nothing then suggests that it took effect.
       const wasObservation = others.length < relevant.length;
       if (wasObservation && runTrial(others) !== "exhausted") continue;
       suspects.push(describeCall(call, candidate.op));
     } catch (error) {
-      // The model failed on an operation or a state that the verdict does not rest on.
+      // Ignore model errors: the verdict does not depend on this operation or state.
       if (!(error instanceof ModelError)) throw error;
     }
   }

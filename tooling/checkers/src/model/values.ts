@@ -8,7 +8,7 @@ export function toJson(datum: Datum): Json {
 }
 
 function toPlainJson(json: ExactJson): Json {
-  // Rounding would make different ids equal.
+  // Use a string, because rounding could make different ids equal.
   if (typeof json === "bigint") return String(json);
   if (json === null || typeof json !== "object") return json;
   if (json instanceof Float) return json.value;
@@ -24,7 +24,7 @@ export function isPlainObject(value: unknown): value is { readonly [name: string
   return prototype === null || prototype === Object.prototype;
 }
 
-/** The value is or contains something whose content cannot be seen, such as a function or an instance. */
+/** Thrown for a value that is or contains something uninspectable, such as a function or a class instance. */
 export class OpaqueValueError extends Error {}
 
 /**
@@ -133,7 +133,7 @@ function rejectMutation(): never {
 
 class FrozenCollectionError extends TypeError {}
 
-/** JavaScript has no error class for a write to a frozen object, so V8's messages have to do. */
+/** Matches V8's messages for a write to a frozen object, which has no dedicated error class. */
 const FROZEN_OBJECT_MESSAGE = /read only property|not extensible|^Cannot (delete|remove|redefine) property/;
 
 /** Whether an error came from an attempt to change a frozen value. */

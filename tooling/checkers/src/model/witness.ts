@@ -58,8 +58,8 @@ export function findWitness(
 }
 
 /**
- * Lower is clearer, and is preferred. The clearest partner completed before `blocked` began. It is an update,
- * which explains a state better than a read that merely saw it.
+ * Ranks an operation as a witness for `blocked`; lower is better. Prefers operations that completed before
+ * `blocked` began, and then updates, which explain a state better than reads do.
  */
 function rankPartner({ completedAt, isReadOnly }: ModelEntry, blocked: ModelEntry): number {
   const overlapPenalty = completedAt > blocked.invokedAt ? 2 : 0;
@@ -87,7 +87,7 @@ function createTrial(
   const runner = new SearchRunner({ configurations: ATTEMPT_STEPS });
   return (candidates) => {
     const required = new Set([blocked, ...assumed, ...candidates]);
-    // An optional read constrains nothing.
+    // Drop optional reads, which constrain nothing.
     const relaxed = entries
       .filter((entry) => required.has(entry) || !entry.isReadOnly)
       .map((entry) => (required.has(entry) ? entry : { ...entry, isOptional: true }));
@@ -97,7 +97,8 @@ function createTrial(
       if (status === "paused") return null;
       return status === "exhausted";
     } catch (error) {
-      // The model failed in a state that the real history does not reach, so the verdict stands.
+      // Treat the trial as undecided. The real history never reaches the failing state, so the verdict
+      // stands.
       if (error instanceof ModelError) return null;
       throw error;
     }
@@ -116,7 +117,7 @@ function minimize(candidates: readonly ModelEntry[], runTrial: Trial): readonly 
     // candidates, they are not.
     let shortest = 0;
     while (shortest < longest) {
-      // Witnesses are mostly recent, so the length doubles until bisecting is the smaller step.
+      // Most witnesses are recent, so double the length at first, and bisect once that is the smaller step.
       const length = Math.min(2 * shortest, Math.floor((shortest + longest) / 2));
       const result = runTrial([...needed, ...candidates.slice(0, length)]);
       if (result === null) return null;

@@ -7,8 +7,8 @@ const NEWLINE_BYTES = 1;
 const encoder = new TextEncoder();
 
 /**
- * A message counts as its line of compact JSON in UTF-8: `src`, `dest`, `body` and the newline. So the figure
- * does not depend on how a language spaces or escapes its JSON.
+ * Counts each message as one line of compact UTF-8 JSON: `src`, `dest`, `body` and the newline. The total is
+ * therefore independent of how a language spaces or escapes JSON.
  */
 export function countServerBytes(events: readonly TraceEvent[]): number {
   let bytes = 0;

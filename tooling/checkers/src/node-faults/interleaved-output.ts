@@ -9,7 +9,7 @@ import type { Nanoseconds, NodeFaultEvent, Run } from "@gossip-glomers/history";
 /** The maximum time between the two newlines. */
 const MAX_GAP_NS: Nanoseconds = 50e6;
 
-/** If the fault is such an empty line, returns the fault of the line with the two messages. */
+/** If `emptyLine` was caused by this race, returns the fault for the line with the two messages. */
 export function findInterleavedLine(
   { nodeFaults }: Run,
   emptyLine: NodeFaultEvent,

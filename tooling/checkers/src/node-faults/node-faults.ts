@@ -25,7 +25,8 @@ const FATAL_FAULTS: ReadonlySet<NodeFault["fault"]> = new Set<NodeFault["fault"]
   "unknown-address",
   "late-reply",
   "exited",
-  // Maelstrom cannot see these two, but they are proven bugs. A blocked handler might still finish.
+  // Maelstrom cannot detect these two, but they are proven bugs. A blocked handler is not listed, because it
+  // might still finish.
   "data-race",
   "deadlock",
 ]);
@@ -45,7 +46,8 @@ export interface NodeFaultsAnalysis {
 /**
  * Invalid after a data race or a deadlock, and if Maelstrom would ignore a node or stop the test.
  *
- * @param officialEnd - when Maelstrom would have ended the run. It would never see a reply that is later still.
+ * @param officialEnd - when Maelstrom would have ended the run. Late replies after this are not errors,
+ * because Maelstrom would not see them.
  */
 export function checkNodeFaults(
   run: Run,
@@ -58,7 +60,7 @@ export function checkNodeFaults(
   const faults = run.nodeFaults.filter(
     (event) => !excused.has(event) && !interleaved.has(event) && !mayFollowStraggler(run, event),
   );
-  // The user has asked for an invariant, so it counts under both kinds of verdict.
+  // A broken invariant is fatal under both verdicts, because the user asked for the check.
   const isFatal = ({ fault }: NodeFaultEvent): boolean =>
     fault.fault === "broken-invariant" || (!maelstromCompat && FATAL_FAULTS.has(fault.fault));
   const isAfterEnd = ({ fault, at }: NodeFaultEvent): boolean =>
@@ -72,8 +74,8 @@ export function checkNodeFaults(
 }
 
 /**
- * A node may forward a request and wait for the answer without a timeout. If the network then holds both back
- * for seconds, the node's reply is late through no fault of its own.
+ * Whether a late reply may be due to a `straggle` fault. A node may forward a request and wait without a
+ * timeout, and is not to blame if the network delays those messages for seconds.
  */
 function mayFollowStraggler(run: Run, { fault, at }: NodeFaultEvent): boolean {
   if (fault.fault !== "late-reply") return false;

@@ -1,4 +1,4 @@
-/** Reads the calls of a queue as Jepsen's tests write them. */
+/** Parses queue operations in the format of Jepsen's tests. */
 import { type Call, type Datum, getOrAdd, itemsOf, type Operation, wireJson } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../datum/identity.ts";
 import { readErrorName } from "../run/error-name.ts";
@@ -8,12 +8,15 @@ export interface CompletedCall extends Call {
   readonly completion: Operation;
 }
 
-/** The calls about one value. A test may enqueue it several times. */
+/** The calls that involve one value. A test may enqueue the same value several times. */
 export interface QueueElement {
   readonly value: Datum;
   /** In the order of their invocations. */
   readonly enqueues: Call[];
-  /** The dequeues and drains that returned it, in the order of their completions. A drain may repeat. */
+  /**
+   * The dequeues and drains that returned the value, in completion order. A drain is listed once per copy
+   * returned.
+   */
   readonly deliveries: CompletedCall[];
 }
 

@@ -4,7 +4,7 @@
  * - At least once, Jepsen's `total-queue`: every acknowledged element comes out.
  * - At most once, Jepsen's `queue` with an unordered model: no element comes out more often than it went in.
  *
- * Under either, an element comes out only after an enqueue of it has begun that did not fail.
+ * Under both, an element may be delivered only after a non-failed enqueue of that element has begun.
  */
 import { type Call, type Datum, pairCalls, type Run } from "@gossip-glomers/history";
 import { mergeValidity, type Verdict } from "../verdict.ts";
@@ -20,7 +20,7 @@ import {
 export const DELIVERY_GUARANTEES = ["at-least-once", "at-most-once"] as const;
 export type DeliveryGuarantee = (typeof DELIVERY_GUARANTEES)[number];
 
-/** An element that came out less often than its enqueue was acknowledged. */
+/** An element with fewer deliveries than acknowledged enqueues. */
 export interface MissingElement {
   readonly value: Datum;
   readonly enqueue: CompletedCall;

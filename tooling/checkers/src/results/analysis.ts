@@ -28,13 +28,13 @@ export type WorkloadAnalysis =
   | UncheckableAnalysis
   | UniqueIdsAnalysis;
 
-/** Stands in for the analysis of a checker that met an operation which its workload cannot have. */
+/** Replaces the analysis if the checker found an operation that is invalid for its workload. */
 export interface MalformedAnalysis {
   readonly kind: "malformed-operation";
   readonly error: MalformedOperationError;
 }
 
-/** Stands in for the analysis of a checker whose model or invariant is at fault. */
+/** Replaces the analysis if the model or invariant has a bug. */
 export interface ModelErrorAnalysis {
   readonly kind: "model-error";
   readonly error: ModelError;

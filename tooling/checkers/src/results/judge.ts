@@ -34,11 +34,11 @@ export interface JudgeOptions extends CheckOptions {
   /** Whether a failed operation got a regular answer, such as "already locked". That counts as success. */
   readonly isAnswer?: (completion: Operation) => boolean;
   /**
-   * Whether a failed operation was refused for the state that it found, as a cas may be, which the workload's
-   * checker verifies. Its function then need not succeed, except in Maelstrom's verdict.
+   * Whether an operation failed because of the current state, like a cas mismatch. The workload's checker
+   * verifies these failures, so they count as successes in `stats`, except under Maelstrom's verdict.
    */
   readonly isRefusal?: (completion: Operation) => boolean;
-  /** Whether the test itself explains a failed operation. Its function then need not succeed. */
+  /** Whether the test itself caused an operation to fail. This counts as a success in `stats`. */
   readonly isExcused?: (completion: Operation) => boolean;
   /** Set if the run had `--final-phase`. */
   readonly finalPhaseRules?: Omit<FinalPhaseOptions, "maelstromCompat">;
@@ -56,8 +56,8 @@ export interface RunVerdict {
   /** The run's validity under both kinds of verdict if they differ, and otherwise null. */
   readonly disagreement: BothVerdicts<Validity> | null;
   /**
-   * Returns the size of the messages that `net` counts between servers, or null if there is only a history.
-   * Hard runs, sweeps and the shrinker never ask, and so do not pay for it.
+   * Returns the size of the server-to-server messages that `net` counts, or null if there is only a history.
+   * Lazy, because extra tests, sweeps and the shrinker do not need it.
    */
   readonly countServerBytes: () => number | null;
 }
@@ -67,7 +67,8 @@ export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptio
   const { maelstromCompat, isForeignRun = false, finalPhaseRules } = options;
   const earlierPart = selectPartBeforeAskingAgain(wholeRun);
   const run = earlierPart === undefined ? wholeRun : { ...wholeRun, history: earlierPart.history };
-  // The final phase repeats what fails, and has a checker of its own, so it must not shift the share of successes.
+  // Exclude the final phase from availability. It has its own checker, and its retries would skew the success
+  // rate.
   const counted =
     finalPhaseRules === undefined ? run : runOfHistory(run.history.filter(({ final }) => final !== true));
   const extendsMaelstromsRun = finalPhaseRules !== undefined && finalPhaseRules.asksMaelstromsReads !== true;
@@ -81,7 +82,7 @@ export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptio
     ["stats", judgeStats(run, options)],
     ["availability", runChecker(() => checkAvailability(counted, options.availability, options.isAnswer))],
   ]);
-  // A history alone has no messages, and counts of zero would mislead.
+  // Omit `net` for a history without messages, where zero counts would be misleading.
   const hasMessages = run.events.length > 0;
   if (hasMessages) {
     const net = runChecker(() => checkNet(run, official));
@@ -116,7 +117,8 @@ function judgeStats(run: Run, options: JudgeOptions): PartVerdict {
   const isAcceptable = (op: Operation): boolean => isAnswer?.(op) === true || isExcused?.(op) === true;
   const check = (counts: (op: Operation) => boolean): PartVerdict => {
     const stats = runChecker(() => checkStats(run, counts));
-    // Maelstrom knows that all its functions should succeed. In a bare history, one that never does is a warning.
+    // In Maelstrom's workloads, every function should succeed. A bare history makes no such promise, so only
+    // warn.
     return isBareHistory ? { ...stats, valid: true } : stats;
   };
   const maelstrom = check(isAcceptable);
@@ -137,7 +139,7 @@ export function otherVerdict(verdict: RunVerdict): RunVerdict {
   return { ...verdict, valid, parts };
 }
 
-/** A checker that throws is unknown, so that the other checkers' results survive. */
+/** Turns an exception into an unknown verdict, so that the other checkers' results survive. */
 function runChecker(check: () => PartVerdict): PartVerdict {
   try {
     return check();

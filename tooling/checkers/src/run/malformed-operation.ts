@@ -3,7 +3,7 @@ import { type Operation, printEdn } from "@gossip-glomers/history";
 const MAX_VALUE_CHARS = 200;
 
 /**
- * The history has an operation that its workload cannot produce: the file was edited, or is of another
+ * Thrown for an operation that the workload cannot produce, because the file was edited or belongs to another
  * workload.
  */
 export class MalformedOperationError extends Error {

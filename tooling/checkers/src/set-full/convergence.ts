@@ -32,9 +32,9 @@ export interface Absence {
 }
 
 export interface Convergence {
-  /** Unknown if there is no anomaly, but no final read confirms any element either. */
+  /** Unknown if no anomaly was found, but no final read returned any element. */
   readonly valid: Validity;
-  /** These include the reads that did not succeed. */
+  /** Includes unsuccessful reads. */
   readonly finalReads: readonly Call[];
   readonly missing: ReadonlyMap<Identity, Absence>;
   /** The violations of safety, one for each value. */

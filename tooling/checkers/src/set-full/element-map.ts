@@ -5,8 +5,8 @@ import { type Identity, identityOf } from "../datum/identity.ts";
 const MAX_ARRAY_INDEX = 2 ** 20;
 
 /**
- * A map whose keys are the elements of a set. The reads of a history list millions of them. Nearly always they
- * count up from zero, so they are also kept in an array, which is several times as fast to look up.
+ * A map keyed by set elements, optimized for the millions of lookups in a history. Elements nearly always
+ * count up from zero, so small integers are also stored in an array, which is several times faster.
  */
 export class ElementMap<Value> {
   readonly #byIdentity = new Map<Identity, Value>();

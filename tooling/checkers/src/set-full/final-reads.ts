@@ -1,12 +1,12 @@
 /** Finds the reads by which a set must have converged. Only broadcast marks them; g-set and Jepsen do not. */
 import { type Call, isMarkedFinal, type Nanoseconds, type Operation } from "@gossip-glomers/history";
 
-/** A shorter pause in a history is not taken for the time that a test gives its nodes to recover. */
+/** The shortest pause in a history that counts as the recovery period. */
 const MIN_RECOVERY_NS: Nanoseconds = 1e9;
 
 /**
- * Returns the reads that are marked as final, or else those that follow the recovery, whether or not they
- * succeeded. In a history with neither, the last successful read stands in for them, as in Jepsen.
+ * Returns the reads marked as final, or else those after the recovery period, whether or not they succeeded.
+ * If there are neither, uses the last successful read, as Jepsen does.
  */
 export function findFinalReads(history: readonly Operation[], calls: readonly Call[]): readonly Call[] {
   const reads = calls.filter(isRead);

@@ -1,10 +1,9 @@
 /**
  * The two verdicts on broadcast and g-set.
  *
- * Ours is that of convergence.ts. Maelstrom's is Jepsen's `set-full` (MAELSTROM.md 12), which requires an
- * element only of the read that began last, and ignores values that nobody added. Both results have Jepsen's
- * fields. The time that an element takes to spread affects neither verdict, and is reported as
- * `stable-latencies`.
+ * Our verdict comes from convergence.ts. Maelstrom's is Jepsen's `set-full` (MAELSTROM.md 12), which only
+ * requires each element to be in the read that began last, and ignores values that nobody added. Both results
+ * use Jepsen's fields. Propagation time affects neither verdict, and is reported as `stable-latencies`.
  */
 import {
   type Datum,
@@ -39,16 +38,19 @@ export interface SetAnalysis {
   /** One outcome for each element that was added, under the selected verdict. */
   readonly outcomes: readonly ElementOutcome[];
   readonly convergence: Convergence;
-  /** The elements that a read lacks although they were known when it began, and that no final read lacks. */
+  /**
+   * Elements that were missing from a read despite being known when it began, but are not missing from any
+   * final read.
+   */
   readonly stale: readonly ElementTimeline[];
   /** Whether `stale` decides the verdict, as with Jepsen's `:linearizable? true`. */
   readonly forbidsStaleReads: boolean;
-  /** Whether the anomalies in `convergence` decide the verdict. They do not decide Maelstrom's. */
+  /** True for our verdict. False for Maelstrom's, which ignores the anomalies in `convergence`. */
   readonly isByDefinition: boolean;
 }
 
 /**
- * @returns Jepsen's fields with latencies in ms, and `unexpected` if reads have values that they cannot have
+ * @returns Jepsen's fields with latencies in ms, plus `unexpected` if reads returned impossible values
  * @throws {MalformedOperationError} if a read's value is not a list
  */
 export function checkSetFull(
@@ -76,7 +78,10 @@ export function checkSetFull(
   return selectVerdict({ definition, maelstrom }, maelstromCompat);
 }
 
-/** Jepsen compares whole milliseconds. The order of the history is exact, and needs no times. */
+/**
+ * Compares history positions, which are exact and need no timestamps. Jepsen compares whole milliseconds
+ * instead.
+ */
 function hasStaleRead({ known, lastAbsent }: ElementTimeline): boolean {
   return known !== null && lastAbsent !== null && known.index < lastAbsent.invocation.index;
 }
@@ -96,7 +101,7 @@ function judgeByDefinition(analysis: SetAnalysis): Verdict<SetAnalysis> {
       const timeline = { ...asJepsen.timeline, ...absence };
       return { timeline, outcome: "lost", latency: latencyMs(absence.known, timeline.lastPresent) };
     }
-    // The read that lacks the element is not a final one, so the element may still have been on its way.
+    // Do not report a loss: only a non-final read missed the element, which may still have been propagating.
     return asJepsen.outcome === "lost" ? { ...asJepsen, outcome: "never-read", latency: null } : asJepsen;
   });
   const unexpected = new EdnList(impossible.map(({ value }) => value));

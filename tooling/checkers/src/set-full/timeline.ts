@@ -92,7 +92,7 @@ function parseRead({ invocation, completion }: Call): SetRead | null {
 /** Returns the elements that a successful read found. */
 export function parseElements(completion: Operation): readonly Datum[] {
   const { value } = completion;
-  // Maelstrom takes `"messages": null` for an empty list.
+  // Treat `"messages": null` as an empty list, as Maelstrom does.
   if (value === null) return [];
   if (isVector(value)) return value;
   if (value instanceof EdnList) return value.items;

@@ -2,9 +2,9 @@
  * The checkers of txn-list-append and txn-rw-register: does a history satisfy the requested consistency
  * models?
  *
- * There are two verdicts. Ours follows the definitions of the models: decide.ts, which uses the complete
- * checks in isolation/. Maelstrom's is Elle's, quirks included: elle/. If a history is invalid for both, the
- * result is Elle's, because it lists every kind of anomaly under the names that users know.
+ * There are two verdicts. Our verdict (decide.ts) follows the models' definitions, using the complete checks
+ * in isolation/. Maelstrom's verdict (elle/) reproduces Elle, quirks included. If both are invalid, Elle's
+ * result is reported, because it lists every kind of anomaly under familiar names.
  */
 
 import { EdnList, keyword, type Run } from "@gossip-glomers/history";
@@ -39,7 +39,7 @@ export interface TransactionAnalysis {
   readonly kind: "transactions";
   /** The transactions, and the anomalies that Elle finds in them, prohibited or not. */
   readonly found: ElleAnalysis;
-  /** Those of Elle's anomalies that the verdict rests on. */
+  /** The Elle anomalies on which the verdict is based. */
   readonly reported: Anomalies;
   /** The names of the anomalies that Elle prohibits under the requested models. */
   readonly prohibited: ReadonlySet<string>;
@@ -101,14 +101,14 @@ function checkTransactions(workload: Workload, run: Run, options: TransactionOpt
   let definition = prefersMaelstrom(task, decision, maelstrom)
     ? maelstrom
     : ownVerdict(task, decision, found);
-  // The clients of a bare history owe nothing to Maelstrom's protocol.
+  // Skip this check for bare histories, whose clients need not follow Maelstrom's protocol.
   if (definition.valid !== false && options.isBareHistory !== true) {
     definition = judgeAlteredReplies(task, found) ?? definition;
   }
   return selectVerdict({ definition, maelstrom: withUncheckedModels(maelstrom, models) }, maelstromCompat);
 }
 
-/** Elle's analysis takes longer than our checks, so it is skipped if its verdict is certain. */
+/** Whether Elle is certain to pass the history too, so that its slower analysis can be skipped. */
 function isValidForMaelstromToo(decision: Decision, models: readonly string[]): boolean {
   return (
     decision.valid === true &&
@@ -117,10 +117,10 @@ function isValidForMaelstromToo(decision: Decision, models: readonly string[]): 
   );
 }
 
-/** Whether Maelstrom's verdict is also ours. */
+/** Whether to use Maelstrom's verdict as our own. */
 function prefersMaelstrom(task: Task, decision: Decision, { analysis }: TransactionVerdict): boolean {
-  // Our checks judge the steps that clients asked for. A reply that reports other steps is an observation
-  // too, so it must also pass as it stands.
+  // Our checks judge the requested steps. If a reply reports different steps, the history must also be valid
+  // as reported, which Elle checks.
   const hasAlteredReply = task.transactions.some(
     ({ status, steps, requestedSteps }) => status === "ok" && steps !== requestedSteps,
   );
@@ -128,11 +128,11 @@ function prefersMaelstrom(task: Task, decision: Decision, { analysis }: Transact
   if (![...analysis.reported.keys()].some((kind) => task.prohibited.has(kind))) return false;
   if (decision.valid === true && !hasAlteredReply) return false;
   if (decision.valid === false && !hasWitness(analysis)) return false;
-  // A real anomaly confirms our violation, or decides what our checks left open.
+  // If Elle's anomaly is real, it confirms our violation or settles an undecided check.
   return isElleSound(task.transactions);
 }
 
-/** Elle may prove that a cycle exists without showing one. */
+/** Whether there is an example to show. Elle can prove that a cycle exists without finding one. */
 function hasWitness({ found, reported, prohibited }: TransactionAnalysis): boolean {
   const hasShownCase = [...reported.values()].some((cases) => cases.some(({ witness }) => witness !== null));
   return hasShownCase || found.findTwoCycles(prohibited).witnesses.length > 0;

@@ -64,7 +64,7 @@ function whyOnlyStored(
   if (isCycle(kind)) {
     return impliedAnomalies(ours).has(currentName(kind)) ? "search-order" : null;
   }
-  // After a timeout, Elle reports only that a cycle exists where we report the cycle.
+  // After a timeout, Elle may only report that a cycle exists, whereas we report the cycle itself.
   if (!stored.has(TIMEOUT) || !kind.endsWith("-cycle-exists")) return null;
   const ruledOutByUs = impossibleModels(ours);
   const isCovered = [...impossibleModels([kind])].every((model) => ruledOutByUs.has(model));

@@ -50,7 +50,7 @@ export interface ElleAnalysis {
 }
 
 /**
- * @param events the order of invocations and completions, as `CallHistory` has it
+ * @param events the order of invocations and completions, as in `CallHistory`
  * @param prohibited the prohibited anomalies, which decide whether process or real-time order is needed
  * @throws {UncheckableHistory} where Elle throws
  */
@@ -93,7 +93,7 @@ export function analyzeLikeElle(
   };
 }
 
-/** Stands in for an analysis that was skipped, or that Elle would not finish. */
+/** A placeholder for an analysis that was skipped, or that Elle would not finish. */
 export function emptyAnalysis(workload: Workload, transactions: readonly Transaction[]): ElleAnalysis {
   const noCycles: WitnessGroup = { names: [], witnesses: [], count: 0 };
   return { transactions, workload, anomalies: new Map(), findTwoCycles: () => noCycles };

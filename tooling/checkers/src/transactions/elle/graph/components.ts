@@ -34,7 +34,7 @@ export function stronglyConnected(graph: Graph, relations: number): Int32Array {
     unassigned.push(vertex);
   }
 
-  /** Goes on through the edges of `vertex`, and stops at the first that leads to an unvisited vertex. */
+  /** Resumes scanning the edges of `vertex`, and returns the first unvisited target. */
   function nextUnvisitedTarget(vertex: number): number | undefined {
     const edges = graph[vertex] ?? [];
     for (let i = nextEdge[vertex] ?? 0; i < edges.length; i++) {

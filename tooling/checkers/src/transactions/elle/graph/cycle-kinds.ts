@@ -105,8 +105,8 @@ export function findCycles(graph: Graph, precedence: Precedence, budget: number)
     const component = subgraph(graph, members);
     const toOriginal = (vertices: readonly number[]): number[] =>
       vertices.map((vertex) => members[vertex] ?? 0);
-    // A transaction that reads its own later write is a G1c of length one. Elle sees that only in a
-    // component.
+    // A transaction that reads its own later write is a G1c of length one. Like Elle, detect this only inside
+    // a cyclic component.
     const selfReader = members.findIndex((vertex) => (relationsBetween(graph, vertex, vertex) & WR) !== 0);
 
     const found = searchComponent(withPreferredRelations(component, precedence), selfReader, budget);
@@ -154,7 +154,7 @@ function hasRelation(graph: Graph, relation: number): boolean {
 }
 
 function relationsAlong(graph: Graph, cycle: Cycle): readonly number[] {
-  // A component has no self-loops, so the edge of a transaction that reads from itself is not in it.
+  // A cycle of length one is a self-read. Its edge cannot be looked up, because components omit self-loops.
   if (cycle.length === 1) return [WR];
   return cycle.map((vertex, i) => relationsBetween(graph, vertex, cycle[(i + 1) % cycle.length] ?? vertex));
 }

@@ -63,8 +63,8 @@ export class GraphBuilder {
  */
 export function subgraph(graph: Graph, vertices: readonly number[]): Graph {
   const newNumbers = new Map(vertices.map((vertex, number) => [vertex, number]));
-  // For each target, its slot in the last list that had an edge to it. The slot may belong to an earlier
-  // list.
+  // For each target, its index in the last edge list that contained it. Entries can be stale, so they are
+  // checked before use.
   const slots = new Int32Array(vertices.length);
   return vertices.map((vertex) => {
     const edges: Edge[] = [];

@@ -24,8 +24,8 @@ export function vertexOfState(state: number): number {
 }
 
 /**
- * The cyclic components of Elle's "extension" graph, in which an edge is one of `relations`, optionally
- * followed by an rw edge. A vertex that a cycle only passes between those two is not in it.
+ * Returns the cyclic components of Elle's "extension" graph, in which each edge is an edge in `relations`,
+ * optionally followed by an rw edge. Vertices that occur only in the middle of such a pair are excluded.
  */
 export function cyclicComponentsOfExtension(graph: Graph, relations: number): readonly (readonly number[])[] {
   const product = withoutAdjacentRw(graph, relations);

@@ -49,7 +49,7 @@ function findInconsistentRead(reader: Transaction): readonly AnomalyCase[] {
   return [];
 }
 
-/** Here, and nowhere else, Elle tells nil from the empty list. */
+/** Distinguishes nil from the empty list, which Elle does only in this check. */
 function equals(value: Datum, elements: readonly Datum[]): boolean {
   return isVector(value) && value.length === elements.length && isPrefix(value, elements);
 }
