@@ -13,7 +13,7 @@ for (const library of ["protocol", "kv-client"]) {
   const { name, version, type, license, publishConfig, files } = JSON.parse(
     readFileSync(join(source, "package.json"), "utf8"),
   );
-  // Source maps would double the size, and the manuals are left to `copy-manuals.ts`.
+  // Skip source maps, which would double the size, and manuals, which `copy-manuals.ts` copies.
   const isWanted = (path: string): boolean => !/\.(map|md)$/.test(path);
   for (const file of files) {
     if (existsSync(join(source, file))) copyFolder(join(source, file), join(target, file), isWanted);
@@ -23,8 +23,10 @@ for (const library of ["protocol", "kv-client"]) {
     const path = join(target, file);
     writeFileSync(path, readFileSync(path, "utf8").replace(SOURCE_MAP_COMMENT, ""));
   }
-  // The manifest has no dependencies, which npm would look for in the registry. The project lists both packages.
+  // Omit the dependencies, or npm would look for them in the registry. The new project lists both packages
+  // itself.
   const manifest = { name, version, type, license, exports: publishConfig.exports };
-  // It gets its name in the new project, because publint rejects a nested package.json that has exports.
+  // The file becomes package.json only in the new project, because publint rejects a nested package.json with
+  // exports.
   writeFileSync(`dist/templates/library/${library}.json`, `${JSON.stringify(manifest, null, 2)}\n`);
 }

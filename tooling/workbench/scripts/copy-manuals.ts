@@ -1,8 +1,8 @@
 /**
  * Adds the manuals to the libraries that `copy-libraries.ts` has copied, in the `dist` of the current folder.
  *
- * A build ends with this script, but neither hashes nor caches the manuals, so an edit of a README repeats no
- * build. They belong to the task `manuals`, which runs the script again.
+ * The build runs this script last, but neither hashes nor caches the manuals, so editing a README causes no
+ * rebuild. The `manuals` task owns them, and runs the script again.
  */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -17,7 +17,7 @@ for (const manual of manuals) {
   const text = readFileSync(join(PACKAGES, manual), "utf8");
   const target = join(VENDOR, manual);
   mkdirSync(dirname(target), { recursive: true });
-  // The manuals link to sources and pages of this repository, which a new project does not have.
+  // Rewrite links to repository files that a new project does not contain.
   writeFileSync(target, relink(text, { page: join("packages", manual), hasFile }));
 }
 

@@ -1,4 +1,4 @@
-/** The last step of the task `bundle`. */
+/** Writes the build id, as the last step of the `bundle` task. */
 import { writeBuildId } from "../src/cli/build-id.ts";
 
 writeBuildId("dist");

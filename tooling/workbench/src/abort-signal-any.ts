@@ -1,6 +1,9 @@
 /** Adds `AbortSignal.any` to Node 20.0 to 20.2. Each thread that runs tests imports this file. */
 
-/** A source gets one listener for all its dependants, because Node warns of a leak at the eleventh. */
+/**
+ * Each source signal gets a single listener for all its dependants, because Node warns of a leak above ten
+ * listeners.
+ */
 const dependants = new WeakMap<AbortSignal, Set<AbortController>>();
 
 export function combineSignals(signals: readonly AbortSignal[]): AbortSignal {

@@ -9,7 +9,7 @@ import module from "node:module";
 /** The version in `engines`. */
 const OLDEST_NODE_MAJOR = 20;
 
-/** The exit code for bad arguments, which no verdict has. */
+/** The exit code for bad arguments, which cannot be mistaken for a verdict. */
 const CANNOT_START = 254;
 
 const found = process.versions.node;

@@ -53,7 +53,9 @@ export function prepareOutputFile(flag: string, value: string | null, directory:
   return { flag, path };
 }
 
-/** Names what we write, because `*` would also hide a package `store` that the user adds later. */
+/**
+ * Lists our files explicitly, because `*` would also ignore a package named `store` that the user adds later.
+ */
 const STORE_GITIGNORE = `# Written by glomers, to keep its runs out of Git.
 /.gitignore
 /passed.json

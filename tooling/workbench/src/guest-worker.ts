@@ -24,8 +24,8 @@ interface Result {
 }
 
 /**
- * A workload has functions, which cannot be sent to a thread. So each thread loads the file again, once for each
- * program: the file may have been edited along with that.
+ * Each thread loads the workload file itself, because functions cannot be sent between threads. The cache is
+ * per program, because the user may have edited both the program and the workload.
  */
 const workloadsByProgram = new WeakMap<object, Map<string, Workload>>();
 
@@ -87,7 +87,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
   if (job.kind === "run") return { run: await stream(config) };
   const run = await simulate(config);
   if (signal.aborted) return { run };
-  // Only a sweep screens, so this path is from the command line.
+  // Only sweeps send screening jobs, so this path comes from the command line.
   const invariants = await loadInvariants(job.options.invariantsFile, directory);
   const outcome = await judge(run, job, context, invariants);
   const passed = summarizePassedRun(outcome, workload);

@@ -100,7 +100,7 @@ async function runCommand(commandContext: Context): Promise<ExitCode> {
   }
 }
 
-/** A server or a workload's file may print, which would corrupt the JSON. */
+/** Redirects stdout to stderr, so that output from a user's server or workload cannot corrupt the JSON. */
 function reserveStdout(): void {
   process.stdout.write = process.stderr.write.bind(process.stderr);
 }

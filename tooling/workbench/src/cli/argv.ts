@@ -16,7 +16,7 @@ export function splitAtTerminator(
   return [args.slice(0, terminator).map(expandTilde), args.slice(terminator + 1)];
 }
 
-/** Most shells do not expand the `~` in `--bin=~/node`. */
+/** Expands the `~` in `--bin=~/node`, which most shells leave alone. */
 function expandTilde(argument: string): string {
   return argument.replace(/^(--[a-z-]+=)~(?=\/|$)/, (_, flag: string) => flag + homedir());
 }

@@ -11,8 +11,8 @@ const FILE_NAME = "build-id.txt";
 const ID_DIGITS = 12;
 
 /**
- * Later tasks of the build write the manuals and the playground. Python's cache and Finder's hidden files may
- * appear at any time.
+ * Not hashed: the manuals and the playground, which later build tasks write, and Python caches and hidden
+ * Finder files, which may appear at any time.
  */
 const OMITTED_PATHS = /\.md$|^playground\.html\.br$|(^|\/)(__pycache__\/|\.)/;
 
@@ -27,7 +27,7 @@ export function writeBuildId(folder: string): void {
   writeFileSync(join(folder, FILE_NAME), `${hash.digest("hex").slice(0, ID_DIGITS)}\n`);
 }
 
-/** Returns undefined for a bundle without one, such as that of the task `judge`. */
+/** Returns undefined if the bundle has no build id, as when the `judge` task built it. */
 export function readBuildId(folder: string): string | undefined {
   try {
     return readFileSync(join(folder, FILE_NAME), "utf8").trim();

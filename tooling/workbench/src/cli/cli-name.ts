@@ -26,12 +26,14 @@ export function getCliName(): string {
   return cliName;
 }
 
-/** Is called once, at startup. */
+/** Called once, at startup. */
 export function setCliName(name: string): void {
   cliName = name;
 }
 
-/** Returns the name after `cd folder`, because `npx glomers` and a relative path work only in some folders. */
+/**
+ * Returns the CLI name to use after `cd folder`. `npx glomers` and relative paths work only in some folders.
+ */
 export function getCliNameIn(folder: string, { directory, entryPoint, env }: Surroundings): string {
   if (cliName === "glomers") return cliName;
   return detectCliName(entryPoint, resolve(directory, folder), env.PATH ?? "");
@@ -45,13 +47,16 @@ export function applyCliName(help: string, surroundings: Surroundings): string {
     const folder = /^ {2}cd (\S+)$/.exec(line)?.[1];
     if (folder !== undefined) name = getCliNameIn(folder, surroundings);
     if (line === "") name = cliName;
-    // In a replacement string, a `$` of the path would be special.
+    // Use a replacer function, so that a `$` in the path stays literal.
     lines.push(line.replace(/(?<=^(?:Usage: | {2}|Run ))glomers(?= )/, () => name));
   }
   return lines.join("\n");
 }
 
-/** Makes a run's stored command start this copy. The one that stored it may be too old for its new options. */
+/**
+ * Rewrites a run's stored command to use this copy of `glomers`. The original copy may be too old for the
+ * options that we add.
+ */
 export function startWithThisCopy(command: string): string {
   const words = splitShellWords(command);
   const subcommand = findRepeatSubcommand(words);
@@ -65,7 +70,8 @@ export function startWithThisCopy(command: string): string {
  * @param searchPath - the value of PATH
  */
 export function detectCliName(entryPoint: string, directory: string, searchPath: string): string {
-  // npx and pnpm add the project's bins to the PATH of their children. The user's shell does not have them.
+  // Ignore the project bin folders that npx and pnpm add to PATH, because the user's shell does not search
+  // them.
   const shellFolders = searchPath
     .split(delimiter)
     .filter((folder) => !/node_modules[\\/]\.bin|node-gyp-bin/.test(folder));
@@ -117,12 +123,15 @@ function resolvesTo(bin: string, entryPoint: string): boolean {
   }
 }
 
-/** npm links a clone's `clone-bin.js`, and the clone's script runs the build beside it. Both start the same copy. */
+/**
+ * Maps `clone-bin.js`, which npm links, to the `dist/bin.js` that the clone's script runs. Both start the
+ * same copy.
+ */
 function skipCloneBin(script: string): string {
   return basename(script) === "clone-bin.js" ? join(dirname(script), "dist", "bin.js") : script;
 }
 
-/** npx installs into `_npx/<hash>`, and records the requested package in that folder's package.json. */
+/** Returns the package spec that npx fetched, which it records in `_npx/<hash>/package.json`. */
 function findNpxSpec(entryPoint: string): string | null {
   const cache = /^.*[\\/]_npx[\\/][^\\/]+/.exec(entryPoint)?.[0];
   if (cache === undefined) return null;

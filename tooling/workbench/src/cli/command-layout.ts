@@ -7,7 +7,10 @@ type Width = Pick<Output, "interactive" | "columns">;
 /** The width of the labels at the end of `glomers challenges`. */
 const LABEL_WIDTH = 8;
 
-/** A pipe's reader expects a command on one line. */
+/**
+ * Returns the width at which commands wrap. Piped output never wraps, because scripts expect a command on one
+ * line.
+ */
 export function getCommandColumns({ interactive, columns }: Width): number {
   return interactive ? columns : Number.POSITIVE_INFINITY;
 }

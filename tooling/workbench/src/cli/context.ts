@@ -7,19 +7,19 @@ import type { WatchSession } from "./watch-session.ts";
 /** The process as a command sees it. `main.ts` supplies the real one, and tests supply their own. */
 export interface Context {
   readonly output: Output;
-  /** Collects the tests of the commands that have `--json` and `--junit`. */
+  /** Collects test results for `--json` and `--junit`. */
   readonly results?: ResultCollector;
   readonly interruption: Interruption;
   /** Present in a round of `--watch`. */
   readonly watch?: WatchSession;
   /** The working directory. Paths on the command line are relative to it. */
   readonly directory: string;
-  /** The working directory of the user's shell. Present if a key of `--watch` has started this command. */
+  /** The working directory of the user's shell. Set if a key press in watch mode started this command. */
   readonly shellDirectory?: string;
   readonly env: NodeJS.ProcessEnv;
   /** The version of `glomers`. */
   readonly version: string;
-  /** Tells builds with one version apart. */
+  /** Distinguishes builds of the same version. */
   readonly buildId?: string | undefined;
   /** The script that this process runs, for starting `glomers` again as a child process. */
   readonly entryPoint: string;
@@ -31,9 +31,12 @@ export interface Context {
   readonly installDirectory: string;
   /** Lets the user choose with the arrow keys, and returns the index. Absent without a terminal. */
   readonly select?: ((question: string, choices: readonly string[]) => Promise<number>) | undefined;
-  /** Waits for a key, and returns null if the signal is aborted first. Only a watch in a terminal has it. */
+  /**
+   * Waits for a key press, or returns null if the signal aborts first. Available only in watch mode in a
+   * terminal.
+   */
   readonly readKey?: ((signal: AbortSignal) => Promise<string | null>) | undefined;
-  /** Runs another command of `glomers` in this process, as a key of `--watch` does. */
+  /** Runs another `glomers` command in this process, for example after a key press in watch mode. */
   readonly runCommand: (args: readonly string[], context: Context) => Promise<ExitCode>;
   /** Generates a seed for a run without `--seed`. */
   drawSeed(): number;

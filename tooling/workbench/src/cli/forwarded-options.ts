@@ -7,7 +7,7 @@ import {
   testOptions,
 } from "@gossip-glomers/engine/data";
 
-/** They are declared without defaults, so that only those that the user gave are forwarded. */
+/** Lists the options without their defaults, so that only those that the user passed are forwarded. */
 export function listForwardedOptions(command: ForwardingCommand): readonly OptionEntry[] {
   return testOptions
     .filter(({ alsoIn = [] }) => alsoIn.includes(command))
@@ -18,7 +18,10 @@ export function listForwardedOptions(command: ForwardingCommand): readonly Optio
     }));
 }
 
-/** Returns those that were given, as arguments. Their values are validated when a run's options are parsed. */
+/**
+ * Returns the forwarded options that the user passed, as arguments. Their values are validated later, with
+ * each run's options.
+ */
 export function readForwardedArguments(command: ForwardingCommand, reader: OptionReader): readonly string[] {
   const args: string[] = [];
   for (const { flags } of listForwardedOptions(command)) {

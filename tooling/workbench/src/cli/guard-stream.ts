@@ -1,25 +1,29 @@
 /**
- * Keeps GitHub's runner from taking orders from our output.
+ * Stops the GitHub Actions runner from interpreting our output as workflow commands.
  *
- * The stream itself is guarded, because a module or a workload's file may print without our `Output`. That is
- * done everywhere: a container or `GITHUB_ACTIONS=false` hides the runner from us, but not our output from it.
+ * We patch the stream itself, because a user's module or workload may print without using `Output`. The guard
+ * is always on: in a container or with `GITHUB_ACTIONS=false`, we cannot detect the runner, but it still
+ * reads our output.
  */
 import { escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
 
 type Write = (chunk: string | Uint8Array, ...rest: never[]) => boolean;
 
-/** Returns a function that writes a workflow command of our own, such as `::error::…`. */
+/**
+ * Makes the stream escape workflow commands. Returns a function for writing intentional ones, such as
+ * `::error::…`.
+ */
 export function guardStream(stream: { write: Write }): (command: string) => void {
   const write = stream.write.bind(stream);
   const decoder = new TextDecoder();
-  // A command may come in several writes.
+  // Track the current line, because a command may span several writes.
   let unfinishedLine = "";
 
   stream.write = (chunk: string | Uint8Array, ...rest) => {
     const text = typeof chunk === "string" ? chunk : decoder.decode(chunk, { stream: true });
     const escaped = escapeWorkflowCommands(text, unfinishedLine);
     unfinishedLine = abridgeLastLine(unfinishedLine + escaped);
-    // Bytes that are no UTF-8 would not survive the decoder.
+    // Write the original chunk if possible, because decoding corrupts invalid UTF-8.
     return write(escaped === text ? chunk : escaped, ...rest);
   };
 
@@ -30,7 +34,10 @@ export function guardStream(stream: { write: Write }): (command: string) => void
   };
 }
 
-/** Keeps what decides whether the next characters complete a command: the line's first and last characters. */
+/**
+ * Shortens the last line to its first and last characters, which are enough to detect a command that the next
+ * write completes.
+ */
 function abridgeLastLine(text: string): string {
   const start = Math.max(text.lastIndexOf("\n"), text.lastIndexOf("\r")) + 1;
   const line = text.slice(start).replace(/^[\s\u0085]+/, "");

@@ -81,7 +81,7 @@ export class Interruption {
     this.#now = now;
   }
 
-  /** Is aborted by the first interruption. */
+  /** Aborted by the first interruption. */
   get signal(): AbortSignal {
     return this.#controller.signal;
   }
@@ -105,7 +105,7 @@ export class Interruption {
     this.#controller.abort(cause.reason);
   }
 
-  /** Forgets an interruption once its run has ended, so that the process can make another, with a new `signal`. */
+  /** Clears the interruption after its run has ended, so that the next run gets a fresh `signal`. */
   reset(): void {
     clearTimeout(this.#graceTimer);
     this.#cause = null;

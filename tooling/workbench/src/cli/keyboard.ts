@@ -12,10 +12,13 @@ const CTRL_C = "\u0003";
 const CTRL_Z = "\u001a";
 const CTRL_BACKSLASH = "\u001c";
 
-/** No signal tells a running job that the shell has moved it to the foreground. */
+/** We poll because a running job gets no signal when the shell moves it to the foreground. */
 const FOREGROUND_POLL_INTERVAL_MS = 500;
 
-/** A job that starts in the background may never get a key, as under `timeout` in a script. */
+/**
+ * Whether this process is a background job, which may never receive key presses (for example, under `timeout`
+ * in a script).
+ */
 export function isBackgroundJob(): boolean {
   return readJobState() === "background";
 }
@@ -29,12 +32,12 @@ export async function readKeyInTerminal(signal: AbortSignal): Promise<string | n
       continue;
     }
     const text = await readRawText(signal);
-    // A terminal signals the whole job, which may include npx or a script.
+    // Like a terminal, signal the whole job, which may include npx or a script.
     const target = job === "foreground" ? 0 : process.pid;
     if (text.includes(CTRL_C)) process.kill(target, "SIGINT");
     else if (text.includes(CTRL_BACKSLASH)) process.kill(target, "SIGQUIT");
     else if (text.includes(CTRL_Z) && job === "foreground") process.kill(target, "SIGTSTP");
-    // Longer text was pasted, or is the escape sequence of an arrow key.
+    // Ignore longer input, which is pasted text or an arrow key's escape sequence.
     else if (text.trim().length === 1) return text.trim().toLowerCase();
   }
   return null;
@@ -43,7 +46,7 @@ export async function readKeyInTerminal(signal: AbortSignal): Promise<string | n
 /** Returns an empty text if the signal is aborted first. */
 async function readRawText(signal: AbortSignal): Promise<string> {
   const { stdin } = process;
-  // Reading fails once the terminal is closed. SIGHUP then ends the command.
+  // Ignore read errors after the terminal closes. SIGHUP will end the command.
   if (stdin.listenerCount("error") === 0) stdin.on("error", () => {});
   stdin.setRawMode(true);
   try {
@@ -57,7 +60,10 @@ async function readRawText(signal: AbortSignal): Promise<string> {
   }
 }
 
-/** The system stops a background job that reads from its terminal, or changes its mode. */
+/**
+ * Check this before reading from the terminal or changing its mode. The OS suspends a background job that
+ * does either.
+ */
 function readJobState(): "foreground" | "background" | "no job control" {
   const [ownGroup = 0, foregroundGroup = 0] = readProcessGroups().map(Number);
   if (!(foregroundGroup > 0)) return "no job control";
@@ -71,7 +77,7 @@ function readProcessGroups(): readonly (string | undefined)[] {
     return String(stdout).trim().split(/\s+/);
   }
   const stat = readFileSync("/proc/self/stat", "utf8");
-  // The fields before these end with the program's name in parentheses, which may contain anything.
+  // Skip past the program name, which is in parentheses and may contain any character.
   const [_state, _parent, group, _session, _terminal, foregroundGroup] = stat
     .slice(stat.lastIndexOf(")") + 2)
     .split(" ");

@@ -87,7 +87,10 @@ export function createProgramArgsError(command: string, programArgs: readonly st
   return new OptionError(message);
 }
 
-/** Given `test 3a --bin node.py`, Maelstrom would pass `3a` to the program and run lin-kv for a minute. */
+/**
+ * Catches `test 3a --bin node.py`, for which Maelstrom would pass `3a` to the program and run lin-kv for a
+ * minute.
+ */
 function adviseOnChallengeId(command: Command, operand: string): string | null {
   const kind = command.getOptionValue("module") === undefined ? "bin" : "module";
   const file: unknown = command.getOptionValue(kind);

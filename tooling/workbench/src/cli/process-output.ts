@@ -21,7 +21,8 @@ const CLEAR_SCREEN = "\u001b[2J\u001b[3J\u001b[H";
 export function createProcessOutput(sharedStdout: NodeJS.WriteStream, stderr: NodeJS.WriteStream): Output {
   guardStream(sharedStdout);
   const writeCommand = guardStream(stderr);
-  // The copy keeps this `write`, even after `--json` has redirected that of everyone else to stderr.
+  // Capture the original `write`, so that we can still reach stdout after `--json` redirects other writers to
+  // stderr.
   const write = sharedStdout.write.bind(sharedStdout);
   const stdout: NodeJS.WriteStream = Object.create(sharedStdout, { write: { value: write } });
   const columns = (): number => stdout.columns || DEFAULT_COLUMNS;

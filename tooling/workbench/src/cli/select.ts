@@ -1,7 +1,7 @@
 /** A menu in the terminal. */
 import { exitCode } from "./exit-code.ts";
 
-/** Returns the index of the choice. Ctrl-C ends the process, which has started nothing yet. */
+/** Returns the index of the choice. Ctrl-C exits immediately, because nothing needs cleaning up yet. */
 export async function selectInTerminal(
   question: string,
   choices: readonly string[],

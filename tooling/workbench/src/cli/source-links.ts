@@ -1,4 +1,4 @@
-/** Turns places in the source, such as `node/main.go:38`, into links for a terminal (OSC 8). */
+/** Turns source locations, such as `node/main.go:38`, into terminal hyperlinks (OSC 8). */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -18,7 +18,7 @@ export function linkSourcePlaces(text: string, directory: string): string {
   const mentioned = [...new Set(stripVTControlCharacters(text).match(SOURCE_PATH))];
   return text.replace(SOURCE_PLACE, (place, file: string | undefined) => {
     if (file === undefined) return place;
-    // A listing gives a path once, and then only its end.
+    // A listing abbreviates a path after its first mention, so also try longer paths with this suffix.
     const meanings = [file, ...mentioned.filter((longer) => longer.endsWith(`/${file}`))];
     const [path, ...others] = new Set(meanings.map((name) => resolve(directory, name)).filter(existsSync));
     if (path === undefined || others.length > 0) return place;

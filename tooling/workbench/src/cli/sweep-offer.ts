@@ -1,4 +1,4 @@
-/** Points the author of a program in Go or Rust to `sweep`, because one passing run says little about races. */
+/** Suggests `sweep` for Go and Rust programs, because one passing run says little about races. */
 import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 
 export const SWEEP_OFFER = "Search for races and deadlocks, with many seeds and random faults";

@@ -2,16 +2,22 @@
 import { type GuestPool, GuestWorker, type WorkerOptions } from "@gossip-glomers/guests/node";
 
 export class WatchSession {
-  /** Set this once the user's JavaScript has been resolved. Node caches modules and their paths for good. */
+  /**
+   * Set this once the user's JavaScript has been resolved, because Node caches modules and their paths until
+   * it exits.
+   */
   hasStaleModules = false;
 
-  /** Whether the watch has keys. They replace the commands that lead to a hint, or to another part. */
+  /**
+   * Whether keyboard shortcuts are available. If so, they replace the suggested commands for hints and other
+   * parts.
+   */
   hasKeys = false;
 
-  /** The id of the part whose failure this round has reported. The keys then give its hints and its task. */
+  /** The part that this round reported as failed. The hint and task shortcuts apply to it. */
   reportedPartId: string | null = null;
 
-  /** Tells the watch of a run's folder, which a later round may then replace. */
+  /** Registers a run's folder with the watcher, so that a later round may replace it. */
   readonly claimRun: (folder: string) => void;
 
   #worker: GuestWorker | null = null;
@@ -34,7 +40,7 @@ export class WatchSession {
     this.#borrower = pool;
   }
 
-  /** Call this after each round, because a pool ends a worker that stays idle. */
+  /** Takes the worker back. Call this after each round, because the pool terminates idle workers. */
   reclaimWorker(): void {
     this.#worker ??= this.#borrower?.takeIdleWorker() ?? null;
     this.#borrower = null;

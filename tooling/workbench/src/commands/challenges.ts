@@ -168,7 +168,7 @@ Exit codes:
     if (values.save && rival !== undefined) throw new OptionError(`Expected --save or ${rival}, not both`);
     if (values.hint !== null && (values.save || values.list))
       throw new OptionError(`Expected --hint or ${values.save ? "--save" : "--list"}, not both`);
-    // Otherwise a bad value would be reported as the failure of each part.
+    // Validate now, or a bad value would be reported as a failure of every part.
     parseRunOptions(testArguments);
     if (flags.named === null) return options;
     const subject = { ...flags.named, args: programArgs };
@@ -191,12 +191,13 @@ Exit codes:
     const table = await createProgramTable(options, context);
     const assignments = table === null ? [] : listAssignments(table);
     const subjects = assignments.map(({ program }) => program.subject);
-    // If the user has removed the node, a round would pass on our solutions.
+    // Watch rounds count as `--watch` too. Otherwise, deleting the node would make a round pass by testing
+    // the bundled solutions.
     assertOptionsApply({ ...options, watch: options.watch || context.watch !== undefined }, subjects);
     if (options.list) return printList(options, table, context);
     if (table === null) return runTable(await createSolutionTable(options, context), options, context);
     if (options.watch) {
-      // The rounds cannot ask, so they get the answers from the folder's record.
+      // Watch rounds cannot prompt the user, so save the chosen programs for them.
       const picked = assignments.filter(
         ({ program }) => program.origin === "named" && options.flags.named === null,
       );

@@ -2,7 +2,8 @@
  * Runs `glomers check` in a child process. A process that runs out of memory cannot say so itself: V8 aborts
  * it with a native stack trace, or the kernel kills it.
  *
- * The child is the hidden command `glomers check-large`. Its notes are its output, and its result is the exit code.
+ * The child is the hidden command `glomers check-large`. It sends its output to the parent as notes, and
+ * returns the exit code as its result.
  */
 import { fork } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -15,12 +16,15 @@ import { serveOnlyTask } from "../process/child-side.ts";
 import { requestOnlyTask } from "../process/parent-side.ts";
 import { type CheckOptions, checkCommand } from "./check-runs.ts";
 
-/** It must survive JSON. */
+/** Must be JSON-serializable. */
 interface CheckTask extends Pick<Output, "colours" | "columns"> {
   readonly options: CheckOptions;
   /** The histories that are too large, each with its error message. */
   readonly refusals: readonly (readonly [path: string, message: string])[];
-  /** The pipes that the parent has read. Their texts arrive on the descriptors from `FIRST_PIPE_FD` on. */
+  /**
+   * The pipes that the parent has already read. The child receives their contents on file descriptors
+   * starting at `FIRST_PIPE_FD`.
+   */
   readonly pipePaths: readonly string[];
 }
 
@@ -33,7 +37,7 @@ type CheckNote =
   | { readonly kind: "checking"; readonly path: string };
 
 const FIRST_PIPE_FD = 4;
-/** The last words of V8, of C++ and of a failed buffer. */
+/** Matches the out-of-memory messages from V8, C++ and buffer allocation. */
 const OUT_OF_MEMORY = /out of memory|\bOOM\b|bad_alloc|allocation failed|failed to allocate/i;
 
 /**

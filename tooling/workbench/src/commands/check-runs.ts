@@ -58,7 +58,8 @@ export async function checkCommand(
   const found = paths.flatMap((path) =>
     markIncidentalRuns(collectInputError(errors, () => findRunsOrHistories(resolve(directory, path))) ?? []),
   );
-  // Scripts expect a verdict for each run in the JSON, and an object for a store with one history.
+  // JSON output omits incidental runs: scripts expect a verdict for every entry, and a single object for a
+  // store with one history.
   const shownCount = found.filter(({ isIncidental }) => !(json && isIncidental)).length;
   const isSingleRun = paths.length === 1 && shownCount <= 1;
   const writePage = page ? (await import("./lazy-bundle.ts")).writePage : null;
@@ -131,8 +132,8 @@ export async function checkCommand(
 interface FoundRun {
   readonly path: string;
   /**
-   * Whether the run has no history, in a folder where others have one. It leaves the exit code alone: nearly every
-   * store has such a run from the first attempts.
+   * Whether the run has no history while others in its folder do. Such a run does not affect the exit code,
+   * because nearly every store contains one from the user's first attempts.
    */
   readonly isIncidental: boolean;
 }
@@ -147,7 +148,7 @@ function collectInputError<T>(errors: string[], action: () => T): T | null {
   try {
     return action();
   } catch (error) {
-    // A mistake in the workload would be the same for every run.
+    // Stop at a workload error, because it would recur for every run.
     if (error instanceof WorkloadError) throw error;
     if (!(error instanceof StoreError || error instanceof OptionError)) throw error;
     errors.push(error.message);

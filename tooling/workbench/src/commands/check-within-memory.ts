@@ -1,8 +1,8 @@
 /**
- * Makes a history that is too large for the memory an error of one line, like any other bad input.
+ * Reports a history that does not fit in memory with a one-line error, like any other bad input.
  *
- * One that cannot fit is refused before it is parsed. If all others surely fit, they are checked in this
- * process. Otherwise a child process tries, and a history on which it runs out of memory is refused too.
+ * Histories that are certainly too large are rejected before parsing. If the rest certainly fit, this process
+ * checks them. Otherwise a child process does, and any history that exhausts its memory is rejected too.
  */
 import { resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
@@ -50,7 +50,10 @@ export async function checkWithinMemory(
   }
 }
 
-/** Leaves out what cannot be read. The check meets the same error, and has the advice for it. */
+/**
+ * Estimates whether each history fits in memory. Skips unreadable ones, which the check itself reports later,
+ * with advice.
+ */
 async function admitHistories(
   paths: readonly string[],
   directory: string,

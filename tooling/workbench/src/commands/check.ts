@@ -65,7 +65,7 @@ Exit codes (of the worst run, if there are several):
     page,
     json,
   }),
-  // Checking is synchronous, and leaves nothing to clean up.
+  // Let Ctrl-C kill the process directly, because checking is synchronous and needs no cleanup.
   run: (options, context) => {
     context.interruption.releaseSignals();
     return checkWithinMemory(options, context, findMemoryLimits());

@@ -31,7 +31,7 @@ type ProgramContext = Pick<
 
 type SplitArguments = Pick<CommandLine, "argv" | "programArgs">;
 
-/** Is called with the selected command, its full name (`maelstrom test`) and Commander's results. */
+/** Called with the selected command, its full name (`maelstrom test`) and the parsed arguments. */
 type Dispatch = (
   command: Command,
   name: string,
@@ -74,7 +74,7 @@ export async function runProgram(
       return exitCode.badArguments;
     }
     if (!(error instanceof CommanderError)) throw error;
-    // Scripts take all of stdout for the version, so the build goes to stderr.
+    // Print the build id to stderr, because scripts read all of stdout as the version.
     if (error.code === "commander.version" && buildId !== undefined) output.printError(`build ${buildId}`);
     // Commander has already printed its message. It also throws after --help and --version, with code 0.
     if (error.exitCode === 0) return exitCode.valid;

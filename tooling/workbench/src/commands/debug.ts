@@ -54,7 +54,8 @@ Exit codes:
     const named = await resolveNamedWorkload(options.workload, directory);
     const folder = findLatestRun(resolve(directory, options.run), options.run);
     const checked = checkRun(folder, { ...NO_OVERRIDES, workload: named?.workload ?? null }, disk);
-    // Only the workload can tell whether the failure reproduces, so fail before starting it.
+    // Fail before the replay if the workload is unavailable. We need it to decide whether the failure
+    // reproduces.
     requireWorkload(checked);
     const target = selectTarget(checked, options.node);
     const program = await resolveReplayedProgram(checked, options.bin, context);

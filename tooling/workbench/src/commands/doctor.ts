@@ -53,7 +53,7 @@ Exit codes:
       ...(options.bin === null ? examineFolder(context) : []),
       ...(command === null ? [] : [await examineCommandLine(command, context.directory)]),
       ...(await examineRuns(machine, command === null ? options.bin : null)),
-      // The minimum is that of Maelstrom's JVM.
+      // Only warn, because the memory requirement comes from Maelstrom's JVM.
       downgradeToWarning(checkMemory(machine)),
     ];
     // Only `glomers maelstrom` needs Maelstrom, so its absence is a warning here.

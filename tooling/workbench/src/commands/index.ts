@@ -8,7 +8,7 @@ interface NamedEntry {
   readonly name: string;
   /** The line in the list of commands. An empty summary hides the command. */
   readonly summary: string;
-  /** Its section in the list of commands. */
+  /** The heading under which the help lists this command. */
   readonly heading?: string;
 }
 
@@ -92,7 +92,10 @@ Run glomers maelstrom COMMAND --help for details.`,
   ]),
 ];
 
-/** Begins as the README does. Commander does not wrap a text with indented lines, so these fit 80 columns. */
+/**
+ * Matches the opening of the README. Keep lines within 80 columns, because Commander does not wrap text with
+ * indented lines.
+ */
 export const programDescription = `Learn distributed systems by solving the Gossip Glomers, six challenges by
 Fly.io, in any language. You write a node, a program that exchanges JSON
 messages. glomers runs a cluster of your nodes, injects faults, and shows

@@ -93,7 +93,10 @@ Exit codes:
   },
 });
 
-/** A library that is called `maelstrom` appears among the files, and in the lines of code that a report lists. */
+/**
+ * Points to the README. Also explains the name of a library called `maelstrom`, which users will see in file
+ * lists and reports.
+ */
 function offerLibraryGuide({ supportFiles }: Language): string {
   const isNamedMaelstrom = supportFiles.some((file) => file.startsWith("maelstrom"));
   return isNamedMaelstrom

@@ -39,10 +39,10 @@ export const play = defineCommand({
   },
   async run({ subject, port, challengeId }, { output, directory, installDirectory, interruption }) {
     const { signal } = interruption;
-    // Only this module imports the playground, which the build `judge` lacks.
+    // Import lazily: the runner is the only module that needs the playground, which the `judge` build omits.
     const { ProgramRunner } = await import("../serve/program-runner.ts");
     const runner = subject === null ? null : await ProgramRunner.create(subject, directory, signal);
-    // Node's HTTP server is slow to load, and most commands do not need it.
+    // Import lazily, because Node's HTTP server is slow to load and most commands do not need it.
     const { createPlayServer } = await import("../serve/play-server.ts");
     const page = readFileSync(join(installDirectory, "playground.html.br"));
     await serveUntilAborted(signal, createPlayServer({ page, runner }), "127.0.0.1", port, (baseUrl) => {
@@ -72,7 +72,9 @@ function guessWorkload(path: string | null): string | null {
   return WORKLOAD_BY_KEYWORD[keyword ?? ""] ?? null;
 }
 
-/** Picks an official challenge of the workload, preferably one with partitions, which shows the most. */
+/**
+ * Picks an official challenge for the workload, preferably one with partitions, where there is more to see.
+ */
 function chooseChallenge(workload: string | null): string | null {
   const candidates = PARTS.filter((part) => getWorkload(part) === workload && part.limit !== null);
   const withPartitions = candidates.find((part) => getTestArguments(part).includes("--nemesis"));

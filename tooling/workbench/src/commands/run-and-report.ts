@@ -1,4 +1,4 @@
-/** Runs a command line, and reports its result to programs if the command has one. */
+/** Runs a command line, and writes machine-readable results if the command supports them. */
 
 import { splitAtTerminator } from "../cli/argv.ts";
 import type { Context, Output } from "../cli/context.ts";
@@ -17,7 +17,7 @@ export async function runAndReport(
   if (request === null)
     return runProgram(args, processContext, (invocation) => invocation.run(processContext));
 
-  // Other commands start without the renderers.
+  // Import lazily, so that other commands do not load the renderers.
   const { ResultReporter } = await import("../result/reporter.ts");
   const results = new ResultReporter(request, processContext);
   onStart(results, request.isJson);

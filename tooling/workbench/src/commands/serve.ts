@@ -40,12 +40,12 @@ export async function serveCommand(
   { store, host: hostOption, port }: ServeOptions,
   { output, directory, interruption }: Pick<Context, "output" | "directory" | "interruption">,
 ): Promise<ExitCode> {
-  // Users copy IPv6 addresses from URLs, with brackets. `listen` takes them without.
+  // Strip the brackets from an IPv6 address that was copied from a URL, because `listen` rejects them.
   const host = hostOption.replace(/^\[(.*)\]$/, "$1");
   const path = resolve(directory, store);
-  // On a public address, we cannot know the names by which other machines reach this one.
+  // On a public address, allow any host name, because we cannot know which names other machines use.
   const allowedHosts = isLoopback(host) ? new Set([...LOOPBACK_HOSTS, toUrlHost(host)]) : null;
-  // Node's HTTP server is slow to load, and most commands do not need it.
+  // Import lazily, because Node's HTTP server is slow to load and most commands do not need it.
   const { createStoreServer } = await import("../serve/server.ts");
   const server = createStoreServer({ store: path, displayName: store, allowedHosts });
   await serveUntilAborted(interruption.signal, server, host, port, (url) => {

@@ -59,7 +59,7 @@ Exit codes:
       options: { ...recorded.options, invariantsFile },
       seed: recorded.seed,
     };
-    // Only in real time can the same seed fail in another way.
+    // In real time, the same seed can fail differently, so look for the stored diagnosis.
     const diagnosis = subject.kind === "bin" ? readLeadingError(folder, named) : null;
     const found = await reproduceFailure(stored, diagnosis, interruption.signal);
     if (found === null) {

@@ -169,7 +169,7 @@ Exit codes:
     const { subject } = program;
     const defaults = DEFAULTS[subject.kind];
     const faults = values.faults ?? SWEEP_FAULTS.filter((fault) => !OPT_IN_FAULTS.includes(fault));
-    // Otherwise the sweep would stop only at the first seed that draws such a fault.
+    // Reject unsupported faults now, rather than at the first seed that picks one.
     if (subject.kind === "bin") assertFaultsPossibleInRealTime(faults);
     const isUniqueIdsModule = subject.kind === "module" && values.workload === "unique-ids";
     return {

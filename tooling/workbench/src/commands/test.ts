@@ -118,7 +118,7 @@ Exit codes:
   run(options, context) {
     if (!options.watch) return testSeeds(options, context);
     const { program, workload, loadedWorkload } = options;
-    // The rounds cannot ask, so a program that the user has picked is named for them.
+    // Watch rounds cannot prompt the user, so add the chosen program to their arguments.
     const watchContext = program.origin === "named" ? nameProgram(program, context) : context;
     return watchAndTest(options, selectWorkload(workload, loadedWorkload), watchContext);
   },
@@ -134,7 +134,7 @@ async function testSeeds(
   const { output, interruption, directory } = context;
   const advise = (falseStart: FalseStart | null): readonly string[] =>
     adviseOnFalseStart(program, falseStart, { workload: given.workload, part: null }, context, context);
-  // The report's last line names the program, so one that the user has just typed needs no announcement.
+  // Do not announce a program that the user has just typed. The report's last line names it anyway.
   if (program.origin === "named" && given.subject.build === undefined)
     context.results?.setProgram(toResultProgram(given.subject, program.origin));
   else announceProgram(program, context);
@@ -146,7 +146,7 @@ async function testSeeds(
     );
   }
   const resolving = resolveProgram(program, null, context);
-  // A failed build is a mistake in the user's code, whoever chose the program.
+  // Add no advice about choosing a program to a build failure, which is an error in the user's code.
   const hasBuild = toProcess(program.subject, directory).build !== undefined;
   const built = await (hasBuild ? resolving : resolving.catch(addAdvice));
   const options = { ...given, subject: built.subject };
@@ -187,7 +187,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   const config = {
     signal: interruption.signal,
     again: buildRepeatCommand(argv, context.programArgs, seed, getCliName()),
-    // In a pipe, a line for every few seconds of virtual time would be noise.
+    // Hide progress for piped runs in virtual time, where it would be noise.
     observer:
       subject.kind === "bin" || output.interactive
         ? createProgressObserver(output, seconds(options.timeLimitSeconds))
@@ -196,7 +196,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
     async beforeJudging() {
       // One turn of the event loop flushes the store, and delivers any signal that has already arrived.
       await setImmediate();
-      // Nobody reads the verdict of a round that was cancelled.
+      // Skip judging if this watch round was cancelled.
       if (watch !== undefined) interruption.signal.throwIfAborted();
       interruption.releaseSignals();
       return searchProgress(output);

@@ -141,8 +141,8 @@ async function stopByHook({ folder }: DebugTarget): Promise<void> {
 }
 
 /**
- * Node could read a message before it handles the signal, so this waits until the hook confirms with its
- * address.
+ * Stops a Node.js process, and waits for the hook to confirm by writing the inspector's address. Otherwise
+ * the process could read a message before it handles the signal.
  */
 async function stopNode(target: DebugTarget): Promise<string> {
   rmSync(join(target.folder, "address"), { force: true });
@@ -167,7 +167,7 @@ function nativeDriver(command: string, flag: string): DebuggerDriver {
       );
       if (await hasFailed)
         throw new OptionError(`${command} cannot be started; install it, or use --with attach`);
-      // A message sent before the debugger has attached would be handled before the user can set a
+      // Wait for the debugger to attach, or the node would handle the message before the user can set a
       // breakpoint.
       while (child.exitCode === null && !signal.aborted && !isTraced(pid)) await sleep(100);
       return child;

@@ -42,7 +42,7 @@ export async function writeMinimalInput(
   program: Executable,
   { output, directory, interruption }: Context,
 ): Promise<ExitCode> {
-  // The search looks for the first finding, and has no invariants to find it with.
+  // The search tries to reproduce the first finding, but cannot evaluate invariants.
   if (checked.findings[0]?.kind === "broken-invariant") {
     output.print(
       `This run broke an invariant, which is not checked again here. Use ${getCliName()} shrink with --invariants instead.`,
@@ -66,8 +66,8 @@ export async function writeMinimalInput(
     return exitCode.failed;
   }
 
-  // A file delivers all requests immediately, and no replies from services. The node must still fail that
-  // way.
+  // Check that the node still fails when it reads from a file, which delivers all requests at once and no
+  // service replies.
   const requests = minimal.transcript
     .filter((line) => line.kind === "input")
     .filter(({ message }) => isClient(message.src));

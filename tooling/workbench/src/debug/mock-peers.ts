@@ -1,5 +1,5 @@
 /**
- * Stands in for all of a node's peers during a replay: clients, other nodes and services.
+ * Mocks all of a node's peers during a replay: clients, other nodes and services.
  *
  * It sends the recorded inputs in their original order. Before each input it waits for the outputs that
  * preceded it, so that a reply never overtakes its request. A reply's `in_reply_to` is rewritten to the
@@ -74,7 +74,10 @@ export class MockPeers {
     else bucket.push(output);
   }
 
-  /** Returns the next action, or null at the end. It stays the same until `advance` or the awaited output. */
+  /**
+   * Returns the next action, or null at the end. The result changes only when `advance` is called or the
+   * awaited output arrives.
+   */
   next(): NextStep | null {
     for (; ; this.#position += 1) {
       const line = this.#transcript[this.#position];

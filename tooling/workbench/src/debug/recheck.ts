@@ -61,8 +61,8 @@ export async function recheckReplay(
   const finding = findFindingFor(node, findingsOfKind(kind, runOfEvents(spliced), checked), nodes);
   if (finding === null) return null;
 
-  // Both transcripts begin with the `init` of one start of the node. If those differ, the mistake was made
-  // before or after a restart, in a part of the run that was not replayed.
+  // Each transcript begins with an `init`. If their times differ, a restart separates the new mistake from
+  // the part of the run that was replayed, so ignore it.
   const newTarget = findReplayTarget(node, spliced, [finding]);
   if (newTarget.transcript[0]?.at !== replayed[0]?.at) return null;
   return exactRepeat ?? { target: newTarget, headline: finding.story.headline };

@@ -65,7 +65,8 @@ export function findReplayTarget(
   const replayed = transcript.slice(start, end + 1);
 
   const inRange = (focus === null ? [] : [focus, ...cited]).filter((at) => start <= at && at <= end);
-  // The input before an exit may only have been queued. The finding cites the one that caused it.
+  // Prefer cited messages to faults. The last input before an exit may only have been queued, whereas the
+  // finding cites the real cause.
   const messages = inRange.filter((at) => transcript[at] !== undefined && !isNodeFault(transcript[at]));
   const evidence = messages.length > 0 ? messages : inRange;
   return {
@@ -151,7 +152,10 @@ function findTriggeringInputs(
   );
 }
 
-/** An input is its own trigger. An output's is the request that it replies to, or else the preceding input. */
+/**
+ * Returns the input that caused a line: the line itself if it is an input, the request if it is a reply, or
+ * else the preceding input.
+ */
 function findTrigger(transcript: readonly TranscriptLine[], position: Position): Position | null {
   const line = transcript[position];
   if (line?.kind !== "output") return position;

@@ -46,7 +46,7 @@ export async function replay(
 ): Promise<MockPeers> {
   const firstOutput = transcript.find(({ kind }) => kind === "output");
   const isOnSchedule = (): boolean => isPaced && !isUnderDebugger();
-  // On schedule, inputs do not wait for outputs. Only the first output (startup) and the last are awaited.
+  // In a paced replay, wait only for the first output (startup) and the last.
   const peers = new MockPeers(
     transcript,
     (output) => !isOnSchedule() || output === firstOutput || output === transcript.at(-1),

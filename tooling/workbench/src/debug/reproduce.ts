@@ -42,7 +42,7 @@ export async function reproduceMistake(
     return { peers, reproduction };
   };
 
-  // A changed program is paced from the start: if the fix is to retransmit, full speed leaves no time for it.
+  // If the program has changed, skip the fast replay, which would leave no time for a fix that retransmits.
   const first = await tryReplay(wasModifiedAfterRun(program.file, checked.directory));
   let tries = 1;
   if (first.reproduction !== null) return { ...first, tries };

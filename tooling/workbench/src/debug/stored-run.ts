@@ -74,9 +74,10 @@ export async function resolveReplayedProgram(
 }
 
 /**
- * A node in Python or Rust from virtual time is replayed as a process, where a debugger can stop it.
+ * Returns the executable to replay. Python and Rust nodes that ran in virtual time are replayed as processes,
+ * so that a debugger can stop them.
  *
- * @throws {OptionError} if the executable of a node in Rust is gone
+ * @throws {OptionError} if a Rust node's executable no longer exists
  */
 function findProcess(testArguments: readonly string[], directory: string): string | null {
   const file = parseStoredFlag(testArguments, ["--module"], (text) => text);
@@ -84,7 +85,7 @@ function findProcess(testArguments: readonly string[], directory: string): strin
   return detectLanguage(resolve(directory, file)).process?.findReplayed(file, directory) ?? null;
 }
 
-/** If the source has moved, the header tells: by default, only a Go program's has the option `preempt`. */
+/** If the source has moved, checks the header for the `preempt` option, which by default only Go runs set. */
 function ranGoProgram(checked: CheckedRun, directory: string): boolean {
   const [testArguments] = recordedArguments(checked);
   const path = parseStoredFlag(testArguments, ["--module"], (file) => resolve(directory, file));
@@ -93,7 +94,8 @@ function ranGoProgram(checked: CheckedRun, directory: string): boolean {
 }
 
 /**
- * Moves a long script to a file in the run's folder, as in the report of a shrunk run.
+ * Builds the command that repeats the run. Moves a long script to a file in the run's folder, as shrinking
+ * does.
  *
  * @param program - the words that start `glomers`
  */

@@ -82,7 +82,7 @@ function messageOutput({
   body,
 }: Omit<SendEvent, "kind" | "src" | "id"> & { id: number | null }): Output {
   const fields = isExactRecord(body) ? body : {};
-  // Serializers write an unset field as null.
+  // Treat null as absent, because serializers write unset fields that way.
   const msgId = fields.msg_id ?? undefined;
   const inReplyTo = fields.in_reply_to ?? undefined;
   // Gossip often goes to a random peer, so its receiver is not compared.

@@ -22,7 +22,7 @@ export async function examineWorkbench(machine: Machine): Promise<readonly Findi
   ];
 }
 
-/** Only nodes in Go need it, so its absence is a warning. */
+/** A missing or outdated Go is only a warning, because only Go nodes need it. */
 export async function examineGo(machine: Machine): Promise<Finding> {
   const path = await machine.which("go");
   const result = path === null ? null : await machine.run(path, ["version"]);
@@ -35,7 +35,7 @@ export async function examineGo(machine: Machine): Promise<Finding> {
   });
 }
 
-/** On an older Node, the executable has ended before any command runs. */
+/** Always succeeds, because `bin.ts` has already rejected older versions of Node. */
 function describeNode({ nodeVersion }: Machine): Finding {
   return ok("Node", `${nodeVersion}; glomers needs Node ${manifest.engines.node.replace(">=", "")} or newer`);
 }

@@ -1,6 +1,6 @@
 /**
- * Checks the default Python and Rust. A project's shebang, environment or toolchain file may name its own code, which
- * `doctor` never runs.
+ * Checks the default Python and Rust toolchains. Ignores the project's shebang, environment and toolchain
+ * file, which may point to project code that `doctor` must not run.
  */
 import { findRealTimeNeed } from "@gossip-glomers/engine";
 import { loadPythonSelfTest, loadRustBuild } from "@gossip-glomers/guests/node";
@@ -27,9 +27,9 @@ export function examineRust(directory: string): Promise<Finding> {
 }
 
 /**
- * Only nodes in that language need it, so a failure is a warning.
+ * Reports a failed self-test as a warning, because only nodes in that language are affected.
  *
- * @param selfTest - returns the version that has passed
+ * @param selfTest - returns the version that it tested
  */
 async function examineLanguage(
   name: string,

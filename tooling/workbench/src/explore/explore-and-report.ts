@@ -51,7 +51,8 @@ export async function exploreAndReport(
   const parsed = parseTestArguments(options.testArguments, program.subject.args, undefined, workload);
   for (const note of noteIgnoredPreemption(parsed.preemptMs !== null, subject))
     output.printError(`note: ${note}`);
-  // A preemption depends on the time, so it would make states differ that the search takes for equal.
+  // Disable preemption by default. It depends on the time, so states that the search treats as equal could
+  // behave differently.
   const preemptMs = parsed.preemptMs ?? (isPreemptible(subject) ? 0 : null);
   const scenario = withSubjectDefaults({
     subject,
@@ -64,8 +65,8 @@ export async function exploreAndReport(
   const start = performance.now();
   const elapsedSeconds = (): number => (performance.now() - start) / 1000;
 
-  // A scenario that is too short for a verdict is too short in every order. A guest that has crashed may
-  // have used up its limit on time, which each further run would do again.
+  // Run the default order first, and stop early if exploring is pointless. A scenario that is too short for a
+  // verdict is too short in every order, and a guest that crashed may exhaust its time limit in every run.
   const baseline = await runTest(scenario, { signal });
   const hasCrashed = baseline.outcome.kind === "crashed";
   const advice = adviseLateStart(baseline);
@@ -79,7 +80,7 @@ export async function exploreAndReport(
   const limits = { steps, losses, budgetMs: (budgetSeconds - elapsedSeconds()) * 1000 };
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
-  // The baseline may have needed the subject's fallback.
+  // Reuse the baseline's subject, in case it switched to the fallback.
   const guest = baseline.subject.kind === "guest" ? baseline.subject : subject;
   const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(guest) };
   const result = await exploreGuests(guest, config, limits, showProgress);

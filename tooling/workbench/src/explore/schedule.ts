@@ -107,7 +107,7 @@ export class Schedule implements MessageScheduler, TraceSink {
     // Only one message is in flight at a time, so the next step waits until it has arrived.
     const hasDelivered = this.#inFlightId === null && this.#deliverNext(next);
     if (hasDelivered) return;
-    // The clock does not say whose timer is next, so the passing of time is an input to every node.
+    // We do not know which node's timer fires next, so record the passing of time as an input to every node.
     for (const node of this.#histories.keys()) this.#record(node, "time");
   }
 
@@ -145,7 +145,7 @@ export class Schedule implements MessageScheduler, TraceSink {
 
   /** @throws {StateVisitedError} if another run has reached this state */
   #visitState(choices: number): void {
-    // Within the list of choices, this run repeats the run that it branched from.
+    // Do not prune while replaying the prefix that this run shares with its parent run.
     if (this.#step < this.#choices.length) return;
     const pending = this.#held.map(({ text }) => text);
     this.isPruned = !this.#states.add(this.#histories, pending);

@@ -1,8 +1,8 @@
 /**
- * Decides from its size whether a history cannot fit in memory, surely fits, or has to be tried.
+ * Classifies a history by size: too large for memory, certain to fit, or uncertain.
  *
- * No estimate can replace the trial: explaining an invalid history takes four times the memory of checking a
- * valid one of the same size.
+ * An uncertain history must be tried, because size predicts memory use poorly: explaining an invalid history
+ * takes four times as much memory as checking a valid one.
  */
 import { constants } from "node:buffer";
 import { statSync } from "node:fs";
@@ -14,9 +14,9 @@ import { isPipe, measureHistory } from "./measure-history.ts";
 
 /** A valid history of a single register needs the least memory: 350 to 400 bytes for each operation. */
 const MIN_BYTES_PER_OPERATION = 330;
-/** An invalid history.txt needs the most memory for its size: half of this for each byte of its text. */
+/** Twice the memory per byte of text that the worst case needs, which is an invalid history.txt. */
 const MAX_BYTES_PER_TEXT_BYTE = 100;
-/** A search that uses up its budget takes most of this, however short the history is. */
+/** Memory reserved for the checker's search, which can use most of this even on a short history. */
 const MAX_SEARCH_BYTES = 1e9;
 /** The size of the largest file that Node's `readFile` accepts. */
 const MAX_FILE_BYTES = 2 ** 31 - 1;
@@ -35,7 +35,7 @@ export type Admission = Refusal | { readonly kind: "fits" | "uncertain"; readonl
 export async function admitHistory(path: string, limits: MemoryLimits): Promise<Admission> {
   const tightest = chooseTighter(limits.heap, limits.process);
   const safeBytes = (countFreeBytes(tightest) - MAX_SEARCH_BYTES) / MAX_BYTES_PER_TEXT_BYTE;
-  // A run also has logs, and Maelstrom's has a journal.
+  // Count the whole folder, because a run also contains logs and, from Maelstrom, a journal.
   const folderBytes = isFile(path) ? 0 : measureDirectory(path);
   if (isAbortedRun(path)) return { kind: folderBytes <= safeBytes ? "fits" : "uncertain", chunks: null };
   const trace = traceFile(path);

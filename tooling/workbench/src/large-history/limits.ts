@@ -1,4 +1,4 @@
-/** Finds how much memory this process may use, and who says so. */
+/** Finds this process's memory limits and where they come from. */
 import { existsSync, readFileSync } from "node:fs";
 import { totalmem } from "node:os";
 import { getHeapStatistics } from "node:v8";
@@ -6,12 +6,12 @@ import { getHeapStatistics } from "node:v8";
 export interface MemoryLimit {
   readonly source: "heap" | "machine" | "cgroup" | "ulimit -d" | "ulimit -v";
   readonly bytes: number;
-  /** The part that Node has taken by starting. It reserves far more addresses than it touches. */
+  /** How much of the limit Node uses at startup. It reserves far more address space than it touches. */
   readonly reservedBytes: number;
 }
 
 export interface MemoryLimits {
-  /** Bounds JavaScript's objects, but not the text of a file. */
+  /** Limits JavaScript objects, but not file buffers. */
   readonly heap: MemoryLimit;
   /** The tightest limit on the whole process. */
   readonly process: MemoryLimit;

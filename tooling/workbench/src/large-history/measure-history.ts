@@ -18,7 +18,10 @@ export interface MeasuredHistory extends HistorySize {
 const INVOCATION = /:invoke[\s,}]|"type": ?"invoke"/g;
 const CHUNK_BYTES = 2 ** 18;
 
-/** `/dev/stdin` may be a redirected file, but it names another one in a child process. */
+/**
+ * Treats `/dev/stdin` as a pipe even if it is a redirected file, because a child process cannot reopen it by
+ * that name.
+ */
 export function isPipe(path: string): boolean {
   return /^\/dev\/(stdin$|fd\/)/.test(path) || statSync(path).isFIFO();
 }
@@ -35,7 +38,7 @@ export async function measureHistory(path: string, max: HistorySize): Promise<Me
   for await (const chunk of readText(path)) {
     bytes += chunk.length;
     operations += chunk.toString("latin1").match(INVOCATION)?.length ?? 0;
-    // A short read is a view of a whole buffer, which the copy lets go.
+    // Copy the chunk, or a short read would keep its whole backing buffer alive.
     chunks?.push(Buffer.from(chunk));
     if (bytes > max.bytes || operations > max.operations) break;
   }

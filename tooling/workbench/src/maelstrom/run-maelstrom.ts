@@ -34,7 +34,7 @@ export interface MaelstromConfig {
   readonly signal: AbortSignal;
   /** Receives each line of Maelstrom's output. */
   readonly onLine: (line: string) => void;
-  /** Is called whenever Maelstrom enters a new stage, and a few times a second in between. */
+  /** Called whenever Maelstrom enters a new stage, and a few times a second in between. */
   readonly onProgress: (text: string, isNewStage: boolean) => void;
 }
 
@@ -45,7 +45,10 @@ export interface MaelstromResult {
   readonly tookMs: number;
   /** The end of Maelstrom's output. */
   readonly outputTail: string;
-  /** The load while the first run's nodes were at work. Maelstrom's own start and its analysis have no deadline. */
+  /**
+   * The CPU load while the first run's nodes were running. Excludes Maelstrom's startup and analysis, which
+   * have no timeouts.
+   */
   readonly machineLoad: MachineLoad;
 }
 

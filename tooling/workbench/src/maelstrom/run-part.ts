@@ -46,7 +46,7 @@ export interface MaelstromTask {
   readonly args: readonly string[];
 }
 
-/** An attempt at the official run. */
+/** An attempt at the official test. */
 interface MaelstromAttempt extends Attempt {
   readonly result: MaelstromResult;
   readonly rechecked: Recheck | null;
@@ -161,7 +161,10 @@ function describeAttempt(
   return { ...decided, report: { ...report, text: paragraphs.join("\n\n") } };
 }
 
-/** Load has no part in a failure that our checkers cannot see in the run, such as a missing gnuplot. */
+/**
+ * Checks whether CPU load could explain the failure. Ignores failures that our checkers cannot see in the
+ * run, such as a missing gnuplot.
+ */
 function examineFailure(rechecked: Recheck, machineLoad: MachineLoad): Partial<Evidence> {
   if (rechecked.crash?.kind === "init-failed") return { excusingWait: excuseStart(machineLoad) };
   if (rechecked.crash !== null || rechecked.kind === "unchecked") return {};

@@ -1,6 +1,6 @@
 /**
- * Writes the node of `glomers new --empty`. It has a handler for each request, below an example of the
- * exchange. A handler replies with error 10, "not supported", until the learner has written it.
+ * Renders the node for `glomers new --empty`: one handler per request type, each with an example request and
+ * reply. Handlers return error 10, "not supported", until the user implements them.
  */
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { type Field, REQUESTS, type Request } from "./requests.ts";
@@ -73,13 +73,18 @@ ${handlers.join("\n\n")}
 `;
 }
 
-/** Our library names a workload's contract in camel case, except that `linKv` is the client of the service. */
+/**
+ * Returns the library's export for a workload: its name in camel case, except that `linKv` is taken by the
+ * service client.
+ */
 function getContractName(workload: WorkloadName): string {
   if (workload === "lin-kv") return "linKvWorkload";
   return workload.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 }
 
-/** The workloads whose values the library can narrow, so that a learner can keep them in a `Set<number>`. */
+/**
+ * The workloads whose value type the library can narrow, so that users can store values in a `Set<number>`.
+ */
 const NARROWED_WORKLOADS: ReadonlySet<WorkloadName> = new Set(["broadcast", "g-set", "kafka"]);
 
 function renderNarrowing(contract: string): string {
@@ -115,7 +120,8 @@ ${handlers.join("\n\n")}
 }
 
 function renderPython(title: string, requests: readonly Request[]): string {
-  // Ruff would spread the error over five lines, and the learner should have only one to replace.
+  // Use a helper, so that the user has one line to replace. Ruff would spread an inline error over five
+  // lines.
   const renderResult = (request: Request): string =>
     request.task === null ? `{${renderReply(request)}}` : "maelstrom.not_written(body)";
   const branches = requests.map(
@@ -190,7 +196,10 @@ ${arms.join("\n")}
 `;
 }
 
-/** rustfmt would break one long line in a way that depends on its length. */
+/**
+ * Uses two statements for the error, because rustfmt would wrap a single long one differently depending on
+ * its length.
+ */
 function renderRustReply(request: Request): string {
   const indentation = " ".repeat(12);
   if (request.task === null) return `${indentation}Ok(Some(json!({ ${renderReply(request)} })))`;
@@ -239,7 +248,7 @@ ${renderGoParsing(request.fields)}${renderComment(request, "\t\t//")}
 
 function renderGoParsing(fields: readonly Field[]): string {
   if (fields.length === 0) return "";
-  // gofmt aligns the columns.
+  // Align the columns as gofmt would.
   const nameWidth = Math.max(...fields.map(({ name }) => name.length));
   const typeWidth = Math.max(...fields.map(({ goType }) => goType.length));
   const declarations = fields.map(({ name, goType }) => {

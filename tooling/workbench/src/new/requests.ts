@@ -6,7 +6,7 @@ export interface Request {
   readonly fields: readonly Field[];
   /** The fields of an example reply. */
   readonly reply: { readonly [field: string]: Json };
-  /** The handler's goal, without the way to it. Null if an acknowledgement is enough. */
+  /** What the handler must do, without saying how. Null if an acknowledgement is enough. */
   readonly task: string | null;
 }
 

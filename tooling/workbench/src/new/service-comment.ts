@@ -1,8 +1,8 @@
-/** Shows the JSON of a key-value store in the nodes of the challenges that use one. */
+/** Renders a comment with example key-value store messages, for nodes whose challenge uses a store. */
 import type { ServiceName, WorkloadName } from "@gossip-glomers/protocol";
 import { formatExamples, serviceReferences } from "@gossip-glomers/protocol/reference";
 
-/** The service that the pages of each workload's challenge introduce. */
+/** The service that each workload's official challenge introduces. */
 export const SERVICE_OF_WORKLOAD: { readonly [workload in WorkloadName]?: ServiceName } = {
   "g-counter": "seq-kv",
   kafka: "lin-kv",

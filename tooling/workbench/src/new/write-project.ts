@@ -43,7 +43,7 @@ export function writeProject(
   }
 }
 
-/** Finder and editors may have left hidden files and backups among the installed templates. */
+/** Excludes hidden files and backups that Finder or an editor may have left in the installed templates. */
 function isTemplateFile(path: string): boolean {
   return !/^\.|[~#]$/.test(basename(path));
 }

@@ -24,7 +24,10 @@ export function sendToParent<Note, Result>(message: ChildMessage<Note, Result>):
   });
 }
 
-/** Without its parent, a result is of no use, and the nodes must not be left running. */
+/**
+ * Interrupts this process when its parent disconnects, so that no nodes are left running. Returns a function
+ * that stops listening.
+ */
 export function interruptOnDisconnect(interruption: Interruption, reason: string): () => void {
   function interrupt(): void {
     if (interruption.cause === null) interruption.interrupt({ code: exitCode.hungUp, reason });

@@ -36,11 +36,11 @@ export function requestTask<Task, Note, Result>(
 }
 
 export function sendTask<Task>(child: ChildProcess, task: Task): void {
-  // If the task cannot be sent, the child has died, and `close` follows.
+  // Ignore send errors. They mean that the child has died, which the `close` event reports.
   child.send({ task } satisfies TaskMessage<Task>, () => {});
 }
 
-/** For a child that exits after one task. Passes an interruption on to it, and waits for its exit. */
+/** Runs a child that exits after one task. Forwards any interruption, and waits for the exit. */
 export async function requestOnlyTask<Task, Note, Result>(
   child: ChildProcess,
   task: Task,

@@ -9,7 +9,7 @@ import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchd
 const { status, seed, threadId }: WatchdogData = workerData;
 const threadTimer = new ThreadTimer();
 let watchdog = new Watchdog({});
-/** A stall is acted on once, although every sample shows it until it ends. */
+/** Ensures that a stall is handled once, rather than at every sample. */
 let wasStuck = false;
 
 function sample(): void {
@@ -35,7 +35,8 @@ function reportBlockedThread(seconds: number): void {
 }
 
 function interruptMainThread(): void {
-  // Node can be built without an inspector, and the event loop must be watched all the same.
+  // Node can be built without an inspector. Skip the interrupt then, so that this thread keeps watching the
+  // event loop.
   if (!process.features.inspector) return;
   const { Session }: typeof import("node:inspector") = createRequire(import.meta.url)("node:inspector");
   const session = new Session();

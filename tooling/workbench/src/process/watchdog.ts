@@ -22,11 +22,11 @@ import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchd
 /** Prints the message and exits. The stuck function resumes if this returns. */
 export type EndlessLoopHandler = (message: string) => void;
 
-/** Checking a long history blocks the event loop, too, for up to several seconds. */
+/** Generous, because checking a long history also blocks the event loop for several seconds. */
 const STALL_TIMEOUT_MS = 10_000;
 const HEARTBEATS_PER_TIMEOUT = 10;
 
-/** The bundle has the thread's entry point beside this code. Tests run the sources, and use the bundle's too. */
+/** The thread's bundled entry point. Tests run this file from source, so they need the path into `dist`. */
 const THREAD_URL = new URL(
   import.meta.url.endsWith(".ts") ? "../../dist/watchdog-thread.js" : "./watchdog-thread.js",
   import.meta.url,
@@ -65,8 +65,8 @@ function stopWorkload(limitSeconds: number, handler: EndlessLoopHandler): void {
   if (isBeingDebugged()) return;
   const error = explainStuckWorkload(limitSeconds);
   if (error === null) return;
-  // The watchdog's session cannot close during this call, so Node would add "Waiting for the debugger to
-  // disconnect" to the message. This listener is the last to run.
+  // Close stderr in the last exit listener, to suppress Node's "Waiting for the debugger to disconnect". The
+  // watchdog's inspector session cannot close during this call.
   process.on("exit", () => closeSync(STDERR_FD));
   handler(error.message);
 }
@@ -82,7 +82,7 @@ function startThread(): Worker {
   const workerData: WatchdogData = { status, seed: sharedSeed, threadId: getThreadId() };
   // The flags of this process, such as --input-type or --import, are not meant for the thread.
   const worker = new Worker(THREAD_URL, { execArgv: [], workerData });
-  // If the thread fails, as in a user's bundle that lacks its file, the command goes on unwatched.
+  // Continue without a watchdog if the thread fails, for example because a user's bundle omits its file.
   worker.on("error", () => {});
   worker.unref();
   return worker;

@@ -8,15 +8,15 @@ import { type BuildControls, runBuild, runCargoBuild } from "./run-build.ts";
 
 const TERMINAL_INTERVAL_MS = 1_000;
 
-/** In a pipe every line of progress stays, so there are few. */
+/** Update rarely in a pipe, where old progress lines cannot be erased. */
 const PIPE_INTERVAL_MS = 15_000;
 
 export const BUILD_NOTICE = "Building your program…";
 
 /**
- * Shows a notice for as long as a build takes, with its time and the last line that it reports.
+ * Shows a notice during a build, with the elapsed time and the latest line of output.
  *
- * @param isLogged - whether a pipe gets the notice at once, and not only after a long wait
+ * @param isLogged - whether piped output shows the notice immediately, rather than only during a slow build
  */
 export async function showBuild<Result>(
   build: (controls: BuildControls) => Promise<Result>,
@@ -44,7 +44,8 @@ export async function showBuild<Result>(
 }
 
 /**
- * Returns the subject to start. Cargo's configuration may put an executable anywhere, so Cargo is asked for it.
+ * Builds the program, and returns the subject to start. For Rust, uses the executable path that Cargo
+ * reports, because it is configurable.
  *
  * @throws {OptionError} with the build's output, if it fails
  */

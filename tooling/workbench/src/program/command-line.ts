@@ -1,4 +1,7 @@
-/** `--bin` also takes a command line, such as `python3 main.py`. It is split as by a shell, but none runs it. */
+/**
+ * `--bin` also accepts a command line, such as `python3 main.py`. It is split using shell rules, but runs
+ * without a shell.
+ */
 import { existsSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { InvalidValue, type Subject, splitShellWords } from "@gossip-glomers/engine";
@@ -7,8 +10,9 @@ import { rejectFailedSearchOnWindows } from "../cli/windows.ts";
 import { hasExecuteBit } from "./files/source-tree.ts";
 
 /**
- * A file of that name wins, as on Maelstrom. A single word is always a file: otherwise `--bin node` or `--bin echo`
- * would start the system's program whenever the user's is not built.
+ * Whether `--bin` is a command line. An existing file takes precedence, as in Maelstrom. A single word is
+ * always a file, or `--bin node` and `--bin echo` would start a system program whenever the user's is not
+ * built.
  */
 export function isCommandLine({ kind, file }: Pick<Subject, "kind" | "file">, directory: string): boolean {
   return kind === "bin" && /\S\s+\S/.test(file) && !existsSync(resolve(directory, file));

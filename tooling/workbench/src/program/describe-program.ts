@@ -13,7 +13,10 @@ export function formatSubject(subject: Subject): string {
   return [...toSubjectArguments(subject), ...args].map(shellQuote).join(" ");
 }
 
-/** @param source - the module that is tested. The owner's command may run a build of it, or a script that starts it. */
+/**
+ * @param source - the module under test. The user's command may run it indirectly, through a build or a
+ * script.
+ */
 export function describeEvidence(evidence: Evidence | null, source?: string): string {
   switch (evidence?.kind) {
     case "command": {
@@ -39,9 +42,9 @@ export function describeEvidence(evidence: Evidence | null, source?: string): st
 }
 
 /**
- * Returns why the program was chosen, and each tool that its options do not show. May be empty.
+ * Explains why the program was chosen, and names any implicit build tool or interpreter. May be empty.
  *
- * @param isForJson - keeps the wording that `doctor --json` has released
+ * @param isForJson - keeps the released wording of `doctor --json`
  */
 export function explainChoice(program: ChosenProgram, isForJson = false): string {
   const { origin, configLine, guess, entry, subject, build } = program;
@@ -69,7 +72,7 @@ export function toResultProgram(
   return { kind, name: file, args, build: build ?? null, ...(env && { env }), origin };
 }
 
-/** Names the program before any of it runs. */
+/** Prints the chosen program before any of its code runs. */
 export function announceProgram(program: ChosenProgram, context: Context): void {
   context.results?.setProgram(toResultProgram(program.subject, program.origin));
   const line = `Program  ${nameTemplateNode(program) ?? describeProgram(program)}`;
@@ -78,8 +81,8 @@ export function announceProgram(program: ChosenProgram, context: Context): void 
 }
 
 /**
- * Whoever has made a folder with `glomers new` expects its node to run, and needs no reason. Returns null for any other
- * program, and if there is more to say: a rival was passed over, or the owner's command has added arguments.
+ * Returns just the file name for a `glomers new` node, where the choice needs no explanation. Returns null
+ * for other programs, or if another candidate was skipped or the user's command added arguments.
  */
 function nameTemplateNode({ guess }: ChosenProgram): string | null {
   if (!guess?.isTemplate || guess.evidence?.kind === "command") return null;
@@ -87,7 +90,7 @@ function nameTemplateNode({ guess }: ChosenProgram): string | null {
   return hasRival ? null : guess.candidate.entry;
 }
 
-/** With `--json`, stdout shows nothing until the end, and the user has not typed these commands. */
+/** Uses stderr with `--json`, so that the user still sees auto-detected commands before they run. */
 export function printChoice(text: string, { output, results }: Context): void {
   if (results?.isJson) output.printError(text);
   else output.print(text);

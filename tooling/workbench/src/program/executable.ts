@@ -7,26 +7,26 @@ export interface Executable {
   readonly args: readonly string[];
   /** The folder in which a command line was typed. It runs there, because its words may be relative paths. */
   readonly cwd?: string;
-  /** Variables besides those that it inherits. */
+  /** Added to the inherited environment. */
   readonly env?: NodeJS.ProcessEnv;
   /**
-   * Set if each run gets a working directory, a home and a temporary folder of its own. They are empty, or else the
-   * first two have a copy of some of the user's files.
+   * Set if each run gets its own working, home and temporary directories. With a `FileCopy`, the first two
+   * start with copies of the user's files.
    */
   readonly scratch?: "empty" | FileCopy;
 }
 
-/** The user's files that a run finds in its scratch folder, by their absolute paths. */
+/** The user's files to copy into a run's scratch folder, as absolute paths. */
 export interface FileCopy {
   readonly files: readonly string[];
   readonly folders: readonly string[];
-  /** The files whose content has not fit, with their sizes in bytes. */
+  /** The files that were too large to copy, with their sizes in bytes. */
   readonly largeFiles: ReadonlyMap<string, number>;
   /** The files and folders beyond the limit on entries. */
   readonly omitted: readonly string[];
-  /** For each large file that has one, the path of the file of ours that takes its place. */
+  /** Maps a large file to the path of its placeholder, if any. */
   readonly placeholders?: ReadonlyMap<string, string>;
-  /** The argument that names the program's script, if the process is to run the copy of that. */
+  /** The argument that names the program's script. Set if the process should run the copied script. */
   readonly script?: string | undefined;
 }
 

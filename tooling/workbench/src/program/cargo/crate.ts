@@ -1,6 +1,6 @@
 /**
- * Reads a crate's binaries, by the rules in "Cargo Targets" of The Cargo Book. `cargo metadata` would know them
- * too, but may download a toolchain, and finding programs must not run anything.
+ * Lists a crate's binaries, following "Cargo Targets" in The Cargo Book. Avoids `cargo metadata`, which may
+ * download a toolchain: program discovery must not run anything.
  */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
@@ -22,7 +22,7 @@ export interface CargoBinary {
   readonly crate: string;
   /** The folder of its package. */
   readonly folder: string;
-  /** The folder of its workspace, or else of its package, without links. rustc runs there. */
+  /** The real path of the workspace root, or of the package if there is no workspace. rustc runs there. */
   readonly workspace: string;
   /** Whether the manifest names it as `default-run`. */
   readonly isDefault: boolean;
@@ -81,7 +81,7 @@ function excludes(root: string, folder: string): boolean {
   return covers(exclude) && !covers(members);
 }
 
-/** Cargo explains a syntax error best, so a damaged manifest only declares nothing. */
+/** Treats an invalid manifest as a bare package, and leaves it to Cargo to report the syntax error. */
 function readManifest(folder: string): Table {
   try {
     return parse(readSource({ root: folder }, MANIFEST));

@@ -1,4 +1,4 @@
-/** Finds the binary that `--module` means by a folder, a `Cargo.toml` or a source file. */
+/** Resolves a `--module` path (a folder, a `Cargo.toml` or a source file) to a Cargo binary. */
 import { basename, dirname, join } from "node:path";
 import { InvalidValue, shellQuote } from "@gossip-glomers/engine";
 import { isGoProgram } from "@gossip-glomers/guests/node";
@@ -8,7 +8,7 @@ import { statIfPresent } from "../files/stat.ts";
 import { hasJavaScriptNode } from "../find/package-manifest.ts";
 import { type CargoBinary, hasManifest, listBinaries, MANIFEST } from "./crate.ts";
 
-/** A folder that also has a node in Go or JavaScript stands for that. */
+/** If a folder also contains a Go or JavaScript node, that node takes precedence. */
 export function isRustProgram(path: string): boolean {
   if (!isFolder(path)) return path.endsWith(".rs") || basename(path) === MANIFEST;
   const hasRust = hasManifest(path) || listEntries(path).some(({ name }) => name.endsWith(".rs"));
@@ -17,8 +17,8 @@ export function isRustProgram(path: string): boolean {
 
 /**
  * @param path - absolute
- * @param directory - the working directory, from which an error names files
- * @throws {InvalidValue} unless the path stands for exactly one binary
+ * @param directory - the working directory, for relative paths in errors
+ * @throws {InvalidValue} unless the path identifies exactly one binary
  */
 export function findCargoBinary(path: string, directory: string): CargoBinary {
   const place = basename(path) === MANIFEST ? dirname(path) : path;
@@ -26,7 +26,7 @@ export function findCargoBinary(path: string, directory: string): CargoBinary {
   if (crates.length === 0)
     throw new InvalidValue(`Must belong to a Cargo project, and no ${MANIFEST} is beside or above it`);
 
-  // The nearest crate that has any binary there decides. Only a root without binaries stands for its members.
+  // Use the nearest crate with a binary at this path. Search workspace members only if there is none.
   const isInPlace = ({ entry, folder }: CargoBinary): boolean => folder === place || isWithin(entry, place);
   const own = crates
     .map((folder) => listCrateBinaries(folder).filter(isInPlace))
@@ -43,7 +43,7 @@ export function findCargoBinary(path: string, directory: string): CargoBinary {
   throw new InvalidValue([`${problem}. Choose one:`, ...options].join("\n"));
 }
 
-/** Returns null if the path is no Rust program, or does not stand for exactly one binary. */
+/** Returns null unless the path identifies exactly one Rust binary. */
 export function tryCargoBinary(path: string, directory: string): CargoBinary | null {
   try {
     return isRustProgram(path) ? findCargoBinary(path, directory) : null;

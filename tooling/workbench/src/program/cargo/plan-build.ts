@@ -6,19 +6,19 @@ import type { CargoBinary } from "./crate.ts";
 import { locateTargetFolder } from "./target-folder.ts";
 
 /**
- * Virtual time needs lines for its reports, and the names of std's functions to tell what a thread waits for.
- * With `incremental`, a small edit does not optimize the generic code of the dependencies again.
- * None of these changes what a program computes.
+ * Virtual time needs line numbers for reports, and std's symbol names to tell what a thread is waiting for.
+ * `incremental` avoids reoptimizing the dependencies' generic code after a small edit. None of these settings
+ * changes the program's behaviour.
  */
 const GUEST_SETTINGS = ["debug=1", 'split-debuginfo="off"', "strip=false", "lto=false", "incremental=true"];
 
-/** Plans the build for real time. It shares the owner's target folder, and the dependencies compiled there. */
+/** Plans the real-time build, which reuses the user's target folder and compiled dependencies. */
 export function planProcessLaunch(
   binary: CargoBinary,
   directory: string,
 ): Launch & { readonly build: Build } {
   const isDebug = usesDebugProfile(binary);
-  // Line numbers trace a panic to the node's code. Asked of every package, they would recompile the dependencies.
+  // Add line numbers for panics, but only to the node's crate, so that dependencies are not recompiled.
   const release = ["--release", "--config", `profile.release.package.${binary.crate}.debug=1`];
   const usualPath = join(binary.workspace, "target", isDebug ? "debug" : "release", binary.name);
   const build = planBuild(binary, isDebug ? [] : release, directory);
@@ -26,18 +26,21 @@ export function planProcessLaunch(
   return { ...launch, build };
 }
 
-/** Plans the owner's own command, which prints the same errors as ours. */
+/** Plans the command that the user would type, which prints the same errors as our builds. */
 export function planPlainBuild(binary: CargoBinary, directory: string): Build {
   return planBuild(binary, usesDebugProfile(binary) ? [] : ["--release"], directory);
 }
 
-/** Plans the build for virtual time. It has a target folder of its own, since its settings differ from the owner's. */
+/**
+ * Plans the virtual-time build. It uses a separate target folder, because its settings differ from the
+ * user's.
+ */
 export function planGuestBuild(binary: CargoBinary, directory: string): Build {
   const plain = planPlainBuild(binary, directory);
   const profile = usesDebugProfile(binary) ? "dev" : "release";
   const settings = GUEST_SETTINGS.map((setting) => `--config=profile.${profile}.${setting}`);
   const target = locateTargetFolder(binary);
-  // In a `build-dir` that several projects share, Cargo may take another crate of the same name for this one.
+  // Override `build-dir` too. If projects share one, Cargo may confuse crates with the same name.
   const folders = [`--target-dir=${target}`, `--config=build.build-dir=${JSON.stringify(target)}`];
   return { ...plain, words: [...plain.words, ...folders, ...settings] };
 }
@@ -48,8 +51,9 @@ function planBuild({ name, folder }: CargoBinary, options: readonly string[], di
 }
 
 /**
- * An owner who has only a debug build gets that profile, in both clocks. A release build of ours counts too, or the
- * owner's first `cargo test` would change the profile, and with it the checks for overflow.
+ * Whether the user has only a debug build, in which case both real and virtual time use that profile. Our own
+ * release builds count too, or the user's first `cargo test` would switch the profile and enable overflow
+ * checks.
  */
 function usesDebugProfile(binary: CargoBinary): boolean {
   const ownTarget = join(binary.workspace, "target");

@@ -1,4 +1,4 @@
-/** Builds a Cargo binary for `--module`. Both clocks usually share the compiled dependencies. */
+/** Builds a Cargo binary for `--module`. Real and virtual time usually share the compiled dependencies. */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { findRealTimeNeed, type RealTimeNeed, type Subject } from "@gossip-glomers/engine";
@@ -11,13 +11,13 @@ import { planGuestBuild, planPlainBuild, planProcessLaunch } from "./plan-build.
 import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-folder.ts";
 import { writeWrapper } from "./wrapper.ts";
 
-/** rustc puts a file and a line beneath an error in the code. */
+/** Matches a compile error in the source, which rustc follows with a file and line. */
 const ERROR_IN_CODE = /^error.*\n +--> /m;
 
 /**
- * @param hookFlags - for the workspace's crates. If the build fails with them, it is repeated without.
+ * @param hookFlags - rustc flags for the workspace's crates. A failed build is retried without them.
  * @throws {OptionError} with the compiler's errors
- * @throws {NeedsRealTime} if only the owner's own build succeeds
+ * @throws {NeedsRealTime} if only the user's normal build succeeds
  */
 export async function buildCargoGuest(
   binary: CargoBinary,
@@ -31,7 +31,8 @@ export async function buildCargoGuest(
     if (!(error instanceof Error) || controls.signal?.aborted || ERROR_IN_CODE.test(error.message))
       throw error;
     if (hookFlags !== null) return buildCargoGuest(binary, null, controls);
-    // Our settings or our folder may be the cause, as with a build script that looks for `target`, or a full cache.
+    // Try the normal build, because our settings or target folder may be the cause: a build script may expect
+    // `target`, or the cache may be full.
     await runCargo(binary, planProcessLaunch(binary, controls.directory).build, controls);
     const cause = /^error.*/m.exec(error.message)?.[0] ?? error.message.split("\n")[0];
     throw createUnsupportedError(`The program builds as usual, but not for virtual time (${cause}).`);
@@ -39,8 +40,8 @@ export async function buildCargoGuest(
 }
 
 /**
- * Returns the executable for a run that moves to real time, with the command that builds it. It has no hooks, which
- * would slow it.
+ * Returns the executable and build command for a run that moves to real time. Omits the hooks, which would
+ * slow the program.
  *
  * @throws {OptionError} with the compiler's errors
  */
@@ -50,7 +51,7 @@ export async function buildCargoProcess(
 ): Promise<Required<Pick<Subject, "file" | "build">>> {
   const controls = { directory, env: process.env };
   const isSupported = (await findToolchainNeed(binary)) === null;
-  // If this build fails, the owner's either succeeds or shows the error.
+  // Ignore a failure here. The normal build below either succeeds or reports the error.
   const guest = isSupported ? await runGuestBuild(binary, null, controls).catch(() => null) : null;
   if (guest !== null && !dependsOnItsPlace(guest))
     return { file: guest.executable, build: formatBuild(planGuestBuild(binary, directory)) };
@@ -75,7 +76,10 @@ async function runGuestBuild(
   return { executable, root, sourcePaths };
 }
 
-/** A node's working directory has none of the project's files, so it may look for them from its executable's path. */
+/**
+ * Whether the program may locate project files relative to its executable, since a node's working directory
+ * does not contain them.
+ */
 function dependsOnItsPlace({ sourcePaths }: RustBuild): boolean {
   return sourcePaths.some((path) => readFileSync(path, "utf8").includes("current_exe"));
 }

@@ -1,6 +1,6 @@
 /**
- * Keeps a target folder for each workspace in the user's cache. Two workspaces cannot share one: Cargo would take
- * one's crate for the other's, if they have the same name.
+ * Keeps a target folder for each workspace in the user's cache. In a shared folder, Cargo would confuse
+ * crates with the same name.
  */
 import { createHash, randomUUID } from "node:crypto";
 import {
@@ -21,20 +21,22 @@ import type { CargoBinary } from "./crate.ts";
 
 type NamedBinary = Pick<CargoBinary, "workspace" | "name">;
 
-/** Has the path of the workspace, and the time of its last build. */
+/** Contains the workspace's path. Its modification time records the last build. */
 const OWNER_FILE = "workspace.txt";
 
-/** A target folder takes hundreds of megabytes. */
+/** Unused target folders are deleted after this time, because each takes hundreds of megabytes. */
 const MAX_IDLE_MS = 30 * 24 * 3_600_000;
 
-/** An older version of a binary may still be in use by another command. */
+/** Keep several versions of a binary, because another command may still be using an older one. */
 const KEPT_VERSIONS = 4;
 
 export function locateTargetFolder({ workspace }: Pick<CargoBinary, "workspace">): string {
   return join(findCacheFolder("rust"), "targets", hash(workspace));
 }
 
-/** Marks the workspace's folder as used, and deletes those of the workspaces that are gone or long unused. */
+/**
+ * Marks this workspace's target folder as used, and deletes the folders of removed or long-unused workspaces.
+ */
 export function claimTargetFolder(binary: Pick<CargoBinary, "workspace">): void {
   const own = locateTargetFolder(binary);
   mkdirSync(own, { recursive: true });
@@ -67,13 +69,13 @@ export function keepVersion(binary: NamedBinary, executable: string): string {
   return copy;
 }
 
-/** Returns the executable that virtual time has run last, or null. */
+/** Returns the executable that most recently ran in virtual time, or null. */
 export function findLatestVersion(binary: NamedBinary): string | null {
   const [folder] = listVersions(binary);
   return folder === undefined ? null : join(folder, binary.name);
 }
 
-/** Lists their folders, the last used first. */
+/** Lists the folders of a binary's versions, most recently used first. */
 function listVersions(binary: NamedBinary): readonly string[] {
   const versions = locateVersions(binary);
   const getLastUse = (path: string): number => statIfPresent(path)?.mtimeMs ?? 0;

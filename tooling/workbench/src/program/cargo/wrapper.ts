@@ -1,6 +1,6 @@
 /**
- * Writes the script through which Cargo compiles the workspace's crates with further flags. `RUSTFLAGS` would replace
- * the owner's, and apply to the dependencies too.
+ * Writes a rustc wrapper script that adds flags for the workspace's crates. Setting `RUSTFLAGS` would
+ * override the user's flags, and affect dependencies too.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
@@ -14,7 +14,7 @@ import { locateTargetFolder, writeAtomically } from "./target-folder.ts";
 /** If a folder has both, Cargo reads the first. */
 const CONFIG_NAMES = ["config", "config.toml"];
 
-/** Returns the value for `RUSTC_WORKSPACE_WRAPPER`. Cargo keeps apart what it has compiled through each path. */
+/** Returns the value for `RUSTC_WORKSPACE_WRAPPER`. Cargo caches builds separately for each wrapper path. */
 export function writeWrapper(
   binary: Pick<CargoBinary, "folder" | "workspace">,
   flags: readonly string[],
@@ -22,7 +22,7 @@ export function writeWrapper(
 ): string {
   const owners = findOwnersWrapper(binary.folder, env);
   const words = [...(owners === "" ? [] : [quote(owners)]), '"$@"', ...flags.map(quote)];
-  // dash would drop each variable whose name has a hyphen or a dot, which `env!` may read.
+  // Use bash, because dash drops variables with a hyphen or dot in their name, which `env!` may read.
   const script = `#!/usr/bin/env bash\nexec ${words.join(" ")}\n`;
   const key = createHash("sha256").update(script).digest("hex").slice(0, 12);
   const path = join(locateTargetFolder(binary), `rustc-wrapper-${key}`);
@@ -31,8 +31,8 @@ export function writeWrapper(
 }
 
 /**
- * Returns the wrapper that ours replaces, or "", by the rules in "Configuration" of The Cargo Book. Cargo itself puts
- * a `RUSTC_WRAPPER`, such as sccache, around ours.
+ * Returns the user's workspace wrapper, or "", following "Configuration" in The Cargo Book. Ignores
+ * `RUSTC_WRAPPER` (such as sccache), which Cargo applies on top of our wrapper.
  */
 export function findOwnersWrapper(folder: string, env: NodeJS.ProcessEnv): string {
   const variable = env.RUSTC_WORKSPACE_WRAPPER ?? env.CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER;
@@ -45,7 +45,7 @@ export function findOwnersWrapper(folder: string, env: NodeJS.ProcessEnv): strin
   return "";
 }
 
-/** Cargo explains a syntax error best, so a damaged file only sets nothing. */
+/** Treats an invalid file as empty, and leaves it to Cargo to report the syntax error. */
 function readConfig(cargoFolder: string): Table {
   const path = CONFIG_NAMES.map((name) => join(cargoFolder, name)).find(existsSync);
   try {

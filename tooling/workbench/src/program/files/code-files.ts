@@ -1,18 +1,18 @@
-/** Lists the files in which a folder's programs may be. */
+/** Lists the files to search for programs. */
 import { dirname, join } from "node:path";
 import { mentionsProtocol } from "../find/discovery/code-signs.ts";
 import { listTemplateFiles } from "../find/discovery/template.ts";
 import { isWithin, listProjectFiles } from "./project-files.ts";
 import { createSourceTree, isSource, readSource } from "./source-tree.ts";
 
-/** These belong to the project, but hold other people's programs, or tests. */
+/** Folders with third-party code or tests. */
 export const FOREIGN_FOLDERS: RegExp = /(^|\/)(vendor|third_party|deps|tests?|__tests__|testdata)\//;
 
 const RETIRED_FOLDERS = /(^|\/)(archived?|backups?|old)\//;
 
 /**
- * `.gitignore` tells sources from a build's output. But some owners keep their answers out of a public
- * repository, so it does not count if it hides a template's files, or all code that speaks the protocol.
+ * Respects `.gitignore`, to skip build output. But some users ignore their solutions to keep them private, so
+ * includes ignored files if they contain template files, or the only code that uses the protocol.
  */
 export function listCodeFiles(root: string, onSkipped?: () => void): readonly string[] {
   const files = listProjectFiles(root, { withTracked: true, onSkipped });
@@ -35,7 +35,7 @@ export function selectLiveFiles(files: readonly string[]): readonly string[] {
   return omitMaelstrom(files).filter((path) => !FOREIGN_FOLDERS.test(path) && !RETIRED_FOLDERS.test(path));
 }
 
-/** Many people unpack Maelstrom in their repository. Its demos and its manual say nothing about their nodes. */
+/** Excludes the demos and docs of a Maelstrom release, which many users unpack in their repository. */
 export function omitMaelstrom(files: readonly string[]): readonly string[] {
   const demos = files.filter((path) => /(^|\/)demo\/ruby\/echo\.rb$/.test(path));
   const foreign = demos.flatMap((path) => {

@@ -8,7 +8,7 @@ const CLONE_MARKER = "/tooling/glomers/package.json";
 
 const PACKAGES = ["protocol", "kv-client", ...new Set(PARTS.map(({ challenge }) => challenge))];
 
-/** List our paths one by one, because learners also create their projects inside the clone. */
+/** List our paths one by one, because users also create projects inside the clone. */
 const CLONE_CONTENTS = [
   ...PACKAGES.map((name) => `packages/${name}`),
   "tooling",

@@ -6,13 +6,13 @@ import ignore, { type Ignore } from "ignore";
 import { listAncestors } from "../../files.ts";
 import { listTrackedPaths } from "./tracked-files.ts";
 
-/** Installed packages and caches, which a project without a `.gitignore` has too. */
+/** Installed packages and caches, which are skipped even without a `.gitignore`. */
 const TOOL_FOLDERS: ReadonlySet<string> = new Set(["node_modules", "__pycache__"]);
 
 /** Cargo marks its target folder with the first, and Python a virtual environment with the second. */
 const GENERATED_FOLDER_MARKS: ReadonlySet<string> = new Set(["CACHEDIR.TAG", "pyvenv.cfg"]);
 
-/** Maelstrom and glomers name a stored run after its start. A folder named `store` may well be code. */
+/** Matches stored runs by their timestamp names. We cannot simply skip `store`, which may contain code. */
 const RUN_FOLDER = /^\d{8}T\d{6}\.\d{3}/;
 
 /** Bounds the scan, because the working directory may be the user's home. */
@@ -28,9 +28,9 @@ interface ScanOptions {
   readonly withIgnored?: boolean;
   /** Whether to list the files that Git tracks although a pattern ignores them. */
   readonly withTracked?: boolean;
-  /** Is called with the absolute path of each folder that is read. */
+  /** Called with the absolute path of each scanned folder. */
   readonly onFolder?: (path: string) => void;
-  /** Is called for each folder beyond `MAX_FOLDERS`. */
+  /** Called for each folder beyond `MAX_FOLDERS`. */
   readonly onSkipped?: (() => void) | undefined;
 }
 
@@ -79,7 +79,7 @@ function classifyEntry(entry: Dirent, path: string, root: string): "file" | "fol
   try {
     const target = statSync(path);
     if (target.isFile()) return "file";
-    // A link to a folder inside the project, or above it, would list its files twice.
+    // Skip links to folders inside or above the project, whose files would be listed twice.
     const realPath = realpathSync(path);
     const realRoot = realpathSync(root);
     const isElsewhere = !isWithin(realPath, realRoot) && !isWithin(realRoot, realPath);
@@ -100,12 +100,15 @@ function isIgnored(path: string, kind: "file" | "folder", ignoreFiles: readonly 
   return false;
 }
 
-/** Node's `relative` normalises both paths, which is slow in a scan of thousands of files. */
+/** A fast path for Node's `relative`, whose normalisation is slow over thousands of files. */
 function toRelativePath(folder: string, path: string): string {
   return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : relative(folder, path);
 }
 
-/** Returns those above `root` in its repository. If they ignore `root` itself, it is a project of its own. */
+/**
+ * Returns the repository's `.gitignore` files above `root`. Returns none if they ignore `root` itself, which
+ * is then a separate project.
+ */
 function readInheritedIgnoreFiles(root: string): readonly IgnoreFile[] {
   const repository = findRepository(root);
   if (repository === null || repository === root) return [];
@@ -119,7 +122,7 @@ export function findRepository(folder: string): string | null {
   return listAncestors(folder).find((ancestor) => existsSync(join(ancestor, ".git"))) ?? null;
 }
 
-/** A command scans a folder many times, and compiling the patterns is the slow part. */
+/** Caches compiled patterns, because a command scans a folder many times and compiling is slow. */
 const patternsByText = new Map<string, Ignore>();
 
 function readIgnoreFile(folder: string): readonly IgnoreFile[] {

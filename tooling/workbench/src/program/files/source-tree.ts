@@ -1,4 +1,4 @@
-/** Sorts a project's files into sources, manifests and executables. */
+/** Classifies a project's files as sources, manifests or executables. */
 import { readFileSync, statSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 
@@ -64,7 +64,7 @@ export function hasExecuteBit(path: string): boolean {
   }
 }
 
-/** Returns an empty text for anything but a readable file of a source's size. */
+/** Returns "" if the path is not a readable file, or exceeds `MAX_SOURCE_BYTES`. */
 export function readSource({ root }: Pick<SourceTree, "root">, path: string): string {
   try {
     const stats = statSync(join(root, path));

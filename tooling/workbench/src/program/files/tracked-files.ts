@@ -13,7 +13,7 @@ export function listTrackedPaths(folder: string, repository: string): ReadonlySe
   const indexTimeMs = readIndexTime(repository);
   const known = cache.get(folder);
   if (known?.indexTimeMs === indexTimeMs) return known.paths;
-  // A repository's configuration can name any command as its monitor.
+  // Disable fsmonitor, through which a repository's config could run an arbitrary command.
   const { status, stdout } = spawnSync("git", ["-c", "core.fsmonitor=", "ls-files", "-z"], {
     cwd: folder,
     encoding: "utf8",
