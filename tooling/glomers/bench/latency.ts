@@ -73,7 +73,10 @@ async function measureSeed({ server, load }: Row, latency: number, seed: number)
   }
 }
 
-/** Describes the valid run with the most messages per operation, and how many were valid unless all were. */
+/**
+ * Describes the valid run with the most messages per operation. If any run failed, adds the number of valid
+ * runs.
+ */
 async function measureCell(row: Row, latencyMs: number, seedCount: number): Promise<string> {
   const costs: Cost[] = [];
   for (let seed = 1; seed <= seedCount; seed += 1) {

@@ -16,7 +16,8 @@ export class NodeProcess {
 
   constructor(executable: string, args: readonly string[]) {
     this.#name = args.at(-1) ?? executable;
-    // Some variables slow down every start, and would flatter the ratios: `NODE_EXTRA_CA_CERTS` can triple it.
+    // Pass only PATH. Variables such as `NODE_EXTRA_CA_CERTS` can triple startup time, which would skew the
+    // ratios.
     this.#child = spawn(executable, args, { env: { PATH: process.env.PATH } });
     this.#chunks = on(this.#child.stdout, "data", { close: ["end"] });
     this.#stderr = text(this.#child.stderr);

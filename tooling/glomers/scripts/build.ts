@@ -60,7 +60,8 @@ for (const { folder, manifest, outputPath } of solutions) {
 }
 cpSync(join(import.meta.dirname, "../../../glomers.json"), "dist/glomers.json");
 const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
-// The task `manuals` may be rewriting the workbench's manuals now, so this build gets its own from the source.
+// Skip the workbench's manuals, because the `manuals` task may be rewriting them. This build takes them from
+// the source.
 const isManual = (path: string): boolean => /\/library\/vendor\/.*\.md$/.test(path);
 copyFolder(workbench, "dist", (path) => !isManual(path));
 copyTypes(workbench, "dist");
@@ -68,8 +69,8 @@ for (const { folder, outputPath } of libraries) copyTypes(join(folder, "dist"), 
 acceptServersOfProtocol("dist/simulate/api.d.ts");
 
 /**
- * `Node` has private fields, so the compiler tells its two copies apart, although they work alike. Where
- * `@gossip-glomers/protocol` is installed beside `glomers`, `simulate` passes a node that has both types.
+ * Makes `simulate` accept a server typed against either `glomers` or `@gossip-glomers/protocol`. `Node` has
+ * private fields, so TypeScript treats the two equivalent copies as incompatible.
  */
 function acceptServersOfProtocol(file: string): void {
   const declarations = [
@@ -86,7 +87,8 @@ function acceptServersOfProtocol(file: string): void {
 /** Copies declaration files, and rewrites their imports of our packages to those of `glomers`. */
 function copyTypes(from: string, to: string): void {
   for (const file of listFolder(from, { recursive: true })) {
-    // The projects of `glomers new --library` import the packages by their own names.
+    // Skip the templates, because `glomers new --library` projects import the packages by their original
+    // names.
     if (!file.endsWith(".d.ts") || file.startsWith("templates/")) continue;
     const text = readFileSync(join(from, file), "utf8");
     mkdirSync(dirname(join(to, file)), { recursive: true });

@@ -1,6 +1,6 @@
 /**
- * Runs vet on the packages of Go's standard library to which a build adds our files, such as the hooks. `go vet` of
- * older releases cannot read a file that exists only in an overlay, so this calls the tool behind it, package by package.
+ * Runs vet on the Go standard library packages that we add files to, such as the hooks. Older `go vet`
+ * releases cannot read a file that exists only in an overlay, so this calls `go tool vet` for each package.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, writeFileSync } from "node:fs";
@@ -12,7 +12,7 @@ import { patchStandardLibrary } from "../src/go/build/standard-library.ts";
 import { runGo } from "../src/go/build/toolchain.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
 
-/** The hooks need the tables that the instrumenter writes for some program. */
+/** A sample program to instrument, because the hooks need the tables that the instrumenter generates. */
 const PROGRAM = join(import.meta.dirname, "../test/fixtures/go-node");
 
 const HOOKS_PACKAGE = "runtime/race";
@@ -39,9 +39,9 @@ await withProject(PROGRAM, async (project, ownPackages) => {
     const config = describePackage(goPackage, overlay, project.scratchFolder);
     const path = join(project.scratchFolder, "vet.cfg");
     writeFileSync(path, JSON.stringify({ ...config, PackageFile: typeFiles }));
-    // `go vet` also allows the standard library its unsafe pointers.
+    // `go vet` also disables this check for the standard library.
     const flags = ["-unsafeptr=false"];
-    // A patch may return before a function's own code.
+    // A patch may return early, which makes the original code unreachable.
     if (goPackage.ImportPath !== HOOKS_PACKAGE) flags.push("-unreachable=false");
     const { command = "go", env } = project.invocation;
     const { status } = spawnSync(command, ["tool", "vet", ...flags, path], { env, stdio: "inherit" });
@@ -57,7 +57,9 @@ async function compilePackages(project: GoProject, overlay: Overlay): Promise<re
   return JSON.parse(`[${output.replaceAll("\n}\n{", "},{")}]`);
 }
 
-/** Writes the overlay's files of the package, and returns the fields of `unitchecker.Config` that name them. */
+/**
+ * Writes the package's overlay files to disk, and returns the `unitchecker.Config` fields that refer to them.
+ */
 function describePackage(goPackage: CompiledPackage, overlay: Overlay, scratchFolder: string): object {
   const { ImportPath, Dir, Imports = [] } = goPackage;
   const folder = mkdtempSync(join(scratchFolder, `${basename(Dir)}-`));

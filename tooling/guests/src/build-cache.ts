@@ -1,5 +1,5 @@
 /**
- * Keeps built programs, and the passes of self-tests, by the hash of their inputs.
+ * Caches built programs and passed self-tests, keyed by a hash of their inputs.
  *
  * An entry appears atomically and never changes, so concurrent commands need no lock. The cache only saves
  * time: if it cannot be read or written, the program is built again.
@@ -39,7 +39,7 @@ export class BuildCache {
   read(key: string): Uint8Array | null {
     const path = join(this.#folder, key);
     try {
-      // Eviction goes by the time of the last use.
+      // Touch the file, because eviction is by last use.
       utimesSync(path, new Date(), new Date());
       return readFileSync(path);
     } catch {

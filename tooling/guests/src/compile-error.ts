@@ -1,4 +1,4 @@
-/** The errors of a program that does not compile, in the form that compilers print, and that editors can follow. */
+/** Formats compile errors the way compilers do, so that editors can link to them. */
 import { readFileSync } from "node:fs";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { toUserPath } from "./files.ts";
@@ -12,7 +12,7 @@ export interface Diagnostic {
   readonly message: string;
 }
 
-/** A minified file is one long line. The quote has at most this many characters on each side of the column. */
+/** Characters quoted on each side of the error column. The limit matters for minified files. */
 const MAX_CONTEXT_LENGTH = 100;
 
 export class CompileError extends InvalidValue {
@@ -26,7 +26,7 @@ export class CompileError extends InvalidValue {
     this.advice = advice;
   }
 
-  /** Returns the message with the paths that work from the user's directory. */
+  /** Returns the message with paths relative to the user's directory. */
   describe(directory: string): string {
     return render(this.diagnostics, this.advice, (path) => toUserPath(path, directory));
   }
@@ -70,7 +70,7 @@ function expandTabs(text: string): string {
   return text.replaceAll("\t", "    ");
 }
 
-/** The file may have been edited or deleted since it was compiled. */
+/** Returns "" if the line is missing, because the file may have changed since it was compiled. */
 function readLine(path: string, line: number): string {
   try {
     const text = readFileSync(path, "utf8").replace(/^\uFEFF/, "");

@@ -24,7 +24,7 @@ export function isFolder(path: string): boolean {
   }
 }
 
-/** Returns the path by which reports name a file: the one that works from the user's directory. */
+/** Returns the path that reports show, relative to the user's directory. */
 export function toUserPath(path: string, directory: string): string {
   return relative(directory, path).replaceAll(sep, "/");
 }
@@ -40,12 +40,12 @@ export function readImportedSource(file: string, root: string, directory: string
   try {
     return readSource(path, directory);
   } catch {
-    // A file that was deleted since the run only costs its quotes.
+    // The file may have been deleted since the run. Reports then omit its code.
     return undefined;
   }
 }
 
-/** A file in another encoding is left to the nodes, which read it from the disk. */
+/** Reads the UTF-8 files among `paths`. The nodes read any others from disk. */
 export function readSources(paths: readonly string[], directory: string): ReadonlyMap<string, SourceFile> {
   const sources = new Map<string, SourceFile>();
   for (const path of paths) {

@@ -36,7 +36,7 @@ export interface GuestBuildOptions {
 const HEAD_BYTES = 200;
 
 /**
- * Like the other builders, it loads its code on first use.
+ * Builds a Go guest. Like the other builders, it imports its implementation lazily.
  *
  * @param path - the absolute path of a file, or of the folder of a Go package
  * @param args - the arguments after `--`
@@ -65,7 +65,7 @@ export async function buildJavaScriptGuest(
   return buildJavaScriptProgram(path, args, options.directory, otherRuntime, options.env);
 }
 
-/** Returns the texts of a JavaScript program's own files, also if it cannot be built. */
+/** Returns the contents of a JavaScript program's own files, even if it does not build. */
 export async function readJavaScriptFiles(entry: string): Promise<readonly string[]> {
   const { readAuthorsFiles } = await import("./javascript/build/authors-files.ts");
   return readAuthorsFiles(entry);
@@ -104,12 +104,12 @@ export async function findMainModule(folder: string): Promise<MainModule | null>
   return resolveMainModule(folder);
 }
 
-/** Only a command that runs Python loads this code. */
+/** Imported lazily, because only Python runs need it. */
 export function loadPythonSelfTest(): Promise<typeof import("./python/build/self-test.ts")> {
   return import("./python/build/self-test.ts");
 }
 
-/** Only a command that runs Rust loads this code. */
+/** Imported lazily, because only Rust runs need it. */
 export function loadRustBuild(): Promise<typeof import("./rust/build/build.ts")> {
   return import("./rust/build/build.ts");
 }

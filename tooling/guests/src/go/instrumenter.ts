@@ -1,9 +1,9 @@
 /**
- * Instruments a Go program for the checks of races and locks. The work is done by the Go code in the folder
- * `instrumenter`: `instrument` rewrites the author's files, and `hooks` and `runtime` are added to the build.
+ * Instruments a Go program for race and lock checks, using the Go code in `instrumenter/`: `instrument`
+ * rewrites the user's files, and `hooks` and `runtime` are added to the build.
  *
- * Dependencies are not instrumented. The standard library is checked only where it reads a map or a slice for
- * the author (hooks/reflection.go), and not where it reads another field of a struct.
+ * Dependencies are not instrumented. The standard library is checked only where it reads the user's maps or
+ * slices (hooks/reflection.go), not other struct fields.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -40,7 +40,7 @@ export function createInstrumenter(notify: (text: string) => void): Instrumenter
       const runtimeFolder = join(project.goroot, "src", "runtime");
       const hooksFolder = join(runtimeFolder, "race");
       const runtimeFiles = placeSources(runtime, runtimeFolder);
-      // One step may fail while the other still needs the scratch folder.
+      // Wait for both steps, because one may fail while the other still needs the scratch folder.
       const steps = [
         buildTool(project, tool),
         findExportData(project, packages, new Map([...base, ...runtimeFiles])),
@@ -58,7 +58,7 @@ export function createInstrumenter(notify: (text: string) => void): Instrumenter
 }
 
 function readSources(folder: string): Sources {
-  // Go ignores a hidden file such as `._hooks.go`, but would compile it once `placeSources` has added a prefix.
+  // Skip hidden files such as `._hooks.go`, which Go would compile once `placeSources` adds a prefix.
   const names = readdirSync(join(SOURCE_FOLDER, folder))
     .filter((name) => !name.startsWith("."))
     .sort();
@@ -74,7 +74,9 @@ function hash(value: unknown): string {
   return createHash("sha256").update(JSON.stringify(value)).digest("hex");
 }
 
-/** Builds the tool for this machine, with the program's toolchain, whose export data no other one can read. */
+/**
+ * Builds the native instrumenter with the program's own toolchain, because export data is toolchain-specific.
+ */
 async function buildTool(
   { toolchain, invocation, scratchFolder }: GoProject,
   sources: Sources,
@@ -92,7 +94,7 @@ async function buildTool(
   }
 
   for (const [name, text] of sources) writeFileSync(join(folder, name), text);
-  // With an older version here, go/types would imitate that version's behaviour.
+  // Declare the toolchain's version, or go/types would emulate an older one.
   writeFileSync(join(folder, "go.mod"), `module instrument\n\ngo 1.${toolchain.minorVersion}\n`);
   const env = {
     ...invocation.env,

@@ -58,7 +58,7 @@ export interface GuestHostOptions {
   /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
   readonly muteOnFault?: boolean;
   readonly createGuest: CreateGuest;
-  /** Called before each step, in which a node runs until it waits. A watchdog can tell from it who is stuck. */
+  /** Called before each step, in which a node runs until it blocks. Lets a watchdog identify a stuck node. */
   readonly onStep?: (node: string) => void;
   readonly isMachineFolder?: IsMachineFolder | undefined;
 }
@@ -169,7 +169,7 @@ interface NodeContext {
   readonly random: Random;
   readonly sharedRandom: Random;
   readonly files: ProcessFiles;
-  /** Leaves the process a disk of its own, which the node's next start will not see. */
+  /** Disconnects the process from the node's disk, so that its later writes are invisible after a restart. */
   readonly detachDisk: () => void;
   readonly faults: FaultReporter;
 }
@@ -194,7 +194,7 @@ class GuestNode implements HostedNode, GuestSystem {
   /** Null once the node is killed, so that a finished run does not retain the guest's memory. */
   #guest: Guest | null;
   #state: "running" | "inspected" | "ended" = "running";
-  /** The source of the current write to stdout, and that of the line which it continues. */
+  /** The source locations of the current stdout write, and of the output line in progress. */
   #writeSource: SourceLocation | undefined;
   #lineSource: SourceLocation | undefined;
   #abort: RunAborted | null = null;
@@ -317,7 +317,7 @@ class GuestNode implements HostedNode, GuestSystem {
     else this.#lineSource ??= source;
     const { stdoutQuota } = this.#context.machine;
     stdoutQuota.use(this.#stdout.write(text, this.now()), text.length);
-    // A process that floods its pipe is blocked until it is read. A guest cannot be, so its run ends.
+    // Abort on a flood, because a guest cannot block on a full pipe as a real process would.
     const { flood } = this.#stdout;
     if (flood !== null) this.#abortForFlood("stdout", this.#stdout, `${flood} of virtual time`);
     const { violation } = stdoutQuota;
@@ -357,7 +357,7 @@ class GuestNode implements HostedNode, GuestSystem {
 
   reportUnsupported(action: string, advice: string): void {
     const isProbe = !this.#hasPrinted;
-    // One probe stands for all, so that they cannot use up the few faults that the trace has room for.
+    // Report only the first probe (an attempt before any output), because the trace holds only a few faults.
     const key = isProbe ? "probe" : action;
     if (this.#reportedActions.has(key)) return;
     this.#reportedActions.add(key);
@@ -394,7 +394,7 @@ class GuestNode implements HostedNode, GuestSystem {
     const abort = this.#abort ?? error;
     this.#abort = abort;
     this.#state = "ended";
-    // The program may catch what is thrown below, or be in a microtask. It cannot intercept this event.
+    // Also throw from a clock event, because the program may catch the throw below, or be in a microtask.
     this.#context.machine.clock.schedule(this.now(), () => {
       throw abort;
     });

@@ -1,12 +1,12 @@
 /**
- * The stderr of a guest. A node that logs too much is not wrong, and as a process it would only be slowed down.
- * A guest cannot be, so the lines above that rate are left out of the trace instead, with a warning.
+ * A guest's stderr. Heavy logging is not a bug, and would only slow a real process down. A guest cannot be
+ * slowed, so lines over the rate limit are dropped from the trace, with a warning.
  */
 import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
 import { classifyOverlongLine } from "@gossip-glomers/simulator/host";
 import { GuestOutput, MAX_LINE_LENGTH, type OutputQuota } from "./guest-output.ts";
 
-/** More lines than this in one step come from an endless loop. */
+/** A step that logs more lines than this is assumed to be an infinite loop. */
 const MAX_LINES_PER_STEP = 500_000;
 
 export class GuestLog {

@@ -8,7 +8,10 @@ const MAX_TAIL_LINES = 32;
 /** The limit on a line, in UTF-16 code units, as for a process. */
 export const MAX_LINE_LENGTH: number = 2 ** 25;
 
-/** For all nodes together. More ends the run on stdout, whose trace is kept in memory, and is a warning on stderr. */
+/**
+ * Limits for all nodes combined. Exceeding them on stdout ends the run, because the trace is kept in memory.
+ * On stderr it only warns.
+ */
 const MAX_LINES_PER_RUN = 1_500_000;
 const MAX_MEGABYTES_PER_RUN = 256;
 
@@ -42,7 +45,7 @@ export class GuestOutput {
     const recordLine = (line: string): void => {
       this.#linesInWrite += 1;
       this.#tail.push(line);
-      // Dropping the old lines in bulk spares a `shift` per line.
+      // Drop old lines in bulk, to avoid a `shift` per line.
       if (this.#tail.length >= 2 * MAX_TAIL_LINES) this.#tail.splice(0, MAX_TAIL_LINES);
       onLine(line);
     };

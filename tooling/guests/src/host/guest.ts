@@ -14,18 +14,24 @@ import type {
 import type { ExceptionLog, Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
 import type { ProcessFiles } from "./process-files.ts";
 
-/** The runtimes. A `server` is a JavaScript module that exports one, and has no stdin or stdout. */
+/**
+ * The guest runtimes. A `server` is a JavaScript module that exports a `server` function, and has no stdin or
+ * stdout.
+ */
 export type GuestLanguage = "go" | "javascript" | "python" | "rust" | "server";
 
-/** The simulator's stand-in for the operating system. Each start of a node gets its own. */
+/** The simulated operating system. A node gets a new instance each time it starts. */
 export interface GuestSystem {
   /** The node's name, such as `n0`. A program learns it from `init`, so this is for the host's own messages. */
   readonly node: string;
   /** This process's random stream. Split it by purpose, so that one use does not shift another's draws. */
   readonly random: Random;
-  /** The same stream for all nodes of the run. Only split it: a draw would couple the nodes. */
+  /**
+   * A stream shared by all nodes. Only split it, because drawing from it would make the nodes affect each
+   * other.
+   */
   readonly sharedRandom: Random;
-  /** Returns what the node's wall clock shows at a time of the run, such as a result of `readClock`. */
+  /** Converts a run time, such as a `readClock` result, to this node's wall-clock time. */
   readonly toWallTime: (at: Nanoseconds) => WallTime;
   /** The node's disk, which is empty at the start of a run and survives a restart. */
   readonly files: ProcessFiles;
@@ -37,9 +43,12 @@ export interface GuestSystem {
    * readings increase strictly across all nodes, because programs use them as seeds and as ids.
    */
   readClock(): Nanoseconds;
-  /** Notes a reading that a guest has counted on from one of `readClock`, so that no other node reads the same. */
+  /**
+   * Records a reading that the guest derived locally from `readClock`, so that no other node gets the same
+   * value.
+   */
   noteReading(reading: Nanoseconds): void;
-  /** Notes that the program has read the wall clock. The report of a failure then names the date. */
+  /** Records that the program read the wall clock, so that a failure report includes the date. */
   noteWallReading(): void;
   /**
    * Calls back once `readClock` has advanced by `delay`. A pause postpones the call, and the end of the process
@@ -69,7 +78,7 @@ export interface GuestSystem {
   beginPreemption(pauseMs: number): void;
   reportPreemption(preemption: Preemption): void;
   /**
-   * Notes that the program gets an error, because it tries what only a real process can. The run goes on.
+   * Records that the program got an error for something that only a real process can do. The run continues.
    * @param action - continues a sentence that begins with the node's name
    */
   reportUnsupported(action: string, advice: string): void;
@@ -79,7 +88,7 @@ export interface GuestSystem {
    * @throws {RunAborted} always
    */
   abortRun(problem: string): never;
-  /** Like `abortRun`, for a node that cannot go on without what only a real process has. */
+  /** Like `abortRun`, for a node that needs a feature only available to a real process. */
   abortUnsupported(problem: string, advice: string): never;
 }
 

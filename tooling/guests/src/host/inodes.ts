@@ -19,7 +19,10 @@ export interface DirectoryInode {
   readonly id: number;
   modifiedAtMs: number;
   readonly entries: Map<string, Inode>;
-  /** Set if it stands for a folder of the machine. Each name is looked up once, so a removed folder stays away. */
+  /**
+   * Set if this mirrors a real folder. Each name is looked up on the machine only once, so a removed folder
+   * does not reappear.
+   */
   readonly namesLookedUp?: Set<string>;
 }
 

@@ -1,9 +1,9 @@
 /**
  * How far the I/O of a run's nodes would reach if they were processes.
  *
- * - `none`: they have used only stdin, stdout and stderr.
- * - `own`: they have used a path in their working directory or home folder, or have listened on a socket.
- * - `machine`: they have used another path, at which a process could change a file of the user's.
+ * - `none`: only stdin, stdout and stderr.
+ * - `own`: a path in their working directory or home folder, or a listening socket.
+ * - `machine`: any other path, where a process could modify the user's files.
  */
 export type IoReach = "none" | "own" | "machine";
 

@@ -6,8 +6,8 @@
  * Each start of the node opens the disk through a new `ProcessFiles`. Timestamps come from the run's clock,
  * so that a seed repeats them; the in-memory file systems on npm read the real one.
  *
- * A folder of the real machine appears on the disk, without its files, when the node first names it. So a program
- * can keep its log in /var/tmp, and nothing is written there.
+ * A real folder is mirrored on the disk, without its files, when the node first accesses it. So a program can
+ * log to /var/tmp without writing to the real one.
  */
 import type { LostWrite, SavedFile } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
@@ -66,9 +66,9 @@ export interface Place {
 /** The inodes and the space that they use. `ProcessFiles` has the system calls. */
 export class MemoryDisk {
   #root: DirectoryInode;
-  /** The changes of directories that have not been synced, oldest first. */
+  /** Unsynced directory changes, oldest first. */
   #unsyncedEntries: DirectoryChange[] = [];
-  /** The memory that the logs of changes have taken since the disk last wrote everything back. */
+  /** Memory used by the change logs since the last full write-back. */
   #unsyncedBytes = 0;
   readonly #readClockMs: () => number;
   readonly #capacityBytes: number;
@@ -105,7 +105,7 @@ export class MemoryDisk {
     this.#reach = "machine";
   }
 
-  /** Runs `action`, which a real process could do too without changing the machine's files. */
+  /** Runs `action` without widening `reach`. Use it for operations that could not modify real files. */
   readOnly<T>(action: () => T): T {
     const reach = this.#reach;
     try {
@@ -115,7 +115,10 @@ export class MemoryDisk {
     }
   }
 
-  /** A folder of the machine has always been there, so its entry is no change that a power loss could undo. */
+  /**
+   * Looks up an entry, and mirrors a real folder on first access. That is not logged as a change, so a power
+   * loss cannot undo it.
+   */
   lookUp({ parent, name, path }: Place): Inode | undefined {
     if (!`${path}/`.startsWith(`${DATA_DIRECTORY}/`)) this.#reach = "machine";
     else if (this.#reach === "none") this.#reach = "own";
@@ -205,7 +208,7 @@ export class MemoryDisk {
     this.#unsyncedEntries.splice(0, last + 1);
   }
 
-  /** Runs `action`, whose new directory entries no power loss undoes. Earlier changes stay unsynced. */
+  /** Runs `action`, and makes its new directory entries durable. Earlier changes stay unsynced. */
   install(action: () => void): void {
     const earlierCount = this.#unsyncedEntries.length;
     try {
@@ -225,7 +228,7 @@ export class MemoryDisk {
   /** Returns an independent disk with the same content, synced or not, on which no file is open. */
   clone(): MemoryDisk {
     const copy = new MemoryDisk(this.#readClockMs, this.#capacityBytes, this.#isMachineFolder);
-    // One call, so that the log refers to the inodes of the copied tree.
+    // Clone both together, so that the log refers to the copied inodes.
     const { root, entries } = structuredClone({ root: this.#root, entries: this.#unsyncedEntries });
     copy.#root = root;
     copy.#unsyncedEntries = entries;
@@ -248,7 +251,7 @@ export class MemoryDisk {
     this.#countUnsynced(replaced?.kind === "file" ? replaced.size : 0);
   }
 
-  /** Accounts for a name that a file has lost, or for the only one of an empty directory. */
+  /** Updates link counts and disk usage after a file or an empty directory is unlinked. */
   #dropName(inode: Inode): void {
     if (inode.kind === "directory") {
       this.#usedBytes -= INODE_BYTES;

@@ -51,7 +51,7 @@ export function* listInodes(directory: DirectoryInode, prefix = ""): Iterable<re
   }
 }
 
-/** Half of the time nothing survives, which is the case that most bugs need. */
+/** Picks how many changes survive. Returns 0 at least half the time, because that triggers most bugs. */
 function drawSurvivors(count: number, random: Random): number {
   return random.choice([0, random.integer(count + 1)]);
 }

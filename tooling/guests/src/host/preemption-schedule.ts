@@ -18,21 +18,22 @@ const REST_PER_PAUSE = 3;
 /** Most handlers take few steps, so step `k` is chosen with a probability proportional to `1 / (k + this)`. */
 const STEP_BIAS = 4;
 
-/** One of a round's first few repeated locks is chosen. */
+/** The pause point is chosen among this many `Lock` calls. See `PlannedPause.locks`. */
 const LOCK_CHOICES = 4;
 
 /**
- * A node that is resumed this often at one instant *spins*, until it next idles for a millisecond. It is not preempted
- * meanwhile: to the network and to the limit on storms, each pause would look like the end of the spin.
+ * A node resumed this often in one instant counts as *spinning* until it idles for a millisecond. Do not
+ * preempt it meanwhile, because the network and the message storm limit would take each pause for the end of
+ * the spin.
  */
 const SPIN_RESUMES = 1_000;
 const SPIN_GAP_NS = 1e6;
 
 /** The pause comes after `steps` or after `locks`, whichever is reached first, if either is. */
 export interface PlannedPause {
-  /** The number of sites that the program passes first. */
+  /** The number of preemption sites to pass before pausing. */
   readonly steps: number;
-  /** The number of calls of `Lock` that it passes first, not counting each thread's first. */
+  /** The number of `Lock` calls to pass before pausing, not counting each thread's first. */
   readonly locks: number;
   readonly pauseMs: number;
 }
@@ -40,7 +41,10 @@ export interface PlannedPause {
 export class PreemptionSchedule {
   readonly #maxPauseMs: number;
   readonly #random: Random;
-  /** Nodes start and are set up at time 0. A pause then would shift the times of all operations. */
+  /**
+   * No pause is planned up to this time. That includes node setup at time 0, where a pause would shift all
+   * operations.
+   */
   #restsUntil: Nanoseconds = 0;
   #lastResumedAt: Nanoseconds = 0;
   #resumesInSeries = 0;

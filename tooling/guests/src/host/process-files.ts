@@ -12,7 +12,10 @@ import { DATA_DIRECTORY, DiskError, type MemoryDisk, type Place } from "./memory
 /** 0, 1 and 2 are the standard streams, which the guest handles. */
 const FIRST_DESCRIPTOR = 3;
 
-/** The names of those descriptors. A guest must not create files of these names, which would swallow its output. */
+/**
+ * Paths of the standard streams. A guest must not create regular files at these paths, which would swallow
+ * its output.
+ */
 export const STANDARD_STREAMS: ReadonlyMap<string, number> = new Map([
   ["/dev/stdin", 0],
   ["/dev/stdout", 1],
@@ -56,7 +59,7 @@ interface Entry extends Place {
   readonly inode: Inode | undefined;
 }
 
-/** Hears of each change to the disk and of each sync, just before and just after it. */
+/** Called just before and just after each disk change or sync. */
 export type DiskWatcher = (when: CrashPoint["when"], call: DiskCall) => void;
 
 export class ProcessFiles {
@@ -210,7 +213,7 @@ export class ProcessFiles {
     return [...this.#findDirectory(path).entries.keys()].sort();
   }
 
-  /** Gives a file a further name. */
+  /** Creates a hard link. */
   link(existing: string, path: string): void {
     const inode = this.#findInode(existing);
     const entry = this.#findEntry(path);
@@ -287,8 +290,8 @@ export class ProcessFiles {
   }
 
   /**
-   * Every directory on the path must exist, even one that `..` leaves again. The last name need not exist, but
-   * cannot be a file if a slash follows it.
+   * Resolves a path. Every directory on it must exist, even one followed by `..`. The last component need not
+   * exist, but cannot be a file if it has a trailing slash.
    */
   #findEntry(path: string): Entry {
     const { root } = this.#disk;

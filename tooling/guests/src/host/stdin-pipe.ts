@@ -1,8 +1,8 @@
 /**
  * The messages that a node has received and not yet read, divided into chunks as by a real pipe.
  *
- * Messages that are there together are read together. A line is split only if it is longer than the buffer
- * through which Maelstrom writes it.
+ * Messages that are queued together are read together. A line is split only if it exceeds Maelstrom's write
+ * buffer.
  */
 import type { Chunk } from "./guest.ts";
 
@@ -52,7 +52,7 @@ export class StdinPipe {
   }
 }
 
-/** Returns the length of the text's first write. Half of a surrogate pair could not be encoded. */
+/** Returns how much of the text fits in one write, without splitting a surrogate pair. */
 function measureWrite(text: string): number {
   if (text.length <= MAX_WRITE_LENGTH) return text.length;
   const endsInPair = (text.codePointAt(MAX_WRITE_LENGTH - 1) ?? 0) > MAX_ONE_UNIT_CODE_POINT;

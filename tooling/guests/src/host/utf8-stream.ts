@@ -2,7 +2,10 @@ const FIRST_NON_ASCII_BYTE = 0x80;
 
 /** Decodes the writes to one stream, which may end within a character. */
 export class Utf8Stream {
-  /** In Node, a decoder is several times as fast as long as it has never been asked to stream. */
+  /**
+   * A separate decoder for complete text, because Node's is several times faster if it is never used for
+   * streaming.
+   */
   readonly #wholeDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
   readonly #streamDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
   #mayBeWithinCharacter = false;

@@ -13,13 +13,13 @@ const BIN_ADVICE = "Build it with go build, and pass the result to --bin.";
 
 const CGO_IMPORT = /^\s*(import\s+)?"C"\s*$/m;
 
-/** Signs that a build failed because of its target: calls to the system, or files for other systems only. */
+/** Matches errors caused by the build target: system calls, or platform-specific files. */
 const SIGNS_OF_PORTABILITY = /syscall\.|x\/sys|unix\.|build constraints|missing function body/;
 
 /** An error in Go's output, with the indented lines that continue it. An error in `go.mod` has no column. */
 const DIAGNOSTIC = /^(.+?\.(?:go|mod)):(\d+)(?::(\d+))?: (.*(?:\n\t.*)*)\n?/gm;
 
-/** Names the package that the next errors belong to, which their paths do too. */
+/** Matches the package heading above a group of errors. Their paths make it redundant. */
 const PACKAGE_HEADING = /^# .*\n?/gm;
 
 const MAX_SUGGESTED_PROGRAMS = 12;
@@ -38,7 +38,7 @@ export function requireMainPackage(project: GoProject, packages: readonly GoPack
   throw new InvalidValue(`It is the Go package ${name}, but a program must be package main.${suggestion}`);
 }
 
-/** Names the folders with a program in them, at the depths of `echo` and of `cmd/echo`. */
+/** Suggests subfolders that contain a main package, up to two levels deep (`echo`, `cmd/echo`). */
 function suggestPrograms(directory: string): string {
   const children = listSubfolders(directory);
   const programs = [...children, ...children.flatMap(listSubfolders)].filter(hasMainPackage).sort();
@@ -94,7 +94,8 @@ function hasErrorInPatchedLibrary({ goroot, scratchFolder, invocation }: GoProje
 }
 
 /**
- * Quotes Go's errors, and points out if the program asks for a newer Go, which old releases hardly do.
+ * Creates an error from Go's output. Adds a note if the program requires a newer Go, which old releases
+ * rarely mention.
  *
  * @param directory - where `go` has run
  */

@@ -1,4 +1,4 @@
-/** Points out where a build that has succeeded is not the program that its author expects. */
+/** Warns when a successful build differs from the program that the user expects. */
 import { join } from "node:path";
 import { readHead, toUserPath } from "../../files.ts";
 import { SYMBOL_TABLE_SIGNATURES } from "../run/symbol-table.ts";
@@ -28,7 +28,7 @@ export async function listBuildNotices(
   return notices.filter((notice) => notice !== null);
 }
 
-/** Says what is not tested, because this release of Go differs from those that we know. */
+/** Lists the checks that are unavailable because this Go release differs from the known ones. */
 export function listReleaseNotices(
   { version }: GoToolchain,
   libraryLosses: readonly string[],
@@ -64,8 +64,8 @@ function describeSkippedFiles(files: readonly string[]): string | null {
 }
 
 /**
- * Lists the files for this machine's system that the build has left out, the author's first. Files that differ
- * by processor or exclude only `js` do not count: they are faster variants, or their author has thought of us.
+ * Lists the files for this operating system that the build skipped, the user's own first. Ignores files that
+ * are CPU-specific (only faster variants) or exclude only `js` (written with this target in mind).
  */
 async function listSkippedSystemFiles(
   project: GoProject,
@@ -82,7 +82,7 @@ async function listSkippedSystemFiles(
       namesByPath.set(path, isOwnPackage(goPackage) ? toUserPath(path, directory) : `${ImportPath}/${file}`);
     }
   }
-  // Most programs have no such file, and are spared another call of `go`.
+  // Avoid another `go` call in the common case.
   if (namesByPath.size === 0) return [];
   const nativePaths = await listNativeFiles(project);
   return [...namesByPath].filter(([path]) => nativePaths.has(path)).map(([, name]) => name);
@@ -98,7 +98,7 @@ async function listNativeFiles(project: GoProject): Promise<ReadonlySet<string>>
     const packages = await listPackages(toNativeProject(project));
     return new Set(packages.flatMap(({ Dir = "", GoFiles = [] }) => GoFiles.map((name) => join(Dir, name))));
   } catch (error) {
-    // The program runs in virtual time all the same.
+    // Ignore the failure, because virtual time does not need a native build.
     if (error instanceof GoCommandError) return new Set();
     throw error;
   }

@@ -29,7 +29,7 @@ import { patchStandardLibrary } from "./standard-library.ts";
 import { resolveTarget } from "./target.ts";
 import { GoCommandError, type GoToolchain, runGo } from "./toolchain.ts";
 
-/** Increase this with any change to the build that `hashInputs` does not see, such as one to the optimizer. */
+/** Bump this after any build change that `hashInputs` does not cover, such as an optimizer change. */
 const CACHE_VERSION = 1;
 
 /** Rewrites the program's source before it is compiled. */
@@ -44,12 +44,12 @@ export interface Instrumenter {
    * @throws {GoCommandError} if the source has errors. The compiler's own message is then shown.
    */
   createOverlay(project: GoProject, packages: readonly GoPackage[], base: Overlay): Promise<Overlay>;
-  /** Called if the program compiles only as the author wrote it. It then runs like that. */
+  /** Called if the program compiles only without instrumentation. It then runs uninstrumented. */
   reportFailure(reason: string): void;
 }
 
 export interface BuiltGoProgram extends GoProgram {
-  /** The ways in which this build differs from what the author expects. */
+  /** The ways in which this build differs from what the user expects. */
   readonly notices: readonly string[];
 }
 
@@ -120,7 +120,7 @@ async function loadOrCompile(build: Build): Promise<{ module: WasmModule; binary
     // The entry is damaged, and is replaced below.
   }
   const { binary: compiled, isFallback } = await compile(build);
-  // If a file was saved meanwhile, nobody knows which version of it the compiler read.
+  // List the packages again to detect a file saved during the build, which makes the result unsafe to cache.
   const listing = listPackages(build.project);
   const binary = optimizeGoBinary(compiled);
   const packages = await listing;
@@ -136,7 +136,8 @@ function hashInputs({ project, packages, patches, instrumenter }: Build): string
 }
 
 function listCompilerFlags({ toolchain }: GoProject, packages: readonly GoPackage[]): string[] {
-  // An inlined call has no frame, so a message's line would be that of the library. See `SymbolTable`.
+  // Disable inlining. An inlined call has no stack frame, so messages would be attributed to library lines.
+  // See `SymbolTable`.
   const noInlining = packages
     .filter(isOwnPackage)
     .map(({ ImportPath }) =>
@@ -153,7 +154,10 @@ interface Compilation {
   readonly isFallback: boolean;
 }
 
-/** Errors are reported for the source as the author wrote it, not as it was instrumented. */
+/**
+ * Compiles the program. On failure, retries without instrumentation, so that errors refer to the original
+ * source.
+ */
 async function compile(build: Build): Promise<Compilation> {
   const { project, packages, patches, instrumenter } = build;
   try {

@@ -8,10 +8,13 @@ import { runGo } from "./toolchain.ts";
 /** The file in Go's cache with the types of each package, by its import path. */
 export type ExportData = Readonly<Record<string, string>>;
 
-/** That of the latest build, which under a watch is of the same program. */
+/** Cached from the latest build, because watch mode rebuilds the same program. */
 let latest: { readonly key: string; readonly exports: ExportData } | null = null;
 
-/** No package imports `main`, so an edit there that keeps its imports needs no new export data. */
+/**
+ * Returns the export data. No package imports `main`, so edits there reuse the cache unless they change
+ * imports.
+ */
 export async function findExportData(
   project: GoProject,
   packages: readonly GoPackage[],
@@ -25,7 +28,7 @@ export async function findExportData(
   const isPresent = (file: string): boolean => file === "" || existsSync(file);
   if (latest?.key === key && Object.values(latest.exports).every(isPresent)) return latest.exports;
   const exports = await listExportData(project, overlay);
-  // If a file was saved meanwhile, nobody knows which version of it the compiler read.
+  // Do not cache if a file was saved meanwhile, because the compiler may have read either version.
   latest = computeKey() === key ? { key, exports } : null;
   return exports;
 }

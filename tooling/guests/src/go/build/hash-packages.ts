@@ -4,9 +4,9 @@ import { type GoPackage, type GoProject, listInputFiles } from "./project.ts";
 import { BUILD_SETTINGS } from "./toolchain.ts";
 
 /**
- * Hashes all that the compiler makes of these packages.
+ * Hashes all inputs that affect how these packages compile.
  *
- * @param otherInputs - must survive JSON
+ * @param otherInputs - must be JSON-serializable
  */
 export function hashPackages(
   { toolchain }: GoProject,
@@ -23,7 +23,7 @@ export function hashPackages(
   return hash.digest("hex");
 }
 
-/** Some editors delete a file for a moment while they save it. */
+/** Treats a missing file as empty, because some editors briefly delete a file while saving. */
 function readIfPresent(path: string): Uint8Array {
   try {
     return readFileSync(path);

@@ -16,12 +16,14 @@ export interface Patch {
   readonly file: string;
   /** The start of the function's first line. */
   readonly declaration: string;
-  /** A part of the first line of a closure in that function, which then gets the statement. */
+  /** If set, patch the closure in that function whose first line contains this text. */
   readonly closure?: string;
   readonly statement: string;
 }
 
-/** Leaves out a file that a build constraint excludes: patching it would succeed, and have no effect. */
+/**
+ * Reads `files`, except those excluded by a build constraint, where a patch would silently have no effect.
+ */
 export async function readCompiledSources(
   { goroot, flags, invocation }: GoProject,
   files: ReadonlySet<string>,

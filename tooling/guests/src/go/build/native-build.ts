@@ -5,13 +5,13 @@ import { listPackageFiles, resolveTarget } from "./target.ts";
 import { GoCommandError, runGo } from "./toolchain.ts";
 
 interface NativeBuild {
-  /** Where the command has run. */
+  /** The command's working directory. */
   readonly directory: string;
   readonly words: readonly string[];
 }
 
 /**
- * Compiles the files that virtual time would, and returns the command that has done so.
+ * Compiles the same files as the virtual-time build, and returns the command used.
  *
  * @throws {InvalidValue} with the compiler's output, if it fails
  */

@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 
-/** Files that `go build` reads instead of, or besides, those on disk: from an absolute path to its text. */
+/** Files that replace or add to those on disk for `go build`. Maps absolute paths to contents. */
 export type Overlay = ReadonlyMap<string, string>;
 
 /** Writes an overlay into a new folder inside `parentFolder`, and returns the flag for `go`. */

@@ -4,7 +4,9 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import { type GoTarget, listPackageFiles } from "./target.ts";
 import { findToolchain, type GoInvocation, type GoToolchain, runGo } from "./toolchain.ts";
 
-/** Every engine that we support has the two optional features, which Go otherwise emulates. */
+/**
+ * `GOWASM` enables two optional features that Go would otherwise emulate. All supported engines have them.
+ */
 const WASM_TARGET = { GOOS: "js", GOARCH: "wasm", GOWASM: "satconv,signext", CGO_ENABLED: "0" };
 
 /** The import path of a package whose files are named on the command line. */
@@ -16,7 +18,10 @@ export interface GoProject {
   readonly goroot: string;
   /** Runs `go` in the program's folder, for the WebAssembly target. */
   readonly invocation: GoInvocation;
-  /** For every `go build` and `go list`. With the environment, they keep Go from writing to the user's files. */
+  /**
+   * Flags for every `go build` and `go list`. Together with the environment, they stop Go from modifying the
+   * user's files.
+   */
   readonly flags: readonly string[];
   /** The last arguments of `go build`: "." or the names of files. */
   readonly patterns: readonly string[];
@@ -91,7 +96,8 @@ export async function openProject(
   let goroot = GOROOT;
   let command = "go";
   if (GOMODCACHE !== "" && GOROOT.startsWith(GOMODCACHE + sep)) {
-    // Go keeps the toolchains that it downloads in the module cache, and refuses overlays for paths there.
+    // Use a symlink, because Go downloads toolchains into the module cache but rejects overlays for paths
+    // there.
     goroot = join(scratchFolder, "goroot");
     symlinkSync(GOROOT, goroot, "junction");
     command = join(GOROOT, "bin", "go");
@@ -102,7 +108,7 @@ export async function openProject(
   return { toolchain, goroot, invocation: { directory, env, command }, flags, patterns, scratchFolder };
 }
 
-/** With `-mod=mod`, Go updates go.mod and go.sum. It gets copies to update. */
+/** Copies go.mod and go.sum, so that `-mod=mod` does not update the originals. */
 function copyModuleFiles(goMod: string, scratchFolder: string): string {
   copyFileSync(goMod, join(scratchFolder, "copy.mod"));
   const goSum = join(dirname(goMod), "go.sum");
@@ -122,8 +128,8 @@ interface ModuleVersion {
 }
 
 /**
- * Go adds checksums to go.work.sum even in its read-only mode. So it gets a copy of the workspace's files in
- * which all paths are absolute. A vendored workspace needs no checksums, and must stay beside its folder.
+ * Copies go.work with absolute paths, because Go adds checksums to go.work.sum even in read-only mode. A
+ * vendored workspace is not copied: it needs no checksums, and must stay next to its vendor folder.
  */
 async function copyWorkspace(
   goWork: string,
@@ -157,7 +163,9 @@ export async function listPackages(project: GoProject): Promise<GoPackage[]> {
   return packages.filter((goPackage) => !goPackage.Standard);
 }
 
-/** Returns the project as the user's own `go build` sees it, for which Go has cached the standard library. */
+/**
+ * Returns the project with the settings of a plain `go build`, so that Go reuses its cached standard library.
+ */
 export function toNativeProject(project: GoProject): GoProject {
   const { invocation, flags } = project;
   const env = { ...invocation.env, GOOS: "", GOARCH: "", CGO_ENABLED: process.env.CGO_ENABLED };
@@ -168,7 +176,7 @@ export function toNativeProject(project: GoProject): GoProject {
   };
 }
 
-/** A package is the author's if it is in their module or workspace. */
+/** Whether the package is in the user's module or workspace. */
 export function isOwnPackage({ ImportPath, Module }: GoPackage): boolean {
   return ImportPath === COMMAND_LINE_PACKAGE || Module?.Main === true;
 }
@@ -180,8 +188,8 @@ export function listInputFiles(goPackage: GoPackage): string[] {
 }
 
 /**
- * Maps the names that `-trimpath` gives to the author's files to their paths from the program's folder. Outside
- * of a module, older releases of Go put `./` before a name, which readers must remove.
+ * Maps the `-trimpath` names of the user's files to paths relative to the program's folder. Outside a module,
+ * older Go releases prefix names with `./`, which callers must strip before a lookup.
  */
 export function mapOwnFiles(project: GoProject, packages: readonly GoPackage[]): Map<string, string> {
   const ownFiles = new Map<string, string>();

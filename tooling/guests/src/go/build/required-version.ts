@@ -1,10 +1,13 @@
-/** Finds the release of Go that a program asks for. Before 1.21, Go tries to compile it whatever that is. */
+/**
+ * Finds the Go version that a program requires. Before 1.21, Go tries to compile regardless of that
+ * requirement.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import type { GoPackage } from "./project.ts";
 import type { GoToolchain } from "./toolchain.ts";
 
 export interface VersionRequirement {
-  /** Names who asks, such as "its go.mod". */
+  /** Where the requirement comes from, such as "its go.mod". */
   readonly source: string;
   readonly minorVersion: number;
 }
@@ -15,7 +18,7 @@ export function findUnmetRequirement(
   packages: readonly GoPackage[],
 ): VersionRequirement | null {
   const { GOMOD = "", GOWORK = "" } = toolchain.settings;
-  // These two are read here, because an old Go cannot parse a version such as 1.23.0.
+  // Read these files directly, because an old Go cannot parse a version such as 1.23.0.
   const requirements: VersionRequirement[] = [
     { source: "its go.mod", minorVersion: readGoDirective(GOMOD) },
     { source: "its go.work", minorVersion: readGoDirective(GOWORK) },
@@ -29,7 +32,9 @@ export function findUnmetRequirement(
   return highest.minorVersion > toolchain.minorVersion ? highest : null;
 }
 
-/** Returns the minor version, or 0 if the setting names no such file, as "off" and the null device do not. */
+/**
+ * Returns the minor version in the `go` directive, or 0 if there is no such file ("off" or the null device).
+ */
 function readGoDirective(path: string): number {
   if (!/\.(mod|work)$/.test(path) || !existsSync(path)) return 0;
   return Number(/^go\s+1\.(\d+)/m.exec(readFileSync(path, "utf8"))?.[1] ?? 0);

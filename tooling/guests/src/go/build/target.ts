@@ -8,7 +8,7 @@ const MAIN_FUNCTION = /^func\s+main\s*\(/m;
 /** The tag that keeps a file, usually a script, out of its folder's package. */
 const IGNORE_CONSTRAINT = /^\/\/go:build\s+ignore\s*$/m;
 
-/** Files for one system. Go skips them in a package, but not when they are named on its command line. */
+/** Platform-specific files. Go skips them in a package, but not when they are named on the command line. */
 const FOR_ANOTHER_SYSTEM = /_(linux|darwin|windows|freebsd|amd64|arm64)\.go$/;
 
 export interface GoTarget {
@@ -27,8 +27,8 @@ export function isGoProgram(path: string): boolean {
 }
 
 /**
- * A file stands for its whole program, which is usually its package. Some authors keep one program per file in
- * a single folder, and there it stands for itself and the files without a `main` function.
+ * Resolves a path to the files to build. A file usually means its whole package. If the folder contains
+ * several programs, it means that file plus the files without a `main` function.
  */
 export function resolveTarget(path: string): GoTarget {
   const isFolder = statSync(path).isDirectory();
@@ -46,14 +46,14 @@ export function resolveTarget(path: string): GoTarget {
   return { directory, files: isOneOfSeveral ? [file, ...helpers] : null };
 }
 
-/** Returns the folder of the package that a path stands for, or null if it does not stand for a whole package. */
+/** Returns the package's folder, or null if the path does not resolve to a whole package. */
 export function findGoPackage(path: string): string | null {
   if (path.endsWith(".go") && !isSourceFile(basename(path))) return null;
   const { directory, files } = resolveTarget(path);
   return files === null ? directory : null;
 }
 
-/** Approximates Go's choice of files, for the cases in which they must be named. */
+/** Approximates Go's file selection, for commands that need an explicit file list. */
 export function listPackageFiles(directory: string): string[] {
   const isIncluded = (name: string): boolean =>
     !FOR_ANOTHER_SYSTEM.test(name) && !IGNORE_CONSTRAINT.test(readFileSync(join(directory, name), "utf8"));

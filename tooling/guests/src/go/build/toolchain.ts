@@ -19,7 +19,7 @@ export const BUILD_SETTINGS = [
   "GOWASM",
 ] as const;
 
-/** Asked for all settings, `go env` takes several times as long, because it tries out the C compiler. */
+/** Request only these, because a full `go env` probes the C compiler and is several times slower. */
 const SETTINGS = [...BUILD_SETTINGS, "GOMOD", "GOWORK", "GOMODCACHE", "GOHOSTOS", "GOHOSTARCH"] as const;
 
 export interface GoInvocation {
@@ -42,7 +42,7 @@ export class GoCommandError extends Error {
  */
 export function runGo(args: readonly string[], invocation: GoInvocation): Promise<string> {
   const { directory, env, command = "go" } = invocation;
-  // Go takes its working directory from PWD if that is the same folder, so PWD decides how paths are spelled.
+  // Set PWD, because Go prefers its spelling of the working directory when it forms paths.
   const options = { cwd: directory, env: { ...env, PWD: directory }, maxBuffer: MAX_OUTPUT_BYTES };
   return new Promise((resolve, reject) => {
     execFile(command, args, options, (error, stdout, stderr) => {

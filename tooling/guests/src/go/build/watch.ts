@@ -4,9 +4,8 @@ import { InvalidValue } from "@gossip-glomers/engine/data";
 import { withProject } from "./build.ts";
 
 /**
- * Lists the folders and files in which an edit can change a Go program: its packages outside the module cache,
- * and its go.mod, go.sum and go.work. Some may not exist. The digests of passes that earlier releases have stored
- * depend on this list.
+ * Lists the paths to watch for a Go program: its packages outside the module cache, go.mod, go.sum and
+ * go.work. Some may not exist. Changing this list invalidates the pass digests stored by earlier releases.
  *
  * @param path - as for `buildGoProgram`
  */
@@ -24,7 +23,8 @@ export async function listGoWatchPaths(path: string): Promise<string[]> {
     });
   } catch (error) {
     if (!(error instanceof InvalidValue)) throw error;
-    // The test reports the problem. Its usual cause is one of these files, which does not parse.
+    // The test will report the error. Watch go.mod and go.work, because a parse error there is the usual
+    // cause.
     const folders = listAncestors(statSync(path).isDirectory() ? path : dirname(path));
     return folders.flatMap((folder) => [join(folder, "go.mod"), join(folder, "go.work")]);
   }

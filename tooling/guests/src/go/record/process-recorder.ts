@@ -1,13 +1,13 @@
 /**
- * Sorts the records of one process into executions. hooks/recording.go writes them.
+ * Groups one process's records, written by hooks/recording.go, into executions.
  *
- * A program runs until it is idle after each message or timer. Go also fires all timers that are due when a message
- * arrives, so such a *turn* can have both causes. Each line's record therefore has its goroutine's *timer mark*, which
- * build/library-features.ts passes on at every wakeup.
+ * After each message or timer, the program runs until idle. This is a *turn*. Go also fires all due timers
+ * when a message arrives, so a turn can have both causes. To separate them, each line record includes its
+ * goroutine's *timer mark*, which build/library-features.ts propagates on every wakeup.
  *
- * A line belongs to the execution of its cause, with two exceptions. A goroutine that starts after the node's setup
- * stays with the execution of its first line, whatever wakes it. And a reply continues the execution that sent the
- * request, so that a callback follows its call.
+ * A line belongs to the execution of its cause, with two exceptions. A goroutine started after the node's
+ * setup stays with the execution of its first line, whatever wakes it. And a reply continues the execution
+ * that sent the request, so that a callback follows its call.
  */
 import {
   getOrAdd,
@@ -30,11 +30,11 @@ import type { ProcessObserver } from "../../record/recorder.ts";
 import type { GoProcess } from "../run/go-guest.ts";
 import { findAuthorFrame } from "../run/source-lines.ts";
 
-/** The name under which a line shows an error that it does not assign. */
+/** The label for an error that a line does not assign to a variable. */
 const DROPPED_ERROR = "ignored error";
 
 interface Goroutine {
-  /** Null for one that serves the whole node. */
+  /** The execution that owns this goroutine, or null if it serves the whole node. */
   readonly owner: Draft | null;
   /** The execution for which it ran last. */
   draft: Draft;
@@ -45,7 +45,7 @@ interface StreamUser {
   readonly id: number;
   /** The address from which its stack can be walked while it waits. */
   readonly context: number;
-  /** Set when a reader ends. Its last line is null if it has run none of the author's. */
+  /** Set when a reader exits. Null if it never ran user code. */
   lastLine?: DraftLine | null;
 }
 
@@ -65,7 +65,7 @@ export class ProcessRecorder implements ProcessObserver {
   #unread: number[] = [];
   #turn: Turn = {};
   #preemptedTurn: Turn = {};
-  /** The goroutine of the latest record. */
+  /** The goroutine that wrote the latest record. */
   #current = MAIN_GOROUTINE;
   #streamUser: StreamUser | undefined;
   #reader: StreamUser | undefined;
@@ -92,7 +92,8 @@ export class ProcessRecorder implements ProcessObserver {
       this.#log.beginStall(reader.lastLine, true);
       return;
     }
-    // Its latest statement would not do: in `time.Sleep(backoff())`, that is one of `backoff`.
+    // Use the stack, not the latest statement: in `time.Sleep(backoff())`, the latest statement is inside
+    // `backoff`.
     const frame = findAuthorFrame(this.#process.listParkedFrames(reader.context));
     const line = frame && this.#findLine(frame.location, reader.id);
     if (line !== undefined && !this.#log.isDispatch(line)) this.#log.beginStall(line);
@@ -109,7 +110,7 @@ export class ProcessRecorder implements ProcessObserver {
     const [id, ...others] = this.#unread;
     if (id === undefined) return;
     this.#unread = [];
-    // If a preempted reader gets several messages at once, nobody knows which line runs for which.
+    // If a preempted reader gets several messages at once, its lines cannot be attributed to any one message.
     this.#turn.message = this.#log.receive(others.length === 0 ? id : undefined);
   }
 
@@ -133,7 +134,8 @@ export class ProcessRecorder implements ProcessObserver {
     }
     const draft = this.latestDraft;
     if (draft === undefined) return;
-    // A library that replies for a handler's error has no source, and does so after the handler's `return`.
+    // When a library sends a handler's error reply, the message has no source line and follows the handler's
+    // `return`.
     let line = this.#findLine(source);
     if (line === undefined && source !== undefined)
       line = this.#log.addLine(draft, createSendStatement(source), this.#current);
@@ -172,7 +174,8 @@ export class ProcessRecorder implements ProcessObserver {
     const key = `${toLineKey(location)} ${details}`;
     const statement = getOrAdd(this.#statements, key, () => parseStatement(location, details));
     const line = this.#log.addLine(this.#enterDraft(timerMark === "1"), statement, this.#current);
-    // A goroutine that serves the whole node may go back to its input without another line.
+    // Only the execution's own goroutines count, because a node-wide goroutine may return to its input
+    // without running another line.
     this.#log.waits.begin(line, this.#goroutines.get(line.thread)?.owner === line.draft);
   }
 
@@ -231,7 +234,7 @@ export class ProcessRecorder implements ProcessObserver {
   }
 }
 
-/** instrument/dataflow.go writes the description. */
+/** Parses a statement description written by instrument/dataflow.go. */
 function parseStatement(
   location: SourceLocation,
   [lastLine, description = ""]: readonly string[],

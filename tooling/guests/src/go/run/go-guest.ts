@@ -28,7 +28,7 @@ import { StdinQueue } from "./stdin-queue.ts";
 import { type StackFrame, SymbolTable } from "./symbol-table.ts";
 import { type GoExports, type GoImports, instantiateGo, isTrap, type WasmModule } from "./webassembly.ts";
 
-/** The monotonic clock's reading when the run begins. Go takes 0 for a broken clock. */
+/** The monotonic clock's initial reading. Go treats 0 as a broken clock. */
 const UPTIME_AT_START_NS = NS_PER_SECOND;
 
 const MAX_MEMORY_MIB = 1_024;
@@ -46,9 +46,11 @@ export interface GoProgram {
   /** The arguments after the program's name. */
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** The author's files: from the name that the compiler recorded, to the path within the program's folder. */
+  /** Maps the compiler's name for each user file to its path within the program's folder. */
   readonly ownFiles: ReadonlyMap<string, string>;
-  /** From the path within the program's folder to the file, which is named by its path from the user's directory. */
+  /**
+   * Source files, keyed by path within the program's folder. Each `file` is relative to the user's directory.
+   */
   readonly sources: ReadonlyMap<string, SourceFile>;
 }
 
@@ -61,10 +63,10 @@ export interface Instrumentation {
    * @param buffer - a view of Go's memory, valid during this call
    */
   handleCall(call: number, buffer: Uint8Array): number;
-  /** Called when a message is put on stdin, and whenever the program reads there. */
+  /** Called when a message is put on stdin, and before each read of stdin, respectively. */
   afterInput?(message: number): void;
   beforeRead?(): void;
-  /** Called when all goroutines wait, and none of them for input. */
+  /** Called when all goroutines are blocked, but none on stdin. */
   whenNotReading?(): void;
   /** See `Guest.inspect`. */
   inspect?(): void;
@@ -76,11 +78,11 @@ export interface GoProcess {
   readonly memory: GoMemory;
   /** Calls a function from `js.FuncOf`, and runs the program until it waits again. */
   invokeCallback(id: number): void;
-  /** Returns the author's frames in the goroutine that is calling the host, innermost first. */
+  /** Returns the user's stack frames in the goroutine that is calling the host, innermost first. */
   listOwnFrames(): OwnFrame[];
-  /** Returns those in a goroutine that waits. See `SymbolTable.walkParkedStack`. */
+  /** Returns the user's stack frames in a blocked goroutine. See `SymbolTable.walkParkedStack`. */
   listParkedFrames(context: number): OwnFrame[];
-  /** Turns a path within the program's folder into one from the user's directory. */
+  /** Makes a path within the program's folder relative to the user's directory. */
   toUserPath(programPath: string): string;
 }
 
@@ -165,7 +167,7 @@ class GoGuest implements Guest, GoProcess {
     for (const message of messages) this.#instrumentation?.afterInput?.(message);
     if (!this.#isWaitingForInput) return;
     this.#isWaitingForInput = false;
-    // With several messages, nobody knows which goroutine handles which.
+    // With several messages, we cannot tell which goroutine handles which.
     const message = messages.length === 1 ? messages[0] : null;
     this.#runUntilIdle(() => this.#resume(HOST_EVENTS.input), message);
   }
@@ -257,7 +259,7 @@ class GoGuest implements Guest, GoProcess {
     return {
       "syscall/js.callHost": (sp) => {
         const call = memory.readUint32(wordAt(sp, 0));
-        // This call has no buffer and comes with every event, so it is spared the view.
+        // Fast path: `getEvent` runs for every event and needs no buffer view.
         const result =
           call === HOST_CALLS.getEvent
             ? this.#event
@@ -273,7 +275,7 @@ class GoGuest implements Guest, GoProcess {
         const start = memory.readUint32(wordAt(sp, 1));
         const bytes = memory.bytes.subarray(start, start + memory.readUint32(wordAt(sp, 2)));
         const text = this.#stderrDecoder.decode(bytes);
-        // In a stack trace, the runtime prints each file name with a call of its own.
+        // Rewrite file names in stack traces. The runtime prints each one in a separate call.
         const programPath = findProgramPath(this.#shared.program.ownFiles, text);
         system.writeStderr(programPath === undefined ? text : this.toUserPath(programPath));
       },
@@ -283,8 +285,8 @@ class GoGuest implements Guest, GoProcess {
           system.abortRun(`needs more than ${MAX_MEMORY_MIB} MiB of memory, the limit in virtual time.`);
         }
       },
-      // Only `time.Now` advances the clock. The runtime also reads this one whenever it manages memory, which a
-      // recording does at other moments.
+      // Do not advance the clock here; only `time.Now` does. The runtime also reads this clock for memory
+      // management, which happens at different moments in a recorded run.
       "runtime.nanotime1": (sp) => {
         const reading = Math.max(this.#lastReading, Math.ceil(system.now()));
         memory.writeInt64(wordAt(sp, 0), UPTIME_AT_START_NS + reading);
@@ -325,7 +327,8 @@ class GoGuest implements Guest, GoProcess {
       case HOST_CALLS.readStdin: {
         this.#instrumentation?.beforeRead?.();
         const count = this.#stdin.read(buffer);
-        // A read that has waited is repeated with the same buffer, so only the waiting one tells of a new reader.
+        // Note only reads that block. They are retried with the same buffer, so the retry cannot reveal a new
+        // reader.
         if (count === 0) this.#readerStyle.noteRead(buffer, () => this.#walkStack());
         this.#isWaitingForInput = count === 0;
         return count;

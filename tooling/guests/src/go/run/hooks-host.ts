@@ -121,7 +121,7 @@ class HooksHost implements Instrumentation {
         break;
       case CALLS.findCaller: {
         const frames = this.#process.listOwnFrames();
-        // A function that passes messages on will do, as after `go s.send(peer)`.
+        // Fall back to a function that only forwards messages, as after `go s.send(peer)`.
         const caller = findAuthorFrame(frames) ?? frames.at(-1);
         encoder.encodeInto(caller?.programPath ?? "", buffer);
         return caller?.location.line ?? 0;
@@ -133,7 +133,10 @@ class HooksHost implements Instrumentation {
     return 0;
   }
 
-  /** The paths are changed here, so that the binary, and with it the run, does not depend on the user's directory. */
+  /**
+   * Decodes a report and rewrites its paths. Doing that here keeps the binary, and so the run, independent of
+   * the user's directory.
+   */
   #readReport(buffer: Uint8Array): string {
     const report: unknown = JSON.parse(decoder.decode(buffer), (key, value) =>
       key === "file" ? this.#process.toUserPath(value) : value,

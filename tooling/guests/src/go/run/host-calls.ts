@@ -1,8 +1,8 @@
 /**
  * The calls that the build adds to a Go program, as `js.CallHost(call, buffer)`.
  *
- * They bypass the values and callbacks of `syscall/js`, which cost dozens of imports and a switch of
- * goroutines per call. The build generates Go's constants from these tables.
+ * They bypass `syscall/js` values and callbacks, which cost dozens of import calls and a goroutine switch
+ * each time. The build generates the Go constants from these tables.
  */
 
 export const HOST_CALLS = {

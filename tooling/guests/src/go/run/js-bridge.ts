@@ -7,7 +7,7 @@
 import { type GoMemory, WORD_BYTES, wordAt } from "./go-memory.ts";
 import type { GoImports } from "./webassembly.ts";
 
-/** Go passes a value as a float. A NaN with this upper half holds a type, and an id in its lower half. */
+/** Go NaN-boxes references: the upper half holds these bits and a type, and the lower half an id. */
 const NAN_BITS = 0x7ff8_0000;
 const TYPE_MASK = 0b111;
 const TYPE_BITS = { none: 0, object: 1, string: 2, function: 4 };
@@ -83,8 +83,8 @@ function setOwnProperty(target: unknown, key: string | number, value: unknown): 
 }
 
 /**
- * The comment on each import gives the words of its frame. No import calls back into Go, so the stack does
- * not move during one.
+ * Creates the imports. The comment on each lists its stack frame layout, with sizes in words. No import calls
+ * back into Go, so the stack cannot move during a call.
  *
  * @param globals - the result of `js.Global()`. Its constructors are plain functions.
  * @param runtime - the object through which Go creates and receives callbacks

@@ -12,7 +12,7 @@ import {
   STANDARD_STREAMS,
 } from "../../host/process-files.ts";
 
-/** Linux's values. Go asks for them, so any distinct bits would do. */
+/** Linux's values. Go reads them from `fs.constants`, so any distinct bits would work. */
 const OPEN_FLAGS = {
   O_WRONLY: 0o1,
   O_RDWR: 0o2,
@@ -38,7 +38,7 @@ const LAST_STANDARD_STREAM = 2;
 const BLOCK_BYTES = 512;
 const USER_ID = 1000;
 
-/** Linux's default range of process ids, without the low ones of the system. */
+/** Linux's default PID range, without the low PIDs reserved for the system. */
 const FIRST_PID = 300;
 const PID_COUNT = 32_768 - FIRST_PID;
 
@@ -78,7 +78,7 @@ export function fillRandomly(bytes: Uint8Array, random: Random): void {
 
 function createFileSystem(system: GuestSystem, queueCallback: QueueCallback): object {
   const { files } = system;
-  /** Turns a system call into a function of Node's `fs`, whose last argument is a callback. */
+  /** Wraps a system call as a Node-style `fs` function, whose last argument is a callback. */
   function withCallback<Args extends unknown[]>(systemCall: (...args: Args) => unknown) {
     return (...args: Args): void => {
       const callback = args.at(-1);
@@ -108,7 +108,7 @@ function createFileSystem(system: GuestSystem, queueCallback: QueueCallback): ob
     close: withCallback((descriptor: number) => {
       if (descriptor > LAST_STANDARD_STREAM) files.close(descriptor);
     }),
-    // Go always passes a whole buffer, so its offset and length say nothing.
+    // Ignore the offset and length, because Go always passes a whole buffer.
     read: withCallback(
       (descriptor: number, buffer: Uint8Array, _offset: number, _length: number, position: number | null) =>
         files.read(descriptor, buffer, position),
@@ -146,7 +146,7 @@ function createFileSystem(system: GuestSystem, queueCallback: QueueCallback): ob
     lchown: stat,
     utimes: stat,
     link: withCallback((existing: string, path: string) => files.link(existing, path)),
-    // The run goes on, because loggers link to their latest file, and do without if they cannot.
+    // Fail without aborting the run. Loggers symlink their latest file, and carry on if that fails.
     symlink(_target: string, _path: string, callback: unknown): void {
       system.writeStderr(NO_SYMLINKS_NOTICE);
       queueCallback(callback, [{ code: "ENOSYS" }]);

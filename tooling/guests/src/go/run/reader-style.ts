@@ -1,9 +1,9 @@
 /**
- * Tells whether a Go program reads stdin through a reader of the standard library that finds the ends of messages.
+ * Detects whether a Go program reads stdin through a standard library reader that splits it into messages.
  *
- * Such a reader returns the same messages however they are divided into chunks, so it can be given one at a time.
- * The hooks and the recorder rely on that to know which goroutine handles which message. Any other program gets
- * chunks, including one that creates a reader for each message, and so loses what the previous one has buffered.
+ * Chunk boundaries make no difference to such a reader, so we feed it one message at a time. The hooks and
+ * the recorder rely on that to match goroutines to messages. Other programs get realistic chunks. That
+ * includes programs that create a new reader for each message, and so lose buffered input.
  */
 import type { StackFrame } from "./symbol-table.ts";
 

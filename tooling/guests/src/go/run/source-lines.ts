@@ -1,20 +1,23 @@
-/** Picks the author's line from a stack. */
+/** Finds the user's source line in a stack trace. */
 import type { SourceFile, SourceLocation } from "@gossip-glomers/history";
 import type { StackFrame } from "./symbol-table.ts";
 
-/** Many authors keep a Maelstrom library in their own module. Every message passes through the same line there. */
+/**
+ * Matches a Maelstrom library copied into the user's module. Its frames are skipped, because every message
+ * passes through the same line.
+ */
 const LIBRARY_FUNCTION = /(^|\/)maelstrom\./;
 
-/** The usual names of functions that only pass a message on. */
+/** Common names of functions that only forward a message. */
 const HELPER_FUNCTION = /\.(send|reply|respond|write|(sync)?rpc)(message|msg|json|error)?$/i;
 
 const MESSAGE_TYPE = /"type": ?("[^"\\]+")/;
 
-/** A frame in one of the author's files. The same call always yields the same object. */
+/** A stack frame in user code. The same call site always yields the same object. */
 export interface OwnFrame {
-  /** The file is a path from the user's directory. */
+  /** The file path is relative to the user's directory. */
   readonly location: SourceLocation;
-  /** The path within the program's folder, by which the hooks know the file. */
+  /** The path within the program's folder, which the hooks use to identify the file. */
   readonly programPath: string;
   /** The lines of the frame's function, and their text. */
   readonly firstLine: number;
@@ -34,7 +37,7 @@ export class SourceLines {
     this.#sources = sources;
   }
 
-  /** Returns the author's frames, innermost first. */
+  /** Returns the frames in user code, innermost first. */
   listOwnFrames(stack: readonly StackFrame[]): OwnFrame[] {
     const ownFrames: OwnFrame[] = [];
     for (const frame of stack) {
@@ -82,24 +85,24 @@ function classifyFunction(name: string): OwnFrame["kind"] {
   return HELPER_FUNCTION.test(name) ? "helper" : "other";
 }
 
-/** Returns the innermost frame outside of the functions that are known to pass messages on. */
+/** Returns the innermost frame that is not in a library or a forwarding helper. */
 export function findAuthorFrame(frames: readonly OwnFrame[]): OwnFrame | undefined {
   return frames.find(({ kind }) => kind === "other");
 }
 
 /**
- * Returns the frame that is responsible for a message: the innermost one whose function spells out the message's
- * type, since a helper, whatever its name, gets the type from its caller. If a constant names the type, the
- * functions' names decide.
+ * Returns the frame responsible for a message: the innermost one whose function contains the message type as
+ * a literal. This skips helpers of any name, since they get the type from their caller. If the type is a
+ * named constant, falls back to `findAuthorFrame`.
  *
- * A library replies by itself to `init`, and for a handler that has returned an error. No line of the author's
- * sent such a message, so the result is undefined.
+ * Returns undefined if no user code sent the message, as when a library replies to `init` or sends a
+ * handler's error.
  *
  * @param text - what the program is writing
  */
 export function findSenderFrame(frames: readonly OwnFrame[], text: string): OwnFrame | undefined {
   const quotedType = frames.length === 0 ? undefined : MESSAGE_TYPE.exec(text)?.[1];
-  // A helper such as `replyError` has that type.
+  // Do not search for "error", because helpers such as `replyError` contain that literal.
   if (quotedType === undefined || quotedType === '"error"') return findAuthorFrame(frames);
   const speller = frames.find(
     ({ kind, functionText }) => kind !== "library" && functionText.includes(quotedType),

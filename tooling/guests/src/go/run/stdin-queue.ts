@@ -5,7 +5,7 @@ const MAX_BYTES_PER_CODE_UNIT = 3;
 
 /** The input that a program has not read yet. */
 export class StdinQueue {
-  /** A text is encoded into a buffer of its own only if it may not fit into the reader's. */
+  /** Strings are encoded straight into the reader's buffer, unless they might not fit. */
   readonly #chunks: (string | Uint8Array)[] = [];
 
   push(text: string): void {
@@ -23,7 +23,7 @@ export class StdinQueue {
     return filled;
   }
 
-  /** Puts back the part of the chunk that does not fit. */
+  /** Copies as much as fits, requeues the rest, and returns the number of bytes copied. */
   #copy(chunk: string | Uint8Array, target: Uint8Array): number {
     if (typeof chunk === "string" && chunk.length * MAX_BYTES_PER_CODE_UNIT <= target.length) {
       return encoder.encodeInto(chunk, target).written;

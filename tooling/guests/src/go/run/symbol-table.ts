@@ -2,8 +2,8 @@
  * Walks a goroutine's stack from outside, with the table of functions and lines that Go's linker puts into
  * every program (the "pclntab"; see https://go.dev/s/go12symtab and Go's package debug/gosym).
  *
- * The program runs no code for this, so a walk cannot change the run. Inlined calls have no frame of their
- * own, which is why the build turns inlining off in the author's packages.
+ * The walk runs no Go code, so it cannot affect the run. Inlined calls have no stack frame, so the build
+ * disables inlining in the user's packages.
  */
 import { type GoMemory, WORD_BYTES } from "./go-memory.ts";
 
@@ -45,7 +45,7 @@ export interface StackFrame {
   readonly sizeBytes: number;
 }
 
-/** All instances of a program have the table at the same address, so they can share one of these. */
+/** Can be shared by all instances of a program, because the table's address is the same in each. */
 export class SymbolTable {
   readonly #header: number;
   /** The address of each function's record, by the function's index. */
@@ -84,9 +84,9 @@ export class SymbolTable {
   }
 
   /**
-   * Like `walkStack`, for a goroutine that waits.
+   * Like `walkStack`, for a blocked goroutine.
    *
-   * @param context - the address of its saved stack pointer, which its program counter follows
+   * @param context - the address of its saved stack pointer. The next word is its program counter.
    */
   walkParkedStack(memory: GoMemory, context: number): StackFrame[] {
     const frame = this.findFrame(memory, memory.readInt64(context + WORD_BYTES));

@@ -1,4 +1,4 @@
-/** Reads the author's files of a program without building it, so it also works for one that cannot be built. */
+/** Reads a program's own source files without building it, so it also works if the build fails. */
 import { readFileSync, realpathSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { sep } from "node:path";

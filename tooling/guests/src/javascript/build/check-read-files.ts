@@ -1,7 +1,7 @@
 /**
- * A process for Deno or Bun starts in the user's folder, and a simulated node on an empty disk. A node that misses its
- * file of settings there may fall back on other values. No error shows that, and both a pass and a failure would be
- * those of another program.
+ * Moves Deno and Bun programs that read local files to real time. A real process starts in the user's folder,
+ * but a simulated node has an empty disk. It might silently fall back to defaults for a missing config file,
+ * which would make the verdict meaningless.
  */
 import { resolve } from "node:path";
 import { locateOffset } from "../../compile-error.ts";

@@ -1,10 +1,12 @@
-/** Finds a missing module that a CommonJS program is certain to `require`, so that it gets the error of an `import`. */
+/**
+ * Finds missing modules that a CommonJS program always requires, and reports them like a missing `import`.
+ */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { CompiledModule } from "../run/program.ts";
 import { MissingImportError } from "./compile-errors.ts";
 
-/** A flag for Node in a shebang, or code that teaches `require` to find more. */
+/** Matches what may extend module resolution: a Node flag in a shebang, or code that customizes `require`. */
 const CHANGES_SEARCH = /^#!.* -|\bmodule\.paths\b|\brequire\(["'](node:)?module["']\)/;
 
 const REQUIRE = /^require\(["'](.+?)["']\)/;
@@ -17,7 +19,7 @@ export async function checkRequires(
   modules: readonly CompiledModule[],
   files: readonly string[],
 ): Promise<void> {
-  // A package such as `module-alias` changes the search too.
+  // Skip programs with dependencies, because a package such as `module-alias` can change resolution.
   if (modules.some(({ isDependency }) => isDependency)) return;
   if (files.some((file) => CHANGES_SEARCH.test(readFileSync(file, "utf8")))) return;
   // The loop also visits the modules that it adds.
@@ -47,7 +49,7 @@ async function listTopLevelRequires(code: string): Promise<readonly string[]> {
   return specifiers;
 }
 
-/** Node also finds built-in modules, native addons and global packages. */
+/** Asks Node's resolver, which also finds built-in modules, native addons and global packages. */
 function canResolve(importer: string, specifier: string): boolean {
   try {
     createRequire(importer).resolve(specifier);

@@ -1,6 +1,6 @@
 /**
- * Locates the errors of a JavaScript or TypeScript file in the text that its author wrote. The step of the build that
- * meets an error may have seen rewritten code, so the file is parsed again.
+ * Locates JavaScript and TypeScript errors in the original source. The file is parsed again, because the
+ * failing build step may have seen rewritten code.
  */
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
@@ -31,10 +31,10 @@ export async function createSyntaxError(path: string, cause: unknown, entry = pa
       return new CompileError([{ ...readReportedProblem(error), path }]);
     }
   }
-  // Removing types overlooks some errors, such as a variable that is declared twice.
+  // Parse the result too, because type stripping misses errors such as duplicate declarations.
   const found = await checkJavaScript(script.code);
   const diagnostic = { ...restorePosition(found ?? readReportedProblem(cause), script, text), path };
-  // The parser knows no decorators.
+  // The parser does not support decorators, so an unexpected `@` may be valid.
   const mayBeValid = found === null || found.message.includes("'@'");
   return mayBeValid ? new NewerSyntaxError([diagnostic]) : new CompileError([diagnostic]);
 }
@@ -69,7 +69,7 @@ function readText(path: string): string {
   return readFileSync(path, "utf8").replace(/^\uFEFF/, "");
 }
 
-/** Turns a position in compiled code into one in the author's text. */
+/** Maps a position in compiled code back to the original source. */
 function restorePosition(problem: Problem, { code, map }: Compiled, text: string): Problem {
   const { line, column } = problem;
   if (map !== undefined) {
@@ -85,8 +85,9 @@ function restorePosition(problem: Problem, { code, map }: Compiled, text: string
 }
 
 /**
- * A file may be a module or a script. The reading that gets to a later line is the one that its author meant. On the
- * same line, that as a module has the clearer message, as for a misplaced `await`.
+ * Returns the syntax error, unless the code parses as a module or as a script. The parse that gets further is
+ * taken as the intended one. Ties go to the module, whose messages are clearer, for example for a misplaced
+ * `await`.
  */
 async function checkJavaScript(code: string): Promise<Problem | null> {
   const asModule = await findProblem(code, "module");
@@ -110,7 +111,10 @@ function readMessage(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).replace(POSITION_SUFFIX, "");
 }
 
-/** A parser has the position in `loc`. V8 gives only the line, at the start of the stack. */
+/**
+ * Extracts an error's position. Parsers put it in `loc`; V8 gives only the line, at the start of the stack
+ * trace.
+ */
 function readReportedProblem(error: unknown): Problem {
   const [, stackLine = 1] = /^.*:(\d+)\n/.exec(String(Object(error).stack)) ?? [];
   const { line = stackLine, column = 1 } = Object(Object(error).loc);

@@ -1,4 +1,7 @@
-/** Deno and Bun load more than our build does, so not every error of the build is a mistake of the author. */
+/**
+ * Recognizes build errors that may not be the user's fault, because Deno and Bun accept more than our build
+ * does.
+ */
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { CompileError } from "../../compile-error.ts";
@@ -24,7 +27,10 @@ export function deferToRuntime(error: unknown, { name }: OtherRuntime, directory
   return error;
 }
 
-/** These runtimes download packages, have import maps, and import more kinds of file, some without the extension. */
+/**
+ * Whether Deno or Bun might resolve the import. They download packages, use import maps, and load more file
+ * types, some without an extension.
+ */
 function mayBeLoadable(specifier: string, importer: string): boolean {
   if (!isPath(specifier)) return true;
   const path = resolve(dirname(importer), specifier.replace(/[?#].*/, ""));

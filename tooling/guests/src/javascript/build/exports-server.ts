@@ -1,6 +1,6 @@
 /**
- * Tells a module that exports a server from a plain program. Importing the file would be the simplest test, but a
- * program would then start, and take over the stdin and stdout of `glomers`.
+ * Detects statically whether a module exports a server. Importing it would be simpler, but a plain program
+ * would then start and take over the stdin and stdout of `glomers`.
  */
 import { ImportType } from "es-module-lexer";
 import { resolveSpecifier } from "./resolve.ts";
@@ -25,7 +25,7 @@ export async function exportsServer(path: string): Promise<boolean> {
 
 interface Exports {
   readonly names: readonly string[];
-  /** The specifiers of the modules whose exports are all passed on. */
+  /** Specifiers of modules that are re-exported in full. */
   readonly reexports: readonly string[];
 }
 

@@ -1,4 +1,7 @@
-/** Finds an import that only a `tsconfig.json` resolves. `tsc` leaves it as it is written, and Node reads no such file. */
+/**
+ * Finds imports that resolve only through `tsconfig.json`. They fail in Node, which ignores that file,
+ * because `tsc` does not rewrite them.
+ */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { isInstalled } from "../compile/file-kinds.ts";
@@ -24,7 +27,7 @@ export async function findAliasedImport(
       if (/^(\.|\/|file:)/.test(specifier) || isInstalled(target)) continue;
       const importer = resolve(directory, userPath);
       if (isLeftToManifest(importer, specifier)) continue;
-      // The resolver is slow to load, and most programs import only by paths.
+      // Import the resolver lazily, because it is slow to load and most programs import only by path.
       const { searchWithoutAliases } = await import("./node-resolver.ts");
       if (searchWithoutAliases(importer, specifier) === null) return { file: userPath, specifier };
     }
@@ -33,8 +36,8 @@ export async function findAliasedImport(
 }
 
 /**
- * Whether Node resolves the specifier by a package.json: by the importer's own `imports` or `exports`, or by that of a
- * package of its workspace. Those lead to the output of `tsc`, which need not exist yet.
+ * Whether Node resolves the specifier through a package.json: the importer's `imports` or `exports`, or a
+ * workspace package's manifest. These point to `tsc` output, which may not exist yet.
  */
 function isLeftToManifest(importer: string, specifier: string): boolean {
   const { name, imports, exports } = readManifest(findProgramFolder(importer));

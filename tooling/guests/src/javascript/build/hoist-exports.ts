@@ -1,8 +1,8 @@
 /**
  * Moves a module's imports and exports before its first statement, because ES modules are linked before they run.
  *
- * Its own bindings are exported through getters, so that they are live. Sucrase would assign them instead, and of
- * `export const a = 1, b = 2` only the first.
+ * Local bindings are exported through getters, to keep them live. Sucrase would use assignments, and would
+ * export only `a` from `export const a = 1, b = 2`.
  */
 import {
   type Declaration,
@@ -24,13 +24,15 @@ interface LocalExport {
   readonly bindings: readonly { readonly exported: string; readonly local: string }[];
 }
 
-/** Every statement that stays keeps its line and its column, but for the columns of the first line. */
+/**
+ * Statements that are not hoisted keep their line and column, except that columns shift on the first line.
+ */
 export function hoistExports(code: string): string {
   const imports: string[] = [];
   const getters: string[] = [];
   let body = "";
   function remove(start: number, end: number): void {
-    // The semicolon ends a previous statement that relied on the keyword for that.
+    // Leave a semicolon, in case the previous statement relied on automatic semicolon insertion.
     body += `${code.slice(body.length, start)};${code.slice(start + 1, end).replace(/./g, " ")}`;
   }
   for (const statement of parseModule(code)) {

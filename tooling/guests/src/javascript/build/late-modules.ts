@@ -2,7 +2,8 @@
  * Compiles a module when the program first asks for it. The build scans the source for string literals, so it misses
  * a name that is computed, as in `require(join(__dirname, name))`.
  *
- * `require` cannot wait, so this file imports every compiler up front. Only a program that may need it loads it.
+ * `require` is synchronous, so this file imports every compiler up front. It is loaded only for programs that
+ * may need it.
  */
 import { readFileSync } from "node:fs";
 import { dirname, join, posix, resolve } from "node:path";
@@ -24,8 +25,8 @@ import { isJavaScriptExtension, lexModuleSync, stripShebang } from "./source-fil
 import { buildJsonModule, buildScriptModule } from "./unlinked-module.ts";
 
 /**
- * @param built - the modules of the build, to which a computed name may lead too
- * @param seenFolder - the path at which the program sees its folder
+ * @param built - the modules already built, which a computed specifier may also resolve to
+ * @param seenFolder - the program's folder, as the program sees it
  */
 export async function prepareLateModules(
   built: readonly CompiledModule[],
@@ -34,7 +35,7 @@ export async function prepareLateModules(
 ): Promise<FindLateModule> {
   await init;
   const modulesByFile = new Map(built.map((module) => [resolve(root.folder, module.path), module]));
-  // A handler may ask for its module on every request.
+  // Cache resolutions, because a handler may call `require` on every request.
   const filesByRequest = new Map<string, string | null>();
   return (from, specifier, condition) => {
     const request = JSON.stringify([from.path, specifier, condition]);
@@ -56,7 +57,7 @@ function findFile(
   const given = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
   const candidates = [given];
   if (posix.isAbsolute(given)) {
-    // A path that is derived from `__dirname` is in the folder that the program sees, and not in the real one.
+    // A path derived from `__dirname` points into the simulated folder, so map it to the real one.
     const fromImporter = posix.relative(posix.dirname(toFilename(from, seenFolder)), given);
     candidates.unshift(join(dirname(importer), fromImporter));
   }

@@ -8,8 +8,9 @@ import { pathToFileURL } from "node:url";
 import type { Condition } from "./node-resolver.ts";
 
 /**
- * `import.meta.resolve` takes no importer, and a loader may need it. So the importer travels within the specifier, and
- * this hook unpacks it. The hook's source may be sent to another thread, so it refers to nothing outside itself.
+ * `import.meta.resolve` takes no importer, but loaders may need one. So we encode the importer in the
+ * specifier, and this hook unpacks it. The hook must be self-contained, because its source may be sent to
+ * another thread.
  */
 const unpackImporter: ResolveHook = (specifier, context, resolveNext) => {
   if (!specifier.startsWith("glomers-resolve:")) return resolveNext(specifier, context);
@@ -41,7 +42,7 @@ function resolveImport(importer: string, specifier: string): URL {
 }
 
 function registerHook(): void {
-  // Node has this since 22.15. It starts no thread, and replaces the deprecated `register`.
+  // Prefer `registerHooks` (Node 22.15+), which starts no thread and replaces the deprecated `register`.
   const registerHooks: unknown = Reflect.get(nodeModule, "registerHooks");
   if (typeof registerHooks === "function") {
     registerHooks({ resolve: unpackImporter });

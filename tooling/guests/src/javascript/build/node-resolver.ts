@@ -49,14 +49,15 @@ export function searchSpecifier(
     const file = search(importer, path, condition);
     // A wrapper `src/uuid.ts` that imports "uuid" means the package.
     if (file === null || file === importer || DECLARATIONS.test(file)) continue;
-    // An alias such as `"*": ["node_modules/*"]` would bypass a package's `exports`.
+    // Use aliases into `node_modules` only as a fallback, because `"*": ["node_modules/*"]` would bypass a
+    // package's `exports`.
     if (isPreferred && !isInstalled(file)) return file;
     fallback ??= file;
   }
   return search(importer, specifier, condition) ?? fallback;
 }
 
-/** As `searchSpecifier` for an import, but finds only what is there without a `tsconfig.json`. */
+/** Like `searchSpecifier` for an import, but ignores `tsconfig.json`. */
 export function searchWithoutAliases(importer: string, specifier: string): string | null {
   return search(importer, specifier, "import");
 }

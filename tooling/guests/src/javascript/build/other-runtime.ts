@@ -34,16 +34,19 @@ const TYPE_IMPORT = /^import type .*/gm;
 const COMMENT_OR_STRING =
   /\/\/.*|\/\*[\s\S]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[\s\S]|[^`\\])*`/g;
 
-/** A specifier, or the name in a feature test. Other strings are prose. */
+/**
+ * Strings that matter for detection: specifiers, and runtime names in feature tests. Other quoted strings are
+ * removed.
+ */
 const MEANINGFUL_STRING = /^(`|["'](Deno|Bun|bun|(https?|jsr|npm|bun):.*|(node:)?readline.*)["']$)/;
 
 const READS_AS_NODE = /\bprocess\.stdin\b|\breadline\b/;
 
 /**
- * Returns null for a program for Node. The code counts for more than the project's files.
+ * Returns the program's intended runtime, or null for Node. Evidence in the code outranks project files.
  *
- * @param texts - the author's files of the program
- * @param folders - those that may have the project's files
+ * @param texts - the contents of the user's source files
+ * @param folders - where to look for project files
  */
 export function identifyOtherRuntime(
   texts: readonly string[],

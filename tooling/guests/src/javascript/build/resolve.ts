@@ -26,7 +26,7 @@ export async function resolveSpecifier(
   return url?.protocol === "file:" ? realpathSync(fileURLToPath(url)) : null;
 }
 
-/** As `resolveSpecifier`, but asks none of Node's loaders. */
+/** Like `resolveSpecifier`, but without Node's loaders. */
 export async function searchFile(
   importer: string,
   specifier: string,
@@ -47,14 +47,14 @@ export async function searchFile(
 /** Returns the URL by which Node can import a module, or null if there is none. It need not name a file. */
 export async function resolveUrl(importer: string, specifier: string): Promise<string | null> {
   if (isBuiltin(specifier) || URL.canParse(specifier)) return specifier;
-  // A query asks Node.js for another instance of a file, and is no part of its path.
+  // Preserve a query string, which makes Node load a separate instance of the file.
   const hasQuery = /^\.\.?\/.*\?/.test(specifier);
   const file = await resolveSpecifier(importer, specifier, "import");
   if (file === null) return resolveWithLoaders(importer, specifier, "import")?.href ?? null;
   return (hasQuery ? new URL(specifier, pathToFileURL(importer)) : pathToFileURL(file)).href;
 }
 
-/** A specifier is any string, and may be no valid path. */
+/** Never throws, because a specifier may not be a valid path. */
 export function isFile(path: string): boolean {
   try {
     return statSync(path).isFile();

@@ -6,7 +6,7 @@ import { isTypeScript } from "../compile/file-kinds.ts";
 import type { MappedCode } from "../compile/source-map.ts";
 import { createSyntaxError } from "./compile-errors.ts";
 
-/** Its code is JavaScript without a shebang. */
+/** A lexed file, whose `code` is JavaScript without a shebang. */
 export interface SourceFile extends MappedCode {
   readonly hasEsSyntax: boolean;
   readonly imports: readonly ImportSpecifier[];
@@ -21,7 +21,7 @@ export function isJavaScriptExtension(path: string): boolean {
 export interface ReadOptions {
   /** The program's main file. The default is the file itself. */
   readonly entry?: string;
-  /** Whether to find the sources of a build. Nobody reads the lines of a library. */
+  /** Whether to follow source maps. Unnecessary for libraries, whose lines are not shown. */
   readonly followsMap?: boolean;
   /** Whether the program is for Deno or Bun. Both drop an unused import in spite of `verbatimModuleSyntax`. */
   readonly isForeign?: boolean;
@@ -42,7 +42,7 @@ export function stripShebang(text: string): string {
   return text.replace(/^\uFEFF?(#!.*)?/, "");
 }
 
-/** Each step is loaded only by a file that needs it. */
+/** Compiles TypeScript or follows a source map, importing each tool only when needed. */
 async function toJavaScript(text: string, path: string, options: ReadOptions): Promise<MappedCode> {
   if (isTypeScript(path)) {
     const { compileTypeScript } = await import("../compile/typescript.ts");

@@ -51,7 +51,9 @@ export function listStaticImports({ imports }: SourceFile): readonly string[] {
   return imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
 }
 
-/** A bundle has many lines, and few files. */
+/**
+ * Makes origins relative to the user's directory. Memoized, because a bundle has many lines but few files.
+ */
 function toUserOrigins(
   origins: readonly (Origin | undefined)[],
   directory: string,

@@ -8,7 +8,9 @@ export function isInstalled(path: string): boolean {
   return /(^|[\\/])node_modules[\\/]/.test(path);
 }
 
-/** Whether the file means `a.ts` when it imports `a.js`, even if an earlier run of `tsc` has left that beside it. */
+/**
+ * Whether an import of `a.js` in this file should resolve to `a.ts`, even if `tsc` has left an `a.js` there.
+ */
 export function prefersTypeScript(importer: string): boolean {
   return isTypeScript(importer) && !isInstalled(importer);
 }

@@ -18,25 +18,31 @@ import type { Compiled } from "./tsc.ts";
 const NO_BREAK_AFTER = /^(async|await|break|continue|import|return|throw|using|yield)$/;
 const NO_BREAK_BEFORE = /^(=>|\+\+|--|`|\$\{|meta)$/;
 
-/** A source with longer lines is minified itself, and padding would multiply its size. */
+/** Caps the padding, which would otherwise multiply the size of a minified source. */
 const MAX_INDENTATION = 200;
 
-/** Packages, the builds of other packages, data, and the modules that a bundler makes up. */
+/**
+ * Sources that are not user code: packages, other packages' builds, data files, and bundler-generated
+ * modules.
+ */
 const FOREIGN_SOURCE = /(^|[\\/])(node_modules|dist)[\\/]|(?<!\.[cm]?[jt]sx?)$/;
 
 const MAP_COMMENT = /^\/\/# sourceMappingURL=(?:data:.*?;base64,(.*)|(.*))/gm;
 
 export interface MappedCode {
   readonly code: string;
-  /** By line, from 0, with absolute paths. A compiler's own helpers have none. Absent if no line has moved. */
+  /**
+   * The origin of each line (0-based), with absolute paths. Compiler-generated helpers have none. Absent if
+   * no line moved.
+   */
   readonly origins?: readonly (Origin | undefined)[];
-  /** For a build: the author's files among the origins, as they were when it was made. */
+  /** For build output: the user's original sources, as they were at build time. */
   readonly texts?: ReadonlyMap<string, string>;
 }
 
 interface Source {
   readonly file: string;
-  /** Undefined unless it is the author's. */
+  /** Undefined unless this is user code. */
   readonly lines: readonly string[] | undefined;
 }
 
@@ -45,7 +51,7 @@ interface Mapping {
   readonly source: Source;
   readonly line: number;
   readonly column: number;
-  /** Whether the map has this very token, as opposed to an earlier one on its line. */
+  /** Whether the mapping is for this exact token, rather than an earlier one on its line. */
   readonly isExact: boolean;
   readonly name: string | undefined;
 }
@@ -59,7 +65,7 @@ export function followCompilerMap({ code, map }: Compiled, path: string): Mapped
   return layOut(code, tokens, mappings);
 }
 
-/** Follows the map that the author's build has left, unless that is missing, broken or older than the sources. */
+/** Follows the source map from the user's build, unless it is missing, broken or stale. */
 export function followBuildMap(code: string, path: string): MappedCode {
   const [, inline, name] = [...code.matchAll(MAP_COMMENT)].at(-1) ?? [];
   if (inline === undefined && name === undefined) return { code };
@@ -68,7 +74,7 @@ export function followBuildMap(code: string, path: string): MappedCode {
     const json = inline === undefined ? readFileSync(mapPath) : Buffer.from(inline, "base64");
     return followMap(code, JSON.parse(json.toString()), mapPath) ?? { code };
   } catch {
-    // The build still runs, and a report has its own lines.
+    // Ignore a broken map. The code still runs, and reports quote the built file.
     return { code };
   }
 }
@@ -109,7 +115,10 @@ function splitLines(text: string): readonly string[] {
   return text.split(/\r\n|[\n\r\u2028\u2029]/);
 }
 
-/** `tsc` copies no text into its maps. Once an edit has moved lines, some of them are too short for their mappings. */
+/**
+ * Detects a stale map by a mapping past the end of its source line. `tsc` maps do not embed the sources, so
+ * edits can invalidate them.
+ */
 function isOutsideSource(mapping: Mapping | undefined): boolean {
   if (mapping?.source.lines === undefined) return false;
   return mapping.column > (mapping.source.lines[mapping.line]?.length ?? -1);
@@ -153,7 +162,10 @@ function mapTokens(
   });
 }
 
-/** A line also gets the indentation of its source, so that a stack has about the right columns. */
+/**
+ * Splits the code so that each line has one origin. Copies the source's indentation, so that stack trace
+ * columns are roughly right.
+ */
 function layOut(
   code: string,
   tokens: readonly Token[],
@@ -203,13 +215,19 @@ function mayBreak(code: string, previous: Token | undefined, token: Token): bool
   return !NO_BREAK_AFTER.test(previousText) && !NO_BREAK_BEFORE.test(code.slice(token.start, token.end));
 }
 
-/** The spaces before the end of a template literal are part of its text. */
+/**
+ * Whether only indentation precedes the token. Spaces inside a template literal are content, and do not
+ * count.
+ */
 function startsLine(code: string, token: Token, column: number): boolean {
   if (isTemplateText(token) || /[`$]/.test(code.charAt(token.start))) return false;
   return code.slice(token.start - column, token.start).trim() === "";
 }
 
-/** A bundler renames `message` to `message2`, and CommonJS reaches the import `node` as `maelstrom_1.node`. */
+/**
+ * Maps a generated name to the original, such as a bundler's `message2` to `message`, or CommonJS's
+ * `maelstrom_1.node` to `node`.
+ */
 function findRenaming(code: string, token: Token, mapping: Mapping): Record<string, string> {
   if (token.type !== tokTypes.name || !mapping.isExact) return {};
   const generated = code.slice(token.start, token.end);

@@ -13,12 +13,12 @@ import type { CompilerSettings } from "./tsconfig.ts";
 
 const COMPILER_PATH = fileURLToPath(new URL("./typescript-compiler.cjs", import.meta.url));
 
-/** Enough for some hundred files. Each write lists the whole cache. */
+/** Enough for a few hundred files. Kept small, because each write scans the whole cache. */
 const CACHE_CAPACITY_BYTES = 4 * 2 ** 20;
 
 export interface Compiled {
   readonly code: string;
-  /** A source map in JSON. Without one, every statement is on its line. */
+  /** A source map in JSON. If absent, line numbers are unchanged. */
   readonly map?: string;
 }
 

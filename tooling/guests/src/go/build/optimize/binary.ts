@@ -48,7 +48,10 @@ export class ByteReader {
     return isNext;
   }
 
-  /** Reads an unsigned LEB128 number. It also skips a signed one, and is exact for one from 0 to 2^31. */
+  /**
+   * Reads an unsigned LEB128 number. Also consumes a signed number, but decodes it correctly only from 0 to
+   * 2^31.
+   */
   readNumber(): number {
     let result = 0;
     for (let shift = 0; ; shift += 7) {

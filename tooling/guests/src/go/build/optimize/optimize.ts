@@ -38,7 +38,7 @@ function optimizeCodeSection(section: Uint8Array): Uint8Array {
   return writer.bytes;
 }
 
-/** Leaves a function of an unknown shape as it is, so a new release of Go can only make it slower. */
+/** Leaves unrecognized code unchanged, so a new Go release can cost speed but not correctness. */
 function optimizeFunction(body: Uint8Array): Uint8Array {
   try {
     const goFunction = parseFunction(body);
