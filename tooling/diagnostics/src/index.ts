@@ -1,4 +1,4 @@
-/** The public API. `diagnose` explains a verdict, and the `render…` functions word its findings anew. */
+/** The public API. `diagnose` explains a verdict, and the `render…` functions re-render its findings. */
 
 export { mayNeedPreemption } from "./concurrency/preemption.ts";
 export {

@@ -9,7 +9,7 @@ import type { FindingCase } from "./build-findings.ts";
 export interface CaseDraft extends Omit<FindingCase, "because" | "steps"> {
   /** The cause, in reading order. */
   readonly facts?: readonly Phrase[];
-  /** Only a remedy or rule whose premise the facts prove, and never a question. */
+  /** A fix or rule that follows from the facts. It must not be a question. */
   readonly advice?: Advice | undefined;
   /** The most important step first, because a story has room for only a few. */
   readonly steps: readonly Step[];

@@ -39,9 +39,9 @@ export interface FindingCase {
   readonly details?: readonly Phrase[];
   /** The details that the story shows. The default is all of them. */
   readonly quotes?: readonly Phrase[];
-  /** The lines at which an error was raised, or at which goroutines raced or wait. */
+  /** The source lines where an error was raised, or where goroutines raced or blocked. */
   readonly lines?: readonly SourceLocation[] | undefined;
-  /** The first case gives these two to its finding. */
+  /** The finding takes `traits` and `signature` from its first case. */
   readonly traits?: OwnTraits | undefined;
   readonly signature?: string | undefined;
 }
@@ -86,7 +86,7 @@ export function buildFindings(
   const storyBecause = joinPhrases(because, advice);
 
   const { subject, steps, quotes: stepQuotes } = completeCase(run, kind, first);
-  // A case with a line or with output has said what its node logged, and nothing is said twice.
+  // Add no log lines if the case already cites source lines or output, to avoid repetition.
   const hasOutput = first.lines?.length || ownQuotes.some(({ id }) => id === "detail-output");
   const evidence = hasOutput
     ? ownQuotes
@@ -147,7 +147,7 @@ export function buildFindingsByNode<Anomaly>(
   });
 }
 
-/** A bug in the explanation of one case must not cost the reader the other cases. */
+/** Computes a case, catching errors so that a bug in one explanation does not hide the others. */
 function evaluateCase(source: FindingCase | LazyCase): FindingCase {
   try {
     return typeof source === "function" ? source() : source;

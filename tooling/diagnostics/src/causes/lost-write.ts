@@ -1,4 +1,4 @@
-/** States the fate of a write that a read lacks. evidence/write-fate.ts decides it. */
+/** Describes what happened to a write that a read missed, as classified by evidence/write-fate.ts. */
 
 import {
   type DropReason,
@@ -34,14 +34,14 @@ export interface LostWrite {
   readonly reader: string;
   readonly fate: Fate;
   readonly carriers: Carriers;
-  /** States the fate. */
+  /** The explanation of `fate`. */
   readonly cause: Cause;
 }
 
 /** Returns undefined if the trace does not show where the write was lost. */
 export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostWrite | undefined {
   const { node, request, handlerReplyPosition: end } = reading;
-  // Another node replied, and no forward shows when the read reached it.
+  // Give up if another node replied and no forwarded request shows when the read reached it.
   if (request.dest !== node) return undefined;
   const fate = classifyWrite(run, write, { node, start: Journal.of(run).arrivalPosition(request), end });
   return (
@@ -49,7 +49,7 @@ export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostW
   );
 }
 
-/** If the messages cannot be read, the cause says so. */
+/** Returns the cause of the loss, with a caveat if the message payloads are unreadable. */
 export function explainLoss({ fate, carriers, cause }: LostWrite): Cause {
   const isAboutCarrier = fate.kind === "lost" || fate.kind === "late";
   const isGuess = isAboutCarrier && isUnreadable(carriers);

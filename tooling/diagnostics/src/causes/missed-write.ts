@@ -39,7 +39,7 @@ export function explainMissedWrite(run: Run, missed: MissedWrite): CauseWithFaul
   );
 }
 
-/** A restart cannot lose a value that a node has stored in a service. */
+/** Whether the value may have been stored in a service, where it would survive a restart. */
 function mayBeInService(run: Run, value: Datum, writing: Handling): boolean {
   return listServiceCalls(run).some(
     ({ type, request }) => type !== "read" && request.at >= writing.request.at && mayCarry(request, value),
@@ -60,10 +60,10 @@ function explainFate(
   const flow = ValueFlow.of(run);
   const written = flow.writtenValues.find(value, key);
   if (written === undefined) return undefined;
-  // If the handler's reply had the value, the node that had forwarded the read dropped it.
+  // If the handler's reply contained the value, the write did arrive, and the forwarding node dropped it.
   const handlerReply = reading.forwards.at(-1)?.reply;
   if (handlerReply && flow.mentionedIn(handlerReply).includes(written)) return undefined;
-  // A handler that asked the writer's node did not depend on a copy.
+  // Do not blame replication if the handler queried the writer's node directly.
   const askedAt = Journal.of(run).arrivalPosition(reading.request);
   const asked = listRoundTripPeers(run, reading.node, askedAt, reading.handlerReplyPosition);
   if (asked.includes(writing.node)) return undefined;

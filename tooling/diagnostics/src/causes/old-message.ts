@@ -37,12 +37,13 @@ export function explainOldMessage(run: Run, stale: Operation): Cause | undefined
   const start = journal.arrivalPosition(handling.request);
   const repliedAt = journal.timeAt(end);
   const inputs = journal.deliveriesBetween(node, start, end).filter(({ message }) => isBetweenNodes(message));
-  // Messages that were held back arrive in bursts, so the last input need not be the one that the node waited for.
+  // Consider all inputs just before the reply. Delayed messages arrive in bursts, so the last may not be the
+  // awaited one.
   const lastInputs = inputs.filter(
     (input) => input === inputs.at(-1) || repliedAt - journal.timeAt(input.position) <= REACTION_NS,
   );
   const askedPeers = new Set(journal.sentBetween(node, start, end).map(({ dest }) => dest));
-  // Ordinary gossip is always in flight, and may arrive by chance while a node answers from its own state.
+  // Ignore ordinary gossip, which may arrive by chance while a node answers from its own state.
   const isNotable = (message: SendEvent): boolean =>
     askedPeers.has(senderOf(message)) || findDisturbance(run, message) !== undefined;
   const old = lastInputs.findLast(({ message }) => message.at < request.at && isNotable(message));

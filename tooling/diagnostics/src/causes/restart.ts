@@ -42,7 +42,10 @@ function isTotalOutage(run: Run, crash: Crash): boolean {
   return findNodes(run.messages.values()).length === 1 || listCrashesOfAllOthers(run, crash).length > 0;
 }
 
-/** Empty unless the whole cluster was down at some moment of `crash`. Then no copy in memory has survived. */
+/**
+ * Lists the other nodes' crashes if the whole cluster was down at once during `crash`, losing all in-memory
+ * copies. Otherwise empty.
+ */
 function listCrashesOfAllOthers(run: Run, crash: Crash): readonly Crash[] {
   const crashes = listCrashes(run);
   const nodeCount = findNodes(run.messages.values()).length;

@@ -42,8 +42,8 @@ import { explainStaleServiceRead } from "./service-reads.ts";
 const PRECONDITION_FAILED = 22;
 
 /**
- * Finds the plain write about `key` that lost an update of these operations' handlers. If they guard the key with a
- * cas, it is anybody's write that undid one. Otherwise it is their own write over a value that they had not read.
+ * Finds the plain write to `key` that lost an update by these operations' handlers. If the handlers use cas,
+ * this is any write that undid a cas. Otherwise it is their own write over a value they had not read.
  */
 export function explainLostUpdate(
   run: Run,
@@ -114,7 +114,10 @@ function isSuccessfulCas({ type, isOk }: ServiceCall): boolean {
   return type === "cas" && isOk;
 }
 
-/** A lock is always taken from the same value, and is meant to return to it. */
+/**
+ * Whether the key looks like a lock: every successful cas starts from the same value, so restoring that value
+ * is intended.
+ */
 function isLock(run: Run, { key, from }: ServiceCall): boolean {
   return listServiceCalls(run)
     .filter((call) => call.key === key && isSuccessfulCas(call))
@@ -183,8 +186,8 @@ export function explainOverwrite(update: ServiceCall): Cause | undefined {
 }
 
 /**
- * Traces the value of an overwrite to the peer's message on whose arrival the node stored it. The node's own
- * last read then belongs to another request.
+ * Explains an overwrite whose value came from a peer's message, received just before. The node's own last
+ * read then belongs to another request.
  */
 export function explainRelayedOverwrite(run: Run, update: ServiceCall): Cause | undefined {
   const { node, value, request, previousUpdate: overwritten } = update;
@@ -250,7 +253,10 @@ function hasFailedPrecondition({ type, reply }: ServiceCall): boolean {
   return type === "cas" && bodyField(reply, "code") === PRECONDITION_FAILED;
 }
 
-/** A library may wrap an error under another code, so the text decides if the reply has one. */
+/**
+ * Whether `reply` passes on the original error. Prefers comparing texts, because a library may change the
+ * code when wrapping an error.
+ */
 function repeatsError(reply: SendEvent, original: SendEvent): boolean {
   const text = bodyField(reply, "text");
   const originalText = bodyField(original, "text");

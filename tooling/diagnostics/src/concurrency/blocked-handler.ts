@@ -1,8 +1,8 @@
 /**
  * Explains a request that had no reply when the run ended, by the line at which its handler was waiting.
  *
- * Unlike a deadlock, that is no proof that the handler would never finish. So the finding is a warning, and is
- * left out where a fault of the network may only have delayed the handler.
+ * Unlike a deadlock, this does not prove that the handler would never finish. So the finding is a warning,
+ * and is omitted if a network fault may only have delayed the handler.
  */
 
 import {
@@ -28,10 +28,10 @@ import type { WaitParams } from "../wording/phrases/concurrency.ts";
 import { createThreadStep, describeLockCall, pickUnit } from "./handler-steps.ts";
 import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 
-/** A handler gets as long to recover from a fault as a client waits for it. */
+/** The time allowed for recovering from a fault. It equals the client timeout. */
 const RECOVERY_NS: Nanoseconds = 5e9;
 
-/** The hooks round times to whole nanoseconds. */
+/** A tolerance, because the hooks round times to whole nanoseconds. */
 const ROUNDING_NS: Nanoseconds = 1e3;
 
 const MAX_LISTED_REQUESTS = 5;
@@ -68,12 +68,12 @@ export function explainBlockedHandler(
   if (oldest === undefined) return null;
   const { request, age } = oldest;
   const { holder } = fault;
-  // The fault has the age of the oldest handler at this line, but that one may have replied.
+  // Override the age, which belongs to the oldest handler at this line. That handler may have replied.
   const wait = { ...fault.wait, age };
   // A handler that waits for a mutex is in effect waiting for the same thing as the mutex's holder.
   const rootWait = holder === null ? wait : holder.wait;
   const rpc = rootWait === null ? null : findOpenRpc(run, node, end, rootWait);
-  // The end of a fault cannot bring back the lost message of an RPC, but it may end any other wait.
+  // Stay silent during recovery, when the wait may still end, unless the awaited RPC was lost.
   const isRpcLost = rpc?.lost !== undefined;
   if (!isRpcLost && isRecovering(run, node, end)) return null;
 
@@ -112,7 +112,7 @@ export function explainBlockedHandler(
     facts,
     advice: holder?.wait ? phrase("advice-unlock-before-waiting") : undefined,
     steps: listWitnessSteps(run, { messages, events, symptom }),
-    // With no known holder, the listing has only this handler.
+    // If the holder is unknown, the code listing covers only this handler.
     details: quoteLines(lines, holder === null ? 1 : lines.length),
     lines,
     at: request.at,
@@ -121,7 +121,10 @@ export function explainBlockedHandler(
   });
 }
 
-/** The hooks do not know which handlers have replied. One that has may wait forever by design. */
+/**
+ * Lists the blocked handlers' unanswered requests. The hooks also report handlers that have replied, which
+ * may wait forever by design.
+ */
 export function listStuckRequests(
   run: Run,
   { handlers, wait, queued = [] }: BlockedHandler,
@@ -159,7 +162,10 @@ function listAwaitedCalls(run: Run, node: string, end: Nanoseconds, wait: Thread
     .filter((request) => isFromWaitLine(request) && journal.isRequest(request));
 }
 
-/** If the node read the request late, no call directly follows its arrival, and only the waiting line identifies one. */
+/**
+ * Lists the handler's RPCs. If the node read the request late, no RPC directly follows its arrival, so also
+ * match by the blocked line.
+ */
 function listOwnCalls(
   run: Run,
   request: SendEvent,

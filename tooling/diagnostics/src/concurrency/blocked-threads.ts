@@ -5,12 +5,13 @@ import { describeWaiters, listStuckRequests, listWaits } from "./blocked-handler
 
 const BUSY_WAITS: readonly ThreadWait["on"][] = ["send", "mutex", "call"];
 
-/** Returns the cause as it is if the hooks reported no such wait in the node. */
+/** Adds the node's most relevant blocked line to the cause, if the hooks reported any. */
 export function addBlockedThreads(run: Run, node: string, cause: Cause): Cause {
   const waits = listWaits(run, node).filter(({ wait }) => wait.on !== "sleep");
-  // The goroutines come in the order of their start, and handlers pile up behind a worker that is stuck.
-  // A handler that has replied may also wait for work, so those waits come last.
-  // In Python, a background loop has the message of the handler that has started it, so they are left out.
+  // Take the first match: goroutines are listed in start order, and handlers pile up behind a stuck worker.
+  // Other kinds of wait rank lower, because a handler that has replied may just be idle. In Python they count
+  // only with an unanswered request, because a background loop inherits the message of the handler that
+  // started it.
   const first =
     waits.find(({ wait }) => BUSY_WAITS.includes(wait.on)) ??
     waits.find((fault) => fault.wait.unit === undefined || listStuckRequests(run, fault).length > 0);

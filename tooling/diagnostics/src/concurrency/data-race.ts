@@ -15,7 +15,7 @@ import { createThreadStep, listHandledMessages } from "./handler-steps.ts";
 import { listPreemptions, type NodePreemption } from "./interleaving.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 
-/** At least one of a race's accesses is a write. */
+/** Returns the race's first write access. There is always one. */
 export function findWrite({ first, second }: DataRace): MemoryAccess {
   return first.kind === "write" ? first : second;
 }
@@ -50,7 +50,10 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
   });
 }
 
-/** Falls back to `during`, because the trace lacks a preemption that was still going on when the node ended. */
+/**
+ * Finds the preemption in progress at `during`, or else an empty interval. The trace omits preemptions that
+ * were unfinished when the node ended.
+ */
 function findPause(run: Run, node: string, during: Nanoseconds): Pick<NodePreemption, "start" | "end"> {
   const pause = listPreemptions(run).findLast(
     (preemption) => preemption.node === node && preemption.start <= during && during <= preemption.end,
@@ -69,7 +72,7 @@ function adviseOnRace(race: DataRace): readonly Phrase[] {
   }
   const writesUnderReadLock = accesses.some(({ holdsReadLock }) => holdsReadLock);
   const isReadByLibrary = accesses.some(({ reader }) => reader !== undefined);
-  // Under a read lock, a copy would race with the write just as much.
+  // Do not advise copying if the writer holds only a read lock, because the copy would race too.
   if (isReadByLibrary && !writesUnderReadLock) return [phrase("advice-copy-under-lock")];
 
   const advice: Phrase[] = [phrase("advice-lock-both-lines")];
@@ -78,7 +81,7 @@ function adviseOnRace(race: DataRace): readonly Phrase[] {
   return advice;
 }
 
-/** The only plain variables that the head of a `for` statement writes are those of the loop. */
+/** Whether the race is on a loop variable: a plain variable written in a `for` header. */
 function isOnLoopVariable(race: DataRace): boolean {
   const { source, expression } = findWrite(race);
   const isInLoopHead = /^for\b/.test(source.text);

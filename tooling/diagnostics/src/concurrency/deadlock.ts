@@ -34,14 +34,14 @@ export function explainDeadlock(run: Run, node: string, at: Nanoseconds, deadloc
     ...describeDeadlock(node, deadlock),
     steps: listWitnessSteps(run, { events, messages }),
     ...citeLines(oldestFirst.map(({ source }) => source)),
-    // Triage takes the node's timeouts from this time on for consequences of the deadlock.
+    // Triage treats the node's timeouts after this time as consequences of the deadlock.
     at: Math.max(0, start),
     node,
     messages: [...messages.map(({ id }) => id), ...listUnansweredRequests(run, node, start)],
   });
 }
 
-/** Returns the ids of the first few requests of clients that the node has left without a reply. */
+/** Returns the ids of the first few client requests that the node never answered. */
 function listUnansweredRequests(run: Run, node: string, since: Nanoseconds): readonly number[] {
   return clientRequests(run)
     .filter((request) => request.node === node && request.at >= since && request.reply === undefined)

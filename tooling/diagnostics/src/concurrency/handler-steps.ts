@@ -6,7 +6,7 @@ import type { Phrase } from "../wording/phrase.ts";
 import type { LockParams, UnitParams } from "../wording/phrases/concurrency.ts";
 import { formatExpression, formatLine } from "./source-lines.ts";
 
-/** Where a thread stands. A `LockCall`, a `MemoryAccess` and a `ThreadWait` all have this shape. */
+/** A thread's position in the code. `LockCall`, `MemoryAccess` and `ThreadWait` all have this shape. */
 interface Position {
   readonly source: SourceLocation;
   readonly goroutine?: number;
@@ -15,7 +15,7 @@ interface Position {
   readonly resumesAt?: Nanoseconds;
 }
 
-/** No message shows what a thread does, so the step is drawn like a silence. */
+/** Creates a step for a thread's action. It uses the `silence` role, because there is no message to draw. */
 export function createThreadStep(
   node: string,
   time: Nanoseconds,
@@ -35,7 +35,7 @@ export function createThreadStep(
   return { role: "silence", phrase, at, node, visit };
 }
 
-/** Returns the messages that threads were handling, of those that handle one. */
+/** Returns the messages, if any, that the threads were handling. */
 export function listHandledMessages(run: Run, positions: readonly Position[]): readonly SendEvent[] {
   return positions.flatMap(({ message }) =>
     typeof message === "number" ? (run.messages.get(message) ?? []) : [],

@@ -29,7 +29,7 @@ export interface Interleaving {
   readonly isHandlerShown: boolean;
   /** Whether the story shows the message of an overtaker. */
   readonly isOvertakerShown: boolean;
-  /** The first such message that may have changed the node's state. */
+  /** The first overtaker's message in the story that may have changed the node's state. */
   readonly overtakingUpdate: SendEvent | undefined;
 }
 
@@ -41,11 +41,11 @@ const RELEVANCE_TESTS: readonly ((interleaving: Interleaving) => boolean)[] = [
   // The anomaly is between the two handlers, and one of them was between two critical sections.
   (interleaving) => isInGap(interleaving) && showsBothHandlers(interleaving),
   showsBothHandlers,
-  // An update in the story fell into a likely check-then-act, perhaps that of a background goroutine.
+  // An update in the story ran during a likely check-then-act, perhaps in a background goroutine.
   isUpdateInForwardGap,
   // A handler was between two critical sections, and the story shows only one side.
   (interleaving) => isInGap(interleaving) && isHandler(interleaving) && showsEitherHandler(interleaving),
-  // An update in the story fell between two iterations of a background loop.
+  // An update in the story ran between two iterations of a background loop.
   (interleaving) => isInGap(interleaving) && interleaving.overtakingUpdate !== undefined,
 ];
 
@@ -69,7 +69,7 @@ export function findInterleaving(run: Run, story: Story): Interleaving | undefin
     const interleaving = interleavings.find(isRelevant);
     if (interleaving !== undefined) return interleaving;
   }
-  // Where gaps are unknown, nothing speaks for one of several preemptions into which an update has fallen.
+  // If lock gaps are unknown, the candidates cannot be ranked, so accept only a unique one.
   const candidates = interleavings.filter((each) => each.preemption.mayBeInGap && each.overtakingUpdate);
   return candidates.length === 1 ? candidates[0] : undefined;
 }
@@ -78,7 +78,7 @@ function collectShownMessages(run: Run, { steps }: Story): ReadonlySet<number> {
   const messages = new Set<number>();
   for (const { message, operation } of steps) {
     if (message !== undefined) messages.add(message);
-    // A story may show only the reply of an operation, but a handler is known by the request.
+    // Add the request too, because it identifies the handler and the story may show only the reply.
     const request = operation === undefined ? undefined : run.operationEvents.get(operation)?.request;
     if (request !== undefined) messages.add(request);
   }
@@ -124,7 +124,7 @@ function isInGap({ preemption }: Interleaving): boolean {
  */
 export function isUpdateInForwardGap({ preemption: { gap }, overtakingUpdate }: Interleaving): boolean {
   if (gap === null || overtakingUpdate === undefined) return false;
-  // Helpers can be declared in any order, so the order of their calls counts.
+  // Compare call sites, because helpers can be declared in any order.
   const from = gap.unlockCaller ?? gap.unlock;
   const to = gap.lockCaller ?? gap.lock;
   if (from.file !== to.file) return false;

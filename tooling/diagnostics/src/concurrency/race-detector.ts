@@ -16,7 +16,7 @@ import type { LoggedAccess } from "../wording/phrases/concurrency.ts";
 
 const REPORT_START = "WARNING: DATA RACE";
 
-/** The stacks of the two accesses end with a rule, or where those that started the goroutines begin. */
+/** Matches the end of the two access stacks: a separator line, or the first goroutine creation stack. */
 const REPORT_END = /^(={18}$|Goroutine \d+ )/;
 
 /** Such as `Previous write at 0x00c000124018 by goroutine 7:`. */
@@ -26,7 +26,7 @@ const ACCESS_HEADER = /^(?:previous )?(?:atomic )?(read|write) at 0x[\da-f]+ by 
 const FRAME_LOCATION = /^ {6}(?<location>.*?(?<fileAndLine>[^/]+\.(?:go|s):\d+))(?: \+0x[\da-f]+)?$/;
 
 interface Frame {
-  /** Whether it is in the author's code, and not in a dependency or the standard library. */
+  /** Whether the frame is in user code, rather than a dependency or the standard library. */
   readonly isOwn: boolean;
   /** `/src/node/main.go:41`. Two packages may have files of the same name, so only this identifies a line. */
   readonly location: string;
@@ -98,7 +98,7 @@ function addLine({ stacks }: RaceReport, line: string, previousLine: string): vo
   stacks.at(-1)?.frames.push({ isOwn, location, line: fileAndLine, text: [previousLine, line] });
 }
 
-/** Prefers the author's innermost frame. A goroutine that a library has started may have none. */
+/** Prefers the innermost frame in user code. A goroutine started by a library may have none. */
 function selectFrame({ frames }: AccessStack): Frame | undefined {
   return frames.find(({ isOwn }) => isOwn) ?? frames[0];
 }

@@ -13,7 +13,10 @@ export function formatLine({ file, line }: SourceLocation): string {
   return `${file}:${line}`;
 }
 
-/** Shortens an expression such as `s.logs[prefix + key + suffix]` for a sentence. The quoted line has it all. */
+/**
+ * Shortens an expression such as `s.logs[prefix + key + suffix]` for a sentence. The quoted line shows it in
+ * full.
+ */
 export function formatExpression(expression: string): string {
   return firstWords(expression, MAX_EXPRESSION_WORDS);
 }
@@ -30,7 +33,7 @@ export function quoteLines(
   });
 }
 
-/** The fields of a case that happens at these lines. */
+/** Returns the case fields that cite and quote these lines. */
 export function citeLines(lines: readonly SourceLine[]): Pick<FindingCase, "details" | "lines"> {
   return { details: quoteLines(lines), lines };
 }

@@ -19,7 +19,7 @@ interface Read {
 }
 
 /**
- * Compares each read with the last that its node had answered before it began.
+ * Compares each read with the last read that the same node answered before it began.
  *
  * @param reads in the order of their completions
  * @param describeLoss returns undefined unless the later read shows less than the earlier

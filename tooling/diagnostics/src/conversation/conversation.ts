@@ -1,5 +1,5 @@
 /**
- * The conversation of a run: what became of the messages of each type, on each kind of route.
+ * Counts the outcomes of a run's messages, by message type and route.
  *
  *     type     route           sent    lost   answered   errors
  *     gossip   node → node     15,862  0      0          0
@@ -36,26 +36,26 @@ export interface ConversationRow {
   readonly from: string;
   readonly to: string;
   readonly sent: number;
-  /** The messages of which no copy arrived, because a fault dropped it. */
+  /** The messages that never arrived because a fault dropped them. */
   readonly lost: number;
   /** The other messages that never arrived, in a Maelstrom run with partitions. They were dropped or still queued. */
   readonly possiblyLost?: number;
   /** The messages that the network delivered twice. */
   readonly repeated: number;
   /**
-   * The messages that arrived and asked for a reply, unless their receiver had exited. Zero if the nodes
-   * may acknowledge them in a way of their own, which the model cannot match.
+   * The delivered requests, except those whose receiver had exited. Zero if the nodes may use custom
+   * acknowledgements, which the model cannot match.
    */
   readonly awaited: number;
   /** The messages to which a reply other than an error was sent, whether or not that arrived. */
   readonly answered: number;
-  /** The requests that got no reply, although their receiver had the time. */
+  /** The requests that got no reply, although the receiver had time to send one. */
   readonly ignored: number;
   /** The number of error replies for each `code`, as JSON. */
   readonly refused: ReadonlyMap<string, number>;
 }
 
-/** A fate that every message of a row had, or none. */
+/** An outcome shared by all messages in a row. */
 export type Regularity = "always-lost" | "always-repeated" | "always-refused" | "never-answered";
 
 type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[field] } & {
@@ -70,7 +70,7 @@ export const countConversation: (run: Run) => readonly ConversationRow[] = perRu
   countMessages(run, run.messages.values()),
 );
 
-/** Leaves out the rows of clients, and the cost of counting them. */
+/** Like `countConversation`, but skips client messages, which is faster. */
 export function countServerConversation(run: Run): readonly ConversationRow[] {
   const messages = [...run.messages.values()].filter((message) => !involvesClient(message));
   return countMessages(run, messages);
@@ -124,7 +124,10 @@ function countMessages(run: Run, messages: Iterable<SendEvent>): readonly Conver
   return [...rows.values()];
 }
 
-/** That every request is answered, and that none is lost, goes without saying. */
+/**
+ * Lists the notable outcomes that all of a row's messages share. "Always answered" and "never lost" are
+ * normal, so they are omitted.
+ */
 export function listRegularities(row: ConversationRow): readonly Regularity[] {
   const { sent, lost, repeated, awaited, answered } = row;
   const regularities: Regularity[] = [];
@@ -137,8 +140,8 @@ export function listRegularities(row: ConversationRow): readonly Regularity[] {
 }
 
 /**
- * Returns the types of request between nodes that are answered, refused or ignored, but not all alike. A service's
- * refusals are ordinary results, and the history has the outcomes of clients' requests.
+ * Returns the node-to-node request types with mixed outcomes (answered, refused, ignored). Skips services,
+ * whose errors are ordinary results, and clients, whose outcomes are in the history.
  */
 export const listMixedRows: (run: Run) => readonly ConversationRow[] = perRun((run) =>
   countConversation(run).filter(({ from, to, answered, refused, ignored }) => {
@@ -173,7 +176,7 @@ function nameParty(address: string): string {
   return isService(address) ? address : classifyAddress(address);
 }
 
-/** A reply counts whether or not it arrived. One that came after its client had left has no message. */
+/** Counts a reply, whether or not it arrived. `reply` is undefined if the client had already left. */
 function countReply(row: Counts, { kind, reply }: CallOutcome): void {
   if (kind === "unanswered" || kind === "unmatched") return;
   if (reply === undefined || typeOf(reply) !== "error") {

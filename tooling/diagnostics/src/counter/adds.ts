@@ -40,7 +40,7 @@ export const listAdds: (run: Run) => readonly Add[] = perRun((run) => {
   return adds.sort((a, b) => a.arrival - b.arrival);
 });
 
-/** If the trace does not link the reply to the operation, the time of the completion stands in for it. */
+/** Falls back to the completion time if the trace links no reply to the operation. */
 function findReplyPosition(run: Run, completion: Operation): TracePosition {
   const journal = Journal.of(run);
   const { reply } = exchangeOf(run, completion.index);
@@ -63,7 +63,10 @@ export function boundPartialSums(run: Run): { readonly min: number; readonly max
   return { min, max };
 }
 
-/** Whether leaving out adds can lead to a total. If not, no lost message, stale read or kill is its cause. */
+/**
+ * Whether missing adds could produce this total. If not, it was not caused by a lost message, stale read or
+ * kill.
+ */
 export function mayBePartialSum(run: Run, total: number | bigint): boolean {
   const { min, max } = boundPartialSums(run);
   return min <= total && total <= max;

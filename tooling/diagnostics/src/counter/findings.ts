@@ -42,7 +42,7 @@ import { warnOfCounter } from "./warnings.ts";
 /** Adds of unknown outcome widen the acceptable range, so a finding links to the first few of them. */
 const MAX_INDETERMINATE_ADDS = 8;
 
-/** A faulty node may return any value, and a headline has to fit. */
+/** Limits the headline's length, because a faulty node may return any value. */
 const MAX_TOTAL_CHARS = 24;
 
 export function explainCounter(run: Run, analysis: CounterAnalysis): readonly Finding[] {
@@ -123,8 +123,8 @@ function describeWrongRead(operation: Operation): WitnessOperation {
 }
 
 /**
- * A total rests on all adds, and a story has room for one. That is the last which was acknowledged although its
- * handler's last message to the reader or to a service was lost or refused.
+ * Picks the one add that the story shows: the last that was acknowledged even though its handler's last
+ * message to the reader or a service was lost or refused.
  */
 function findFailedAdd(run: Run, read: Operation): readonly WitnessOperation[] {
   const reader = run.operationEvents.get(read.index)?.node;
@@ -146,7 +146,7 @@ function findCause(run: Run, { read: operation, sums }: JudgedRead): Cause | und
   return explainLostDeltas(run, read) ?? explainStoredCounter(run, read, isAcceptable);
 }
 
-/** Lets the reader check a total by hand. */
+/** Lists each node's acknowledged adds, so that the user can check the total by hand. */
 function describeAcknowledgedAdds(run: Run): readonly Quote[] {
   const sums = [];
   for (const node of listCounterNodes(run)) {

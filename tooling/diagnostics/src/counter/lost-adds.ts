@@ -30,7 +30,7 @@ interface SentDelta {
   readonly delta: number;
 }
 
-/** Returns undefined unless the deltas that were lost on their way to the reader are all that it lacks. */
+/** Blames the deltas lost on the way to the reader, if they sum to exactly the shortfall. */
 export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined {
   const shortfall = measureShortfall(run, read);
   for (const field of listPeerFields(run)) {
@@ -50,7 +50,7 @@ export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined 
   return undefined;
 }
 
-/** Lists the numbers in a field, from those senders for which they add up to their own adds. */
+/** Lists the numbers sent in a field, keeping only senders whose numbers sum to their own adds. */
 function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly SentDelta[] {
   const sent: SentDelta[] = [];
   for (const message of listPeerMessages(run)) {
@@ -75,7 +75,7 @@ export function explainUnreachedAdd(run: Run, read: WrongRead): Cause | undefine
   return undefined;
 }
 
-/** An add that was not acknowledged need not count, so its absence explains nothing. */
+/** Finds the node's last acknowledged nonzero add. Unacknowledged adds are allowed to be missing. */
 function findLastAdd(run: Run, node: string, before: TracePosition): Add | undefined {
   return listAddsAt(run, node).findLast(
     (add) => add.arrival < before && add.delta !== 0 && isAcknowledged(add),

@@ -27,7 +27,8 @@ export function explainLostUpdate(run: Run): Cause | undefined {
   const lastUpdates = [...new Map(updates.map((update) => [nameEntry(update), update])).values()];
   const lowering = hasDecrements(listAdds(run)) ? [] : overOtherNode.filter(lowersNumber);
   const lasting = listLastingWrites(run, lowering, updates, lastUpdates);
-  // A write whose number can be traced to a message says more than one that can only be compared with a read.
+  // Prefer a write whose number can be traced to a message, which is more informative than a comparison with
+  // a read.
   const harmful =
     lasting.find((write) => explainRelayedOverwrite(run, write) !== undefined) ??
     lasting[0] ??
@@ -44,8 +45,8 @@ export function explainLostUpdate(run: Run): Cause | undefined {
 }
 
 /**
- * Lists the writes whose number lasted: an add was put on top of it, or it stayed to the end. Any other
- * may have done no harm, because a node that had read the overwritten number can go on from that.
+ * Lists the writes with a lasting effect: a later add built on the number, or it remained until the end.
+ * Other writes may be harmless, because a node may continue from the overwritten number.
  */
 function listLastingWrites(
   run: Run,
@@ -53,7 +54,7 @@ function listLastingWrites(
   updates: readonly ServiceCall[],
   lastUpdates: readonly ServiceCall[],
 ): readonly ServiceCall[] {
-  // Several nodes may store the same number, so each update is mapped to the first of those.
+  // Several nodes may store the same number, so map each update to the first that stored it.
   const origins = new Map<ServiceCall | undefined, ServiceCall>();
   for (const update of updates) {
     const earlier = changesNumber(update) ? undefined : origins.get(update.previousUpdate);
@@ -74,20 +75,22 @@ function changesRead(update: ServiceCall): boolean {
   return getStoredNumber(update) !== getStoredNumber(update.lastRead);
 }
 
-/** A node that was restarted between its two writes did not race with itself. */
+/** Explains a node overwriting its own update. Mentions any restart in between, which rules out a race. */
 function explainOwnOverwrite(run: Run, write: ServiceCall): Cause | undefined {
   const overwrite = explainOverwrite(write);
   const restart = explainRestart(run, write.node, write.previousUpdate?.request.at ?? 0, write.request.at);
   return overwrite && restart ? joinCauses(overwrite, restart) : overwrite;
 }
 
-/** Whether a plain write replaced another number than the one that its node had read last. */
+/** Whether a plain write replaced a number different from the one that the node last read. */
 function isUninformedWrite({ type, previousUpdate, lastRead }: ServiceCall): boolean {
   if (type !== "write" || previousUpdate === undefined) return false;
   return getStoredNumber(previousUpdate) !== getStoredNumber(lastRead);
 }
 
-/** A write of the number that is there already loses nothing, unless it was meant to store an add. */
+/**
+ * Whether the write changes the stored number. If not, it loses nothing, unless it was meant to store an add.
+ */
 function changesNumber(write: ServiceCall): boolean {
   return getStoredNumber(write) !== getStoredNumber(write.previousUpdate);
 }
@@ -100,7 +103,7 @@ function explainOvertakenWrite(
   for (const last of lastUpdates) {
     if (last.type !== "write") continue;
     const newer = updates.findLast((update) => wasMeantToReplace(update, last));
-    // Other updates may have come between the two, but the newest one is the one whose loss shows.
+    // Cite the newest update even if others came in between, because its loss is the visible one.
     if (newer !== undefined) return explainOverwrite({ ...last, previousUpdate: newer });
   }
   return undefined;
@@ -112,7 +115,10 @@ function wasMeantToReplace(update: ServiceCall, older: ServiceCall): boolean {
   return isSameTarget && update.value !== older.value && update.request.id > older.request.id;
 }
 
-/** A node may keep its sum in memory, and never read it. So replacing its own number is normally harmless. */
+/**
+ * Whether the write loses the node's own earlier update. Overwriting is normally harmless, because a node may
+ * keep its sum in memory and never read it.
+ */
 function losesOwnUpdate(run: Run, write: ServiceCall): boolean {
   const wasOvertaken = (write.previousUpdate?.request.id ?? 0) > write.request.id;
   if (wasOvertaken) return false;
@@ -137,7 +143,7 @@ function addsToLastRead(run: Run, write: ServiceCall): boolean {
   return openAdds.some(({ delta }) => getStoredNumber(lastRead) + delta === getStoredNumber(write));
 }
 
-/** If no add is negative, a stored number can fall only because a part of it was lost. */
+/** Whether the update lowers the number although no add is negative, which proves a loss. */
 function lowersGrowingSum(run: Run, update: ServiceCall): boolean {
   return lowersNumber(update) && !hasDecrements(listAdds(run));
 }

@@ -25,7 +25,7 @@ export function isCounterInService(run: Run): boolean {
   return listServiceCalls(run).length > 0 && ![...run.messages.values()].some(isBetweenNodes);
 }
 
-/** @param isAcceptable whether the adds can make a total */
+/** @param isAcceptable whether the adds can sum to a given total */
 export function explainStoredCounter(
   run: Run,
   read: WrongRead,
@@ -35,7 +35,7 @@ export function explainStoredCounter(
   const storesPlainNumbers = listCounterUpdates(run).length > 0;
   if (storesPlainNumbers && !isAcceptable(sumStoredNumbers(run))) return explainWrongUpdates(run, read);
 
-  // Old data can only lack adds.
+  // Stale data explains only a total with missing adds.
   if (!mayBePartialSum(run, read.total)) return undefined;
   return (
     explainStaleInput(run, read.operation) ??

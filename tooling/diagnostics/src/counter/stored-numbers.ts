@@ -8,7 +8,7 @@ export function getStoredNumber(call: ServiceCall | undefined): number {
   return Number(call?.value ?? 0);
 }
 
-/** Nodes send a cas from a value to the same value to validate a read. It stores nothing. */
+/** Whether the cas leaves the value unchanged. Nodes use this to validate a read. */
 export function isNoOpCas({ type, from, value }: ServiceCall): boolean {
   return type === "cas" && isSameDatum(from, value);
 }

@@ -68,7 +68,7 @@ function computeBalance(run: Run, node: string): Balance | undefined {
   return { node, service, changes, addedSum, storedSum, shortfall: addedSum - storedSum };
 }
 
-/** Whether nodes may leave their adds to others. A node's two sums then need not agree. */
+/** Whether nodes may forward adds for others to store, in which case a node's two sums need not agree. */
 function mayPassAddsOn(run: Run, balances: readonly Balance[]): boolean {
   if (listPeerMessages(run).length === 0) return false;
   const realUpdates = listCounterUpdates(run).filter((update) => !isNoOpCas(update));
@@ -96,8 +96,8 @@ function explainImbalance(run: Run, balance: Balance): Cause {
 }
 
 /**
- * Returns the first add during which its node stored another amount, and the update that did so. An update belongs to an
- * add only if its node had no other add in progress, and applied no other update meanwhile.
+ * Returns the first add for which the node stored a different amount, and that update. An update is
+ * attributed to an add only if no other add or update overlapped it on that node.
  */
 function citeMisstoredAdd(run: Run, { node, changes }: Balance): readonly SendEvent[] {
   const journal = Journal.of(run);
@@ -127,7 +127,10 @@ function listChanges(run: Run, node: string): readonly Change[] {
   return changes.sort((a, b) => a.call.request.id - b.call.request.id);
 }
 
-/** A cas that creates its key ignores `from`. A node that only wants to create it sends a fraction, which no total equals. */
+/**
+ * Returns the number that an update replaces, or 0 for a cas that creates its key and so ignores `from`. A
+ * create-only cas uses a fractional `from`, which matches no total.
+ */
 function findReplacedNumber(call: ServiceCall): number {
   if (call.type !== "cas") return getStoredNumber(call.previousUpdate);
   const mayCreate = bodyField(call.request, "create_if_not_exists") === true;

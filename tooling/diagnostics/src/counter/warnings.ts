@@ -18,7 +18,7 @@ export function warnOfCounter(run: Run, analysis: CounterAnalysis): readonly Fin
   ];
 }
 
-/** The checker gives up if adds of unknown outcome allow too many totals. */
+/** Warns that the checker gave up, because indeterminate adds allow too many totals. */
 function warnOfUndecided(run: Run, { indeterminate }: CounterAnalysis): readonly Finding[] {
   const undecided = {
     headline: phrase("last-reads-undecided"),
@@ -34,7 +34,10 @@ function warnOfUncheckedNodes(run: Run, { finalCalls, isChecked }: CounterAnalys
   return buildFindings(run, "no-final-read", "warning", [{ headline: phrase("no-final-read") }]);
 }
 
-/** Adds of unknown outcome make several totals acceptable, but the nodes should still agree on one. */
+/**
+ * Warns if the final reads differ. Indeterminate adds allow several totals, but the nodes should agree on
+ * one.
+ */
 function warnOfDisagreement(run: Run, { finalReads }: CounterAnalysis): readonly Finding[] {
   const [first, ...others] = finalReads.map(({ read }) => read);
   const other = others.find(({ value }) => value !== first?.value);
@@ -51,7 +54,10 @@ function warnOfDisagreement(run: Run, { finalReads }: CounterAnalysis): readonly
   ]);
 }
 
-/** A total may rightly fall after a decrement. After an impossible total, it falls back to a right one. */
+/**
+ * Warns if a node's total decreases. Skipped if decrements, or recovery from an impossible total, could
+ * explain that.
+ */
 function warnOfFallingTotals(run: Run, { reads, impossible }: CounterAnalysis): readonly Finding[] {
   const hasDecrements = boundPartialSums(run).min < 0;
   if (hasDecrements || impossible.length > 0) return [];

@@ -4,13 +4,13 @@ import type { Operation, Run } from "@gossip-glomers/history";
 import type { Reading } from "../causes/lost-write.ts";
 import { isAcknowledged, listAdds, sumDeltas } from "./adds.ts";
 
-/** A final read that returned a total which the adds cannot make. */
+/** A final read whose total the adds cannot produce. */
 export interface WrongRead extends Reading {
   readonly operation: Operation;
   readonly total: number;
 }
 
-/** How much the total lacks of the acknowledged adds. Negative if the total is too high. */
+/** Returns the sum of acknowledged adds minus the total. Negative if the total is too high. */
 export function measureShortfall(run: Run, { total }: WrongRead): number {
   return sumDeltas(listAdds(run).filter(isAcknowledged)) - total;
 }

@@ -1,6 +1,6 @@
 /**
- * A first question: did the node crash? The host records that a process exited. This file adds three things
- * from its last output and its messages:
+ * Explains a node's crash. The host records only that the process exited. This module adds three things from
+ * the node's last output and messages:
  *
  *     n0 crashed: "panic: assignment to entry in nil map".     the error (logs/stack-trace.ts)
  *     The error arose at main.go:38.                           where it was raised
@@ -43,21 +43,21 @@ import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-mes
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
 
-/** Stdout holds messages, which seldom say why a node exited. */
+/** Few lines, because stdout contains protocol messages, which seldom explain an exit. */
 const MAX_STDOUT_LINES = 3;
 
 /** If stderr has no error that can be parsed, its last lines are the best evidence. */
 const MAX_QUOTED_STDERR_LINES = 5;
 
-// A headline must fit a line or two. The one with a last line also names the exit status, so it has less
-// room.
+// A headline must fit in two lines. The variant that quotes the last line also names the exit status, so it
+// has less room.
 const MAX_ERROR_WORDS = 11;
 const MAX_LAST_LINE_WORDS = 9;
 
 /** A runtime prints its stack trace within this time before the process exits. */
 const CRASH_OUTPUT_NS: Nanoseconds = 1e9;
 
-/** How libraries for Maelstrom, and most dispatchers that people write, reject a message. */
+/** Matches how Maelstrom libraries and most hand-written dispatchers reject a message. */
 const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|request)( type)?\b/i;
 
 /** An exit, with the error and the message that the node's last output names. */
@@ -99,7 +99,7 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const { facts, lines } = describeFrame(node, error);
   const messages = call === undefined ? listFatalExchange(run, fatal) : [call, ...listReply(run, call, at)];
   const circumstances = call === undefined ? describeInput(run, node, evidence) : [describeCall(call, frame)];
-  // The latest visit of the frame's line may be that of a later handler than the one that made the call.
+  // Record no visit for a failed call, because a later handler may have run the frame's line since.
   const visit = frame !== null && call === undefined && { file: frame.file, line: frame.line, node, by: at };
   const exitStep: Step = {
     role: "killed",
@@ -138,7 +138,7 @@ function findFailedCall(
 }
 
 export function describeCall(call: SendEvent, frame: SourceLocation | null): Phrase {
-  // The sentence before has named the frame.
+  // Omit the line if the previous sentence already named it.
   const source = call.source?.line === frame?.line ? undefined : call.source;
   return phrase("call-error-uncaught", { type: typeOf(call), callee: call.dest, source: source ?? null });
 }
@@ -154,7 +154,10 @@ function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendE
   return request === undefined ? [fatal.message] : [request, fatal.message];
 }
 
-/** Finds the message of its receiver that a message answers. Without a `msg_id`, that is the input which it directly follows. */
+/**
+ * Finds the request that a message answers. Without a `msg_id`, uses the sender's preceding input, if that
+ * came from the receiver.
+ */
 function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
   if (isClient(message.src)) return undefined;
   const journal = Journal.of(run);
@@ -167,7 +170,10 @@ function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {
   return exit.signal ?? withoutNumbers(findLastLine(exit) ?? "");
 }
 
-/** The fault keeps only the tail of stderr. A dump of all threads pushes the error itself out of that. */
+/**
+ * Returns the stderr around the exit. Prefers the logs, because a thread dump can push the error out of the
+ * tail that the fault keeps.
+ */
 function readCrashOutput(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): readonly string[] {
   const logs = readStderr(run, node);
   const recent = logs.filter(({ at }) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
@@ -195,7 +201,7 @@ function collectLastWords(
   return { lines: [error.message], frame: frameLines.join(" "), at: logged?.at ?? exitAt };
 }
 
-/** Node.js ends its output with its version. */
+/** Returns the last nonblank stderr line, skipping Node.js's version footer. */
 function findLastLine({ stderr }: Exit): string | undefined {
   return stderr.findLast((line) => line.trim() !== "" && !line.startsWith("Node.js v"));
 }
@@ -209,7 +215,7 @@ function describeExit(node: string, exit: Exit, error: LoggedError | null): Head
   return phrase("exited-with-message", { node, status, text: quoteExcerpt(lastLine, MAX_LAST_LINE_WORDS) });
 }
 
-/** A peer's message for which no handler exists may have lost its type when it was encoded. */
+/** Whether a peer's message has no type, perhaps because encoding dropped it. */
 function isFromPeerWithoutType(message: SendEvent): boolean {
   return !isClient(message.src) && typeOf(message) === "";
 }
@@ -227,7 +233,7 @@ interface StatedFrame {
   readonly lines: readonly SourceLocation[];
 }
 
-/** Names the author's innermost frame, if the error has one. */
+/** Names the innermost frame in user code, if there is one. */
 export function describeFrame(node: string, error: LoggedError | null): StatedFrame {
   if (error === null || error.frame === null) return { facts: [], lines: [] };
   return { facts: [phrase("raised-at", { node, ...error.frame })], lines: [error.frame] };
@@ -240,12 +246,15 @@ export interface ThrownError extends StatedFrame {
 }
 
 export function describeThrownError(node: string, error: LoggedError): ThrownError {
-  // Without a frame, the line may be an ordinary log of a timeout.
+  // Blame the node only if there is a stack frame. Otherwise the line may just log a timeout.
   const traits = error.frame === null ? undefined : NODE_MISTAKE;
   return { ...describeFrame(node, error), signature: identifyError(error), traits };
 }
 
-/** A library may catch a handler's exception, log it, and send its message as the text of an error reply. */
+/**
+ * Finds the logged exception behind an error reply. Libraries may catch a handler's exception, log it, and
+ * reply with its message.
+ */
 export function locateErrorReply(run: Run, reply: SendEvent | undefined): ThrownError | undefined {
   const text = reply && bodyField(reply, "text");
   if (reply === undefined || typeof text !== "string" || text === "") return undefined;

@@ -1,6 +1,6 @@
 /**
- * Finds the call whose failure a node did not catch. If nobody awaits an RPC, its error is raised in a library, long
- * after its handler has ended, and the stack trace has none of the author's lines.
+ * Finds the RPC whose failure a node did not catch. An unawaited RPC throws inside a library, long after its
+ * handler has ended, so the stack trace contains no user code.
  */
 import {
   bodyField,
@@ -16,12 +16,12 @@ import {
 import { pickFromOneLine } from "../evidence/timed-out-calls.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
 
-/** A host and a trace count time from different origins, so their differences are rounded differently. */
+/** A tolerance, because the host and the trace count time from different origins and round differently. */
 const ROUNDING_NS: Nanoseconds = 10;
 
 /**
- * Returns the request of an error reply that arrived in the instant of the node's error, which repeats its text. If
- * there are several, as when all peers refuse a request, one line must have sent them all.
+ * Finds the request whose error reply arrived just as the node raised an error with the same text. Several
+ * matches, as when all peers refuse a request, count only if one line sent them all.
  */
 export function findRefusedCall(
   run: Run,
@@ -38,7 +38,7 @@ export function findRefusedCall(
     .deliveriesTo(node)
     .filter(({ message, position }) => journal.timeAt(position) === errorAt && isRepeated(message))
     .flatMap(({ message }) => journal.requestOf(message) ?? [])
-    // An error from another line, such as `panic(err)`, has been caught and raised again.
+    // Skip errors raised on another line, such as `panic(err)`. The node caught those and raised them again.
     .filter(({ source }) => error.frame === null || error.frame.line === source?.line);
   return pickFromOneLine(calls);
 }
@@ -53,7 +53,7 @@ export function findTimedOutCall(
   const journal = Journal.of(run);
   const isOnStack = ({ source }: SendEvent) =>
     lines.some(({ file, line }) => file === source?.file && line === source.line);
-  // The timers of a loop over peers fire in the order of their requests.
+  // Take the first match, because timers set in a loop over peers fire in request order.
   return journal
     .sentBy(node)
     .filter((call) => Math.abs(exitAt - age - call.at) <= ROUNDING_NS && isOnStack(call))

@@ -7,8 +7,8 @@
  * 4. It is the only input since the node's last output, and either a client still waits for its reply, or the error
  *    came in the very instant of its arrival.
  *
- * To have arrived last is not enough, because a timer or an earlier handler can raise an error, too. If the time of
- * the exit is unknown, only 1 and 2 apply: any other message may have arrived afterwards.
+ * Arriving last is not enough, because a timer or an earlier handler can also raise an error. If the exit
+ * time is unknown, only 1 and 2 apply: any other message may have arrived afterwards.
  */
 
 import {
@@ -33,7 +33,7 @@ export interface FatalMessage {
 export interface LastWords {
   /** The error and the last line of each stream, the most telling first. */
   readonly lines: readonly string[];
-  /** The lines of the innermost frame in the author's code. */
+  /** The lines of the innermost frame in user code. */
   readonly frame: string;
   /** When the error was logged. A message that arrived later cannot have caused it. */
   readonly at: Nanoseconds;
@@ -96,7 +96,7 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   return message === undefined ? null : blame(message, null);
 }
 
-/** Returns the last messages, between whose arrivals the node gave no sign of life. */
+/** Returns the last messages that arrived without the node sending anything in between. */
 function listLastBatch(journal: Journal, received: readonly SendEvent[]): readonly SendEvent[] {
   const last = received.at(-1);
   if (last === undefined) return [];
@@ -107,14 +107,17 @@ function listLastBatch(journal: Journal, received: readonly SendEvent[]): readon
   return received.filter((message) => journal.arrivalPosition(message) >= start);
 }
 
-/** A delivered message has the id that the trace gives it. */
+/** Finds the message whose envelope the line quotes. Nodes see the same message ids as the trace. */
 function findQuotedMessage(received: readonly SendEvent[], line: string): SendEvent | undefined {
   const [, id, src] = QUOTED_ENVELOPE.exec(line) ?? [];
   if (id === undefined) return undefined;
   return received.find((message) => message.id === Number(id) && message.src === src);
 }
 
-/** The first type counts, because an error such as `unknown variant "x", expected "y"` goes on to list valid ones. */
+/**
+ * Uses the first quoted type that matches, because an error such as `unknown variant "x", expected "y"` goes
+ * on to list valid types.
+ */
 function findByQuotedType(messages: readonly SendEvent[], line: string): SendEvent | undefined {
   for (const [, , quoted] of line.matchAll(QUOTED_TEXT)) {
     const message = messages.find((each) => typeOf(each) === quoted);
@@ -126,7 +129,7 @@ function findByQuotedType(messages: readonly SendEvent[], line: string): SendEve
 /** Returns the first message of the type that an error such as `unknown message type: read` names without quotes. */
 function findByRejectedType(received: readonly SendEvent[], line: string): SendEvent | undefined {
   if (!REJECTION.test(line)) return undefined;
-  // Elsewhere in a sentence, "read" or "send" is more likely a verb.
+  // Check only the last word. Elsewhere, "read" or "send" is more likely a verb.
   const lastWord = line.match(/[\w-]+/g)?.at(-1);
   return received.find((message) => typeOf(message) === lastWord);
 }

@@ -1,4 +1,4 @@
-/** Recognises the errors of the system, a shell or a runtime that come from how a test was started, and not from a node's logic. */
+/** Recognises OS, shell and runtime errors caused by how a node was launched, rather than by its logic. */
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
 const ENOENT = 2;
@@ -17,7 +17,9 @@ const UNKNOWN_TYPESCRIPT = /Unknown file extension "\.m?ts"/;
 /** Some versions parse a file with an unknown extension as CommonJS. */
 const TYPESCRIPT_ON_OLD_NODE = /\.ts:\d+\n.*\n.*\n\nSyntaxError: [\s\S]*\nNode\.js v(1\d|2[01])\./;
 
-/** A shell begins its complaints with `FILE: 3: ` or `FILE: line 3: `. Java gives it any script without a shebang. */
+/**
+ * Shell errors begin with `FILE: 3: ` or `FILE: line 3: `. Java runs any script without a shebang in a shell.
+ */
 const SHELL_ERROR_IN_OTHER_LANGUAGE = /^\S[^:\n]*\.(py|[cm]?[jt]s|rb|clj|exs|php|pl|lua): (line )?\d+: /m;
 
 /** Says why a node's own code never ran, or returns null if its stderr does not show that. */

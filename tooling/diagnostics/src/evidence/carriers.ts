@@ -1,9 +1,9 @@
 /**
  * Tests whether a message may carry some data, without knowing the nodes' protocol.
  *
- * Keys and values are small numbers that repeat, so a term or a sequence number may equal them by chance. This
- * test is generous: it suits "no message had it", and choosing which messages to quote. To state that a message
- * did carry a value, ask value-flow.ts.
+ * Keys and values are small numbers that repeat, so a term or sequence number may equal them by chance. This
+ * test therefore has false positives. Use it to rule messages out, or to choose which to quote. To prove that
+ * a message carried a value, use value-flow.ts.
  */
 import {
   type Datum,
@@ -45,7 +45,7 @@ function listTokens(json: ExactJson | undefined): readonly string[] {
   return Object.entries(value).flatMap(([name, field]) => [name, ...listTokens(field)]);
 }
 
-/** A name such as "log-9" also stands for its number. */
+/** Whether the token equals the scalar. A name such as "log-9" also matches 9. */
 function isTokenOf(token: string, scalar: string): boolean {
   return token === scalar || /^[a-z]{2,}[-_:/]?(\d+)$/i.exec(token)?.[1] === scalar;
 }

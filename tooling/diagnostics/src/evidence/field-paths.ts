@@ -191,7 +191,8 @@ export class FieldPaths {
   }
 
   /**
-   * A key may be `9`, `"9"` or `"log-9"`. In a string with several numbers, such as `"msg/9/3"`, each may be.
+   * Adds the possible keys in a value, such as `9`, `"9"` or `"log-9"`. Each number in `"msg/9/3"` is a
+   * candidate.
    */
   #addKeys(keys: PossibleKey[], value: ExactJson | undefined, path: FieldPath): readonly PossibleKey[] {
     if (typeof value === "number") keys.push({ text: String(value), path });

@@ -121,7 +121,7 @@ function findCarrierPaths(occurrences: Occurrences, accepted: readonly FieldPath
   return carriers;
 }
 
-/** Lets nodes learn from clients, from services, and from every path but these. */
+/** Returns a filter that accepts all inputs except those at `paths`. */
 function excludePaths(paths: ReadonlySet<FieldPath>): InputFilter {
   return ({ path }) => path === undefined || !paths.has(path);
 }

@@ -87,7 +87,7 @@ export class Forwards {
     return firstRejected < 0 ? chain : chain.slice(0, firstRejected);
   }
 
-  /** Whether the requests that were sent to a node say, on balance, that it computes their results. */
+  /** Whether the votes say, on balance, that the node computes the results of the requests sent to it. */
   #isHandler(node: string): boolean {
     return getOrAdd(this.#isHandlerByNode, node, () => {
       let voteSum = 0;
@@ -155,7 +155,8 @@ export class Forwards {
   }
 
   /**
-   * A peer that replies directly must be told the client. Other messages may match the arguments by chance.
+   * Prefers a message that names the client, which a peer needs to reply directly. Others may match the
+   * arguments by chance.
    */
   #pickDirectForward(sent: readonly SendEvent[], client: string): readonly Candidate[] {
     const namingClient = sent.filter((message) => mentions(message, client));
@@ -170,7 +171,7 @@ export class Forwards {
     for (const request of sent) {
       const reply = journal.replyTo(request);
       if (reply === undefined || journal.arrivalPosition(reply) > journal.sendPosition(outerReply)) continue;
-      // A forwarder passes on the outcome, so a success cannot belong to a failure, or the reverse.
+      // Both replies must succeed or both fail, because a forwarder passes on the outcome.
       if (containsError(reply.body) !== containsError(outerReply.body)) continue;
       answered.push({ request, reply, hasResults: this.#containsAll(reply, results) });
     }
@@ -182,7 +183,10 @@ export class Forwards {
     return { request, firstAttempt, reply, vote: castVote(results, hasResults) };
   }
 
-  /** `cas 3 to 4` contains the argument of `write 3`, but belongs to another client. The smaller one fits. */
+  /**
+   * Keeps the messages with the fewest values. For example, `cas 3 to 4` contains the argument of `write 3`,
+   * but belongs to another client.
+   */
   #keepSmallest(messages: readonly SendEvent[]): readonly SendEvent[] {
     const sizes = messages.map((message) => this.#getNestedValues(message).length);
     const minSize = Math.min(...sizes);
@@ -208,7 +212,7 @@ export class Forwards {
   }
 }
 
-/** The reply to a write has no result, so it cannot tell a handler from a backup. */
+/** Abstains if there is no result, as for a write, because a handler and a backup then look alike. */
 function castVote(results: readonly string[], areInPeerReply: boolean): number {
   if (results.length === 0) return NO_VOTE;
   return areInPeerReply ? VOTE_FOR : VOTE_AGAINST;
@@ -217,8 +221,8 @@ function castVote(results: readonly string[], areInPeerReply: boolean): number {
 /**
  * Lists the JSON of each field of a body, and of each item if the field is a list.
  *
- * Objects in a reply are opened, too. From `{"offsets":{"9":3}}` only the 3 is taken, because a peer that is
- * asked about one key need not repeat the key.
+ * Objects in a reply are unpacked too. `{"offsets":{"9":3}}` yields only the 3, because a peer that is asked
+ * about one key need not repeat the key.
  */
 function listContent(body: ExactJson, role: "request" | "reply"): readonly string[] {
   if (!isExactRecord(body)) return [];

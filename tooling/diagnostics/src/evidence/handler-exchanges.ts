@@ -33,7 +33,10 @@ import { mayConcernKey } from "./service-keys.ts";
 export interface HandlerExchange {
   readonly request: SendEvent;
   readonly reply: SendEvent | undefined;
-  /** "lost" if the network dropped either message. "open" if the handler replied without having a reply. */
+  /**
+   * "lost" if the network dropped either message. "open" if the handler replied before this request was
+   * answered.
+   */
   readonly outcome: "answered" | "refused" | "lost" | "open";
 }
 
@@ -89,8 +92,8 @@ export function hasFailed({ outcome }: HandlerExchange): boolean {
 }
 
 /**
- * Follows a chain of calls and their replies back to the message that set it off. Returns undefined unless each call
- * was the reaction to the only input of its moment.
+ * Follows a chain of calls and replies back to the message that triggered it. Returns undefined unless each
+ * call directly followed exactly one input.
  */
 export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
@@ -141,7 +144,7 @@ function isReaction(journal: Journal, message: SendEvent, inputs: ReadonlySet<Se
   return lastInput !== undefined && inputs.has(lastInput.message);
 }
 
-/** A poll has nothing to store. So an update during a poll is put down to a send, if the node has one open. */
+/** Whether a service update during a poll belongs to a concurrent send, since polls have nothing to store. */
 function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): boolean {
   if (typeOf(handler.request) !== "poll" || !isService(call.dest) || typeOf(call) === "read") return false;
   const sentAt = journal.sendPosition(call);

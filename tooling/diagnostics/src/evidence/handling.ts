@@ -55,8 +55,8 @@ export function nameHandler(run: Run, operation: Operation): string {
 }
 
 /**
- * Whether another node may have replied in the handler's name, which Maelstrom does not record. That node must first
- * have been told who the client is.
+ * Whether another node may have replied in the handler's name, which Maelstrom does not record. That requires
+ * a message that identifies the client.
  */
 export function mayHaveUnknownReplier(
   run: Run,
@@ -78,7 +78,7 @@ export function mayHaveUnknownReplier(
   );
 }
 
-/** Whether the run leaves open which node wrote a reply to a client. */
+/** Whether it is uncertain which node sent a reply to a client. */
 export function isReplierUnproven(run: Run, reply: SendEvent | undefined): boolean {
   if (!run.isReconstructed || reply === undefined || !isClient(reply.dest)) return false;
   const journal = Journal.of(run);

@@ -96,7 +96,10 @@ export function readOffset(pair: ExactJson | undefined): number | undefined {
   return isExactList(pair) && typeof pair[0] === "number" ? pair[0] : undefined;
 }
 
-/** Whether the polled node had itself acknowledged the record, at or after the requested offset. */
+/**
+ * Whether the poll should include the record: the same node had already acknowledged it, at or after the
+ * requested offset.
+ */
 export function isDueAtSameNode(send: AcknowledgedExchange, poll: AcknowledgedExchange): boolean {
   if (send.offset === null || send.node !== poll.node) return false;
   return send.reply.id < poll.request.id && send.offset >= (poll.offset ?? 0);

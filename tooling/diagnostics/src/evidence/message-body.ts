@@ -91,8 +91,8 @@ export function containsError(body: ExactJson | undefined): boolean {
 const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
 
 /**
- * Whether a text is integers with one separator between each two, and perhaps a comma or semicolon after the last.
- * A single pattern would repeat a group, and overflow the stack on a long list.
+ * Whether the text is a delimited list of integers, with an optional trailing comma or semicolon. A single
+ * regex would overflow the stack on a long list.
  */
 function isPackedIntegers(text: string): boolean {
   if (!/^[-\d]/.test(text)) return false;
@@ -114,7 +114,7 @@ export function parsePackedNumbers(value: ExactJson): ExactJson {
 /** A word such as `append_entries`, or the name of a node or a client. */
 const PLAIN_NAME = /^([a-z_-]*|[nc]\d+)$/;
 
-/** Whether a part of a body has a string that may be encoded data: any but a type, a name or numbers. */
+/** Whether the value contains a string that may be encoded data: anything but a type, a name or numbers. */
 export function hasOpaqueText(part: ExactJson | undefined): boolean {
   if (typeof part === "string") return !PLAIN_NAME.test(part) && !isPackedIntegers(part);
   if (isExactList(part)) return part.some(hasOpaqueText);

@@ -53,14 +53,11 @@ const MAX_TRACKED_PATHS = 100;
 type ListedMatrices = Map<OccurrenceKind, Uint8Array>;
 
 export class Occurrences {
-  /**
-   * In trace order. The occurrences that a path had before it was refuted stay in the list. field-roles.ts
-   * skips them, as it does those of the paths that it refutes itself.
-   */
+  /** In trace order. Includes occurrences at paths that were later refuted, which field-roles.ts skips. */
   readonly all: Occurrence[] = [];
   readonly writtenValues: WrittenValues;
   readonly paths: FieldPaths;
-  /** The paths that once held a number which no client had written by then. */
+  /** The paths that held a number before any client had written it. */
   readonly refuted: Set<FieldPath> = new Set();
   readonly #run: Run;
   readonly #nodeIndices: ReadonlyMap<string | undefined, number>;
@@ -117,7 +114,7 @@ export class Occurrences {
     }
   }
 
-  /** Records what the sender had now. What the receiver gets is recorded only if the message arrives. */
+  /** Records the sent values now, and the received values only if the message arrives. */
   #onPeerMessage(message: SendEvent, sender: number, receiver: number): void {
     const onArrival: Occurrence[] = [];
     this.paths.visitNumbers(message, (number, path, key) => {
@@ -167,9 +164,8 @@ export class Occurrences {
   }
 
   /**
-   * Returns whether a path is tracked. That is decided when it first occurs, and a path that found no room is
-   * never admitted later: without its earlier deliveries, nodes would seem to send values that they never
-   * got.
+   * Starts tracking a path if there is room, and returns whether it is tracked. A rejected path is never
+   * admitted later: without its earlier deliveries, nodes would seem to send values they never received.
    */
   #tryToTrack(path: FieldPath): boolean {
     if (this.#listedByPath.has(path)) return true;

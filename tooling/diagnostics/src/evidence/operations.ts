@@ -1,7 +1,7 @@
 /** Finds what belongs to an operation of the history: its invocation and its messages. */
 import { exchangeOf, type Operation, pairCalls, perRun, type Run, senderOf } from "@gossip-glomers/history";
 
-/** The ids of an operation's request and reply, as far as the trace has them. */
+/** Returns the ids of an operation's request and reply, if they were traced. */
 export function operationMessageIds(run: Run, index: number): readonly number[] {
   const { request, reply } = run.operationEvents.get(index) ?? {};
   return [request, reply].filter((id) => id !== undefined);
@@ -18,7 +18,7 @@ export function findInvocation(run: Run, operation: Operation): Operation {
   return indexInvocationsByCompletion(run).get(operation.index) ?? operation;
 }
 
-/** A history without a trace has no clients, so this names the process instead. */
+/** Names the operation's client, or its process if the history has no trace. */
 export function nameClient(run: Run, { index, process }: Operation): string {
   return run.operationEvents.get(index)?.client ?? `process ${process}`;
 }
@@ -32,7 +32,10 @@ export function findAskedNode(run: Run, { index }: Operation): string | undefine
   return run.operationEvents.get(index)?.node;
 }
 
-/** A leader may reply in place of the node that was asked. Returns null if the run has no trace. */
+/**
+ * Returns the node that replied, which may be a leader rather than the node that was asked. Null without a
+ * trace.
+ */
 export function findReplyingNode(run: Run, operation: Operation | undefined): string | null {
   if (operation === undefined) return null;
   return senderOf(exchangeOf(run, operation.index).reply) ?? findAskedNode(run, operation) ?? null;

@@ -22,13 +22,15 @@ import {
 import { listSentBeforeNextInput } from "./handler-activity.ts";
 import { printKey } from "./service-calls.ts";
 
-/** A message that follows its node's last input by more than this is put down to a timer. */
+/** A message sent longer than this after the node's last input is attributed to a timer. */
 const MAX_REACTION_NS: Nanoseconds = 5e7;
 
-/** A read and a cas, and one call before them. */
+/** Enough for a read, a cas and one earlier call. */
 const MAX_SHOWN_CALLS = 3;
 
-/** Returns the input that an act of a node directly follows, unless the act is put down to a timer. */
+/**
+ * Returns the node's last input before `position`, unless it is so old that a timer is the likelier trigger.
+ */
 export function findPrecedingInput(run: Run, node: string, position: TracePosition): SendEvent | undefined {
   const journal = Journal.of(run);
   const since = journal.positionAt(journal.timeAt(position) - MAX_REACTION_NS);
@@ -82,7 +84,7 @@ export function attributeCalls(run: Run, node: string): ReadonlyMap<SendEvent, S
   return owners;
 }
 
-/** Lists what a node did next about a reply: the next call that can be traced to it, and the answer that it then gave. */
+/** Lists how a node reacted to a reply: its next call, and its answer to the client. */
 export function listAftermath(run: Run, reply: SendEvent): readonly SendEvent[] {
   const journal = Journal.of(run);
   const end = run.events.at(-1)?.at ?? 0;
@@ -93,15 +95,17 @@ export function listAftermath(run: Run, reply: SendEvent): readonly SendEvent[] 
   return [call, call && lastInput, answer].filter((message) => message !== undefined);
 }
 
-/** Equal for the calls that one line makes in each round of a loop, whatever values it has read by then. */
+/** Returns a key that stays the same across a retry loop's iterations, even if the values change. */
 export function identifyCall(call: SendEvent): string {
   return `${call.dest} ${typeOf(call)} ${printKey(call)}`;
 }
 
 /**
- * Finds a call of a request that its node still repeated in the second half of the client's wait, a refused one if any.
- * A loop that sleeps leaves no trail, so this counts the copies that no other request accounts for: one that is answered
- * may make any number, and one that hangs as many as this one.
+ * Finds a call that the node was still repeating for a request in the second half of the client's wait,
+ * preferring a refused call.
+ *
+ * Retries after a sleep cannot be traced, so this counts the copies that other requests cannot account for.
+ * An answered request may make any number of calls, and a hanging request as many as this one.
  */
 export function findRepeatedCall(
   run: Run,

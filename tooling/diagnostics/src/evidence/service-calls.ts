@@ -1,8 +1,8 @@
 /**
  * Lists the nodes' calls to the key-value services, in the order in which the services executed them.
  *
- * In a lost update, a node reads a value, and the key has another by the time the node writes. So each call
- * links to the node's last read and to the key's previous update.
+ * In a lost update, the key changes between a node's read and its write. To detect that, each call links to
+ * the node's last read and to the key's previous update.
  */
 
 import { isSameDatum } from "@gossip-glomers/checkers";
@@ -92,7 +92,9 @@ export const listServiceCalls: (run: Run) => readonly ServiceCall[] = perRun((ru
   return calls;
 });
 
-/** seq-kv may apply a cas from 3 to 3 to an old state. The key then keeps its newer value. */
+/**
+ * Whether seq-kv applied a no-op cas (such as 3 to 3) to an old state. The key then keeps its newer value.
+ */
 function isNoOpOnOldState({ service, type, from, value, previousUpdate }: ServiceCall): boolean {
   if (service !== "seq-kv" || type !== "cas" || previousUpdate === undefined) return false;
   return isSameDatum(from, value) && !isSameDatum(value, previousUpdate.value);
@@ -102,13 +104,13 @@ const indexServiceCalls = perRun((run): ReadonlyMap<SendEvent | undefined, Servi
   const calls = new Map<SendEvent, ServiceCall>();
   for (const call of listServiceCalls(run)) {
     calls.set(call.reply, call);
-    // A request that the network duplicated is executed twice.
+    // Keep the first execution of a request that the network duplicated.
     if (!calls.has(call.request)) calls.set(call.request, call);
   }
   return calls;
 });
 
-/** Returns the call of which a message is the request or the reply. */
+/** Returns the call that a request or reply belongs to. */
 export function findServiceCall(run: Run, message: SendEvent | undefined): ServiceCall | undefined {
   return indexServiceCalls(run).get(message);
 }
@@ -118,7 +120,7 @@ export function printKey(request: SendEvent): string {
   return printExactJson(bodyField(request, "key") ?? null);
 }
 
-/** Equal for all calls about one key of one service. */
+/** Returns a string that identifies the call's service and key. */
 export function nameEntry({ request }: { readonly request: SendEvent }): string {
   return `${request.dest} ${printKey(request)}`;
 }

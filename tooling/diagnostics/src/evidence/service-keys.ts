@@ -26,13 +26,13 @@ import { mayStoreKey } from "./service-calls.ts";
 /** With fewer updates, an offset may equal a key every time by chance. */
 const MIN_UPDATES = 3;
 
-/** A slow update may be sent when its client has already given up and moved on to another key. */
+/** Below 1, because a slow update may be sent after its client has moved on to another key. */
 const MIN_MATCHING_SHARE = 0.9;
 
 /** A write or cas that a node sent to a service. */
 interface Update {
   readonly template: string;
-  /** For each number in the name, whether it was the key that some client had named last. */
+  /** For each number in the name, whether it equals some client's most recent key. */
   readonly matches: readonly boolean[];
 }
 
@@ -55,7 +55,7 @@ function toTemplate(serviceKey: string): string {
   return serviceKey.replace(/\d+/g, "#");
 }
 
-/** Maps a template to the index of its number that is the key. It omits templates that leave any doubt. */
+/** Maps each template to the position of the key among its numbers. Omits ambiguous templates. */
 const inferKeyIndexes = perRun((run): ReadonlyMap<string, number> => {
   const keyIndexes = new Map<string, number>();
   for (const [template, updates] of groupBy(listUpdates(run), (update) => update.template)) {

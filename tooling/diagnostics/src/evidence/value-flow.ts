@@ -130,7 +130,7 @@ export class ValueFlow {
     return isBetweenNodes(message) && this.#getCarrierTypes().has(typeOf(message));
   }
 
-  /** Whether a message carries a value, and none of its type has several. It then has no room for another. */
+  /** Whether the message carries exactly one value, and no message of its type carries more. */
   isForOneValue(message: SendEvent): boolean {
     return this.carriedBy(message).length === 1 && this.#getCarrierTypes().get(typeOf(message)) === 1;
   }
@@ -230,9 +230,10 @@ export class ValueFlow {
     }
 
     const listsAllCarriersTo = (nodes: Iterable<string>): boolean => {
-      // If the known fields do not explain how nodes got other values, this one may have taken that way too.
+      // If other values travelled outside the known fields, this one may have too.
       if (!roles.isComplete) return false;
-      // A sender had the value already, so an acknowledgement that repeats the value brings it nothing new.
+      // Ignore doubtful messages to the value's senders, such as acknowledgements. Those nodes already had
+      // it.
       const senders = new Set(carriers.map((message) => senderOf(message)));
       const receivers = new Set([...nodes].filter((node) => !senders.has(node)));
       return !doubtful.some(({ dest }) => receivers.has(dest));
@@ -241,8 +242,9 @@ export class ValueFlow {
   }
 
   /**
-   * Once known fields explain how values travel, the others are taken to be the protocol's own. Until then,
-   * any text or foreign number may be a value in base64 or in bytes, even if no such message ever arrived.
+   * Whether all payloads are readable. If the known fields explain how values travel, the rest count as
+   * protocol metadata. Otherwise any opaque text or unrelated number may be an encoded value (base64, bytes),
+   * even in a message that never arrived.
    */
   #testPayloads(): boolean {
     const roles = this.#getRoles();
@@ -271,7 +273,7 @@ export class ValueFlow {
     return [...found];
   }
 
-  /** Maps each type that carries values to the most that one message has. Counting stops at two. */
+  /** Maps each type that carries values to the most values seen in one message. Counting stops at two. */
   #findCarrierTypes(): ReadonlyMap<string, number> {
     // Messages without a type cannot be told apart, so all of them count as carriers. `typeOf` returns
     // the empty string for them.

@@ -1,4 +1,7 @@
-/** The routes that a set's values took through the cluster, by plain numbers, for diagrams and reports. */
+/**
+ * Traces the routes that a set's values took through the cluster, for diagrams and reports. Values are plain
+ * numbers here.
+ */
 import {
   getOrAdd,
   isClient,
@@ -28,7 +31,10 @@ export interface ValueRoutes {
   carriedBy(message: SendEvent): readonly number[];
   /** The messages between nodes that carried a value, in the order of sending. */
   carriersOf(value: number): readonly SendEvent[];
-  /** The carriers of a value or, if we know none, the messages that have its number in a field that may carry it. */
+  /**
+   * The carriers of a value or, if none is known, the messages that contain the number in a possible carrier
+   * field.
+   */
   messagesWith(value: number): readonly SendEvent[];
 }
 

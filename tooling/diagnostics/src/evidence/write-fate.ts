@@ -9,8 +9,9 @@
  *     late          the first one arrived after the read
  *     received      it arrived before the read, so the reader ignored it
  *
- * A workload only says which messages carry the write, and how sure it is. "Received" needs a message that
- * certainly carries it, and "never sent" needs all that may. causes/lost-write.ts words the result.
+ * Each workload supplies the messages that carry the write, and how certain that is. "Received" requires a
+ * certain carrier, and "never sent" a complete list of possible carriers. causes/lost-write.ts describes the
+ * result.
  */
 import { Journal, type Run, type SendEvent, senderOf, type TracePosition } from "@gossip-glomers/history";
 import { listReactions } from "./handler-activity.ts";
@@ -20,7 +21,7 @@ import { listServiceCalls } from "./service-calls.ts";
 export interface Carriers {
   /** In the order of sending, lost ones included. */
   readonly messages: readonly SendEvent[];
-  /** If false, the messages only may carry the write. */
+  /** If false, the messages are only possible carriers. */
   readonly isCertain: boolean;
   /** Whether no other message can have brought the write to the reader. */
   readonly isComplete: boolean;
@@ -43,9 +44,9 @@ export type Fate =
   | { readonly kind: "never-sent" }
   | {
       readonly kind: "lost";
-      /** The last of the `attempts`. If they only may carry the write, the first, which is the likeliest. */
+      /** The last of the `attempts`. If the carriers are uncertain, the first, which is the likeliest. */
       readonly carrier: SendEvent;
-      /** All that one node sent to the reader before it replied. */
+      /** The carriers that one node sent to the reader before the reader replied. */
       readonly attempts: readonly SendEvent[];
       /** Whether no node sent the write to the reader afterwards. */
       readonly isFinal: boolean;
@@ -92,7 +93,10 @@ export function isUnreadable({ messages, isComplete }: Carriers): boolean {
   return messages.length === 0 && !isComplete;
 }
 
-/** A write that is encoded or compressed is most likely in what its origin sent on receiving it. */
+/**
+ * Lists the possible carriers. An encoded or compressed write is most likely in the messages that its origin
+ * sent on receiving it.
+ */
 function listCandidates(run: Run, { request, carriers }: TrackedWrite): readonly SendEvent[] {
   const messages = isUnreadable(carriers) ? listReactions(run, request) : carriers.messages;
   return messages.filter((message) => senderOf(message) !== message.dest);

@@ -1,8 +1,8 @@
 /**
  * Determines from the trace why a client's operation ended in a timeout or an exception.
  *
- * The history has only the exception's text, which is for people. The messages say more: an operation with no
- * reply timed out, and one with a reply got either an error or a body that breaks the schema.
+ * The history records only the exception's human-readable text. The messages are more precise: an operation
+ * without a reply timed out, and one with a reply got an error or a body that violates the schema.
  */
 
 import {
@@ -47,7 +47,7 @@ export function findReplier(run: Run, op: Operation): string {
   return senderOf(findLastExchange(run, op).reply) ?? nameNode(run, op);
 }
 
-/** The error's text shares a headline with its code and name. */
+/** Leaves room in the headline for the error's code and name. */
 const MAX_ERROR_WORDS = 7;
 
 /** Returns the error that the node replied with, or null if the trace shows none. */
@@ -69,7 +69,9 @@ export function findErrorReply(run: Run, op: Operation): ErrorReply | null {
   return { ...identity, text: quotation, isAbridged: quotation !== text.trim().replace(/\s+/g, " ") };
 }
 
-/** Quotes the reply that Maelstrom's exception has in Clojure's notation. Returns null if it has none. */
+/**
+ * Quotes the reply that Maelstrom's exception prints in Clojure notation, or returns null if there is none.
+ */
 export function quoteReplyInException({ exception }: Operation): Phrase | null {
   const body = readQuotedReply(exception?.message ?? "");
   return body && phrase("detail-returned-reply", { text: truncateLine(printExactJson(body)) });

@@ -1,4 +1,4 @@
-/** The replies that each workload expects, in the words in which a report shows them. */
+/** The replies that each workload expects, as reports display them. */
 
 import type { WorkloadName } from "@gossip-glomers/protocol";
 

@@ -43,7 +43,7 @@ export interface InvalidReply {
 /** Returns null if the reply is valid, or if the trace does not show which schema applies. */
 export function findSchemaViolation(run: Run, request: SendEvent, reply: SendEvent): InvalidReply | null {
   const type = typeOf(request);
-  // A user's own workload brings its schemas along.
+  // A custom workload supplies its own schemas.
   if (run.replies !== undefined) {
     const expected = run.replies.get(type);
     return expected === undefined ? null : checkReply(expected, type, reply);
@@ -58,12 +58,15 @@ export function findSchemaViolation(run: Run, request: SendEvent, reply: SendEve
   return results.includes(null) ? null : (results[0] ?? null);
 }
 
-/** Workloads with the same requests differ in the entries of their replies. */
+/** Drops the entry formats, which can differ between workloads that accept the same requests. */
 function omitEntries(shape: ReplyShape): ReplyShape {
   return Object.fromEntries(Object.entries(shape).map(([field, { sketch }]) => [field, { sketch }]));
 }
 
-/** A run does not name its workload. These are the workloads whose contract accepts all its requests. */
+/**
+ * Returns the workloads whose contracts accept all the run's requests, since a run does not record its
+ * workload.
+ */
 const inferWorkloads = perRun((run: Run): readonly WorkloadName[] => {
   const requests = clientRequests(run).filter(({ request }) => typeOf(request) !== "init");
   return Object.keys(workloadContracts)
@@ -105,7 +108,7 @@ function checkReply(expected: ExpectedReply, type: string, reply: SendEvent): In
     return extra === undefined ? invalid : { ...invalid, additionalExtraField: extra };
   }
   if (violation.problem === "extra-field") {
-    // An extra field is the mildest violation. If the reply is invalid without it too, that problem leads.
+    // An extra field is the mildest violation, so report any other violation first.
     const body = Object.fromEntries(fields.filter(([name]) => !isExtraField(shape, name)));
     const remaining = findFirstViolation(expected, type, { ...reply, body });
     return remaining === null ? invalid : { ...remaining, additionalExtraField: violation.field };

@@ -1,4 +1,4 @@
-/** Explains the questions that nodes left open in the final phase, and final reads that differ. */
+/** Explains final-phase requests that never got an acceptable reply, and final reads that differ. */
 
 import {
   type CompletedCall,
@@ -79,7 +79,7 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const commit = listAcknowledged(run, "commit_offsets", logKey).findLast(
     (exchange) => exchange.node === node && exchange.reply.at <= first.invocation.time,
   );
-  // A commit is no operation of its own, so its default step would not say which offsets it has.
+  // Show the commit's body. A commit is not a separate operation, so its default step would omit the offsets.
   const commitSteps = commit
     ? [focusStep(run, messageStep(run, commit.request), { on: "body" }), messageStep(run, commit.reply)]
     : [];
@@ -106,7 +106,7 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
     ...writes.flatMap((write) => listCallSteps(run, write)),
     ...reads.flatMap((read) => listCallSteps(run, read, focusOnKey(key))),
   ];
-  // Nodes that keep their data in a service have no replicas. They differ because it answered one from an old state.
+  // Nodes that keep their data in a service have no replicas, so look for a stale service read.
   const stale = explainStaleInput(run, first.completion) ?? explainStaleInput(run, second.completion);
   return {
     headline: phrase("txn-replicas-diverge", {

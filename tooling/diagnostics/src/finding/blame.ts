@@ -1,4 +1,4 @@
-/** Inspects and withdraws what a finding blames, for those who learn more after it was built. */
+/** Inspects or withdraws a finding's diagnosis, when more evidence arrives after it was built. */
 import { findFate, listOutages, type Run } from "@gossip-glomers/history";
 import { isAdvice, type Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -7,13 +7,13 @@ import type { Story, StoryStep } from "./story.ts";
 
 /** Whether the root cause of a story is an act of the network or the nemesis, and not of a node's code. */
 export function blamesFault(run: Run, { steps }: Story): boolean {
-  // A retry that stopped needs a lost message as much as one that never began.
+  // Retries that stopped also count, because that failure still needs a lost message.
   const followsLoss =
     steps.some(({ precedesSilence }) => precedesSilence) && steps.some(({ role }) => role === "lost");
   return followsLoss || steps.some((step) => step.isGuilty === true && showsFault(run, step));
 }
 
-/** Whether a story shows any act of the network or the nemesis, be it only as context. */
+/** Whether a story shows a dropped message or an injected fault, even if only as context. */
 export function involvesFault(run: Run, { steps }: Story): boolean {
   return steps.some((step) => showsFault(run, step));
 }

@@ -5,17 +5,17 @@
  *     if (!areNodesIsolated(run)) return undefined;
  *     return cause(phrase("no-messages-between-nodes", { node }));
  *
- * Readers follow advice, so it never names something that the code may already try to do, such as to retry.
+ * Users act on advice, so never advise something that their code may already attempt, such as retrying.
  */
 import type { SendEvent, SourceLocation } from "@gossip-glomers/history";
 import type { Advice, Phrase } from "../wording/phrase.ts";
 import type { Step } from "./story.ts";
 
-/** The part of a cause that a case takes over. Its other fields only choose steps. */
+/** The fields of a cause that are copied into a case. The others only select steps. */
 interface StatedCause {
   /** In reading order. Their params come from messages, calls and faults of the model. */
   readonly facts: readonly Phrase[];
-  /** Only a remedy or rule whose premise the facts prove, and never a question. */
+  /** A fix or rule that follows from the facts. It must not be a question. */
   readonly advice?: Advice | undefined;
   /** Set if different first facts can state the same cause. */
   readonly signature?: string | undefined;
@@ -52,13 +52,13 @@ export function joinCauses(first: Cause, second: Cause): Cause {
   };
 }
 
-/** Returns the fields that `buildCase` needs of a cause, if there is one. */
+/** Picks the fields that `buildCase` needs from an optional cause. */
 export function stateCause(found: Cause | undefined): StatedCause {
   const { facts = [], advice, signature, lines } = found ?? {};
   return { facts, advice, signature, lines };
 }
 
-/** A cause that also rests on steps which are not messages. */
+/** A cause that also cites non-message steps, such as kills. */
 export interface CauseWithFaults extends Cause {
   readonly faultSteps?: readonly Step[];
 }

@@ -20,7 +20,10 @@ export interface Finding {
   readonly story: Story;
   /** If a model rejects the history, the longest order that it accepts. It belongs to the first case. */
   readonly linearization?: Linearization;
-  /** If a model or an invariant rejects the history, what sets the first case apart from its other bugs. */
+  /**
+   * If a model or invariant rejects the history, distinguishes the first case from other bugs that it could
+   * detect.
+   */
   readonly symptom?: Symptom;
   /** The time of the first case, if it has one. */
   readonly at?: Nanoseconds;
@@ -30,7 +33,7 @@ export interface Finding {
   readonly operations: readonly number[];
   /** The ids of the messages involved. */
   readonly messages: readonly number[];
-  /** The traits in which the first case differs from others of its kind. Read them with `getTraits`. */
+  /** Overrides of the kind's default traits, from the first case. Read them with `getTraits`. */
   readonly traits?: OwnTraits;
   /** Equal in two runs whose first cases have the same cause. Absent if the cause is not known. */
   readonly signature?: string;

@@ -24,7 +24,7 @@ export type Linearization = {
   readonly startState: string;
   /** In the order of their positions. */
   readonly rows: readonly (OperationRow | FaultRow)[];
-  /** The result of the blocked operation, with more room than its row has. */
+  /** The blocked operation's result, less abbreviated than in its row. */
   readonly blockedResult: string;
   /** The states that the blocked operation could have met, and the results that the model allows there. */
   readonly states: readonly { readonly state: string; readonly allowed: readonly string[] }[];

@@ -7,12 +7,15 @@ export function hasProvenCause(finding: Finding): boolean {
   const { kind, signature, story } = finding;
   if (getTraits(finding).question !== null || story.failedAt !== undefined) return true;
   if (story.steps.some(({ isGuilty, isWrong }) => isGuilty === true && isWrong !== true)) return true;
-  // The node has given its own reason.
+  // The node's error reply states the cause.
   if (kind === "echo-refused") return true;
   return namesCause(kind, signature);
 }
 
-/** The signature of an invariant is its name, which says what went wrong but not why. */
+/**
+ * Whether the signature identifies a cause. An invariant's signature is just its name, which says what failed
+ * but not why.
+ */
 export function namesCause(kind: FindingKind, signature: string | undefined): boolean {
   return signature !== undefined && kind !== "broken-invariant";
 }

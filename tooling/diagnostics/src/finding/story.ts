@@ -27,7 +27,7 @@ export type Story = {
   readonly steps: readonly StoryStep[];
   /** Verbatim evidence, such as a node's output or the JSON of a message. */
   readonly quotes?: readonly string[];
-  /** The lines at which the failure is a fact: where an error was raised, or where goroutines raced or wait. */
+  /** The source lines where an error was raised, or where goroutines raced or blocked. */
   readonly failedAt?: readonly { readonly file: string; readonly line: number }[];
   /** Other nodes with the same problem. */
   readonly alsoAt?: readonly string[];
@@ -43,7 +43,10 @@ export type Story = {
   };
 };
 
-/** A line of evidence. `repeats` names a view that has the same, so that a report with that view can omit it. */
+/**
+ * A line of evidence. `repeats` names a view with the same information, so a report that shows that view can
+ * omit the line.
+ */
 export type Quote = Phrase & { readonly repeats?: "code" | "linearization" | "log" | "run" };
 
 /** A further case of a finding. */
@@ -63,9 +66,9 @@ export type StoryCase = {
 
 /** The role decides how a step is drawn. `--json` and stored runs contain these names, so they are fixed. */
 export type StepRole =
-  /** A request: a client sends it to a node. */
+  /** A client's request to a node. */
   | "request"
-  /** A reply: a node sends it to a client. */
+  /** A node's reply to a client. */
   | "answer"
   /** A delivered message between two nodes, or between a node and a service: "n0 told n1". */
   | "told"
@@ -101,11 +104,11 @@ export type StoryStep = {
   readonly operation?: number;
   /** The id of the message in the trace. */
   readonly message?: number;
-  /** The index in the trace of an event that has no id, such as a line of output that is no message. */
+  /** The trace index of an event without an id, such as an output line that is not a message. */
   readonly position?: number;
   /** The line that sent the message, if the trace has it. */
   readonly source?: { readonly file: string; readonly line: number };
-  /** The line at which a goroutine stands in this step, or at which the node crashes. */
+  /** The line that a goroutine has reached in this step, or where the node crashes. */
   readonly visit?: Visit;
   /**
    * The nodes to which this step *gives* the value that the story follows. A diagram draws them as having the
@@ -132,12 +135,14 @@ export type StoryStep = {
 
 export type StepFields = Omit<StoryStep, "sentence">;
 
-/** A step that cites no message, such as a fault or a thread's wait. Its words are free. */
+/** A step that cites no message, such as a fault or a thread's wait. It may use any phrase. */
 export type EventStep = StepFields & { readonly message?: never };
 
 declare const isCited: unique symbol;
 
-/** A step before it is rendered. Only `cite` gives words to a message, so `{ ...step, phrase }` does not compile. */
+/**
+ * A step before rendering. Only `cite` can set a message's phrase, so `{ ...step, phrase }` does not compile.
+ */
 export type Step = EventStep | (StepFields & { readonly phrase: { readonly [isCited]: true } });
 
 /** Builds a story without steps. */

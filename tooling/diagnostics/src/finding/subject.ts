@@ -1,10 +1,10 @@
-/** The subject of a failure. Its story, its quotes of the log and its listing of code all follow this. */
+/** Finds what a failure is about, which determines the steps, log lines and code that the report shows. */
 import { type ClientRequest, clientRequests, type Run } from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Absence } from "../wording/phrases/set-full.ts";
 import type { StepFields } from "./story.ts";
 
-/** It has no field if the subject is the marked message itself, such as a malformed one. */
+/** Empty if the failure is about the marked message itself, such as a malformed one. */
 export interface Subject {
   readonly key?: string | undefined;
   /** The lost value, as it is printed. */
@@ -19,7 +19,7 @@ const FORGOTTEN: readonly Absence[] = ["forgotten", "partly-forgotten"];
 
 export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly StepFields[]): Subject {
   const { params }: { readonly params: unknown } = headline;
-  // A headline about all keys has a story about one.
+  // If the headline covers all keys, use the key of the story's example.
   const key = getText(params, "key") ?? findPolledKey(steps);
   const isLate = headline.id === "reply-late";
   const silentNode = steps.find(({ isWrong, role }) => isWrong && (isLate || role === "silence"))?.node;

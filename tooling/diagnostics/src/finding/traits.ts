@@ -1,10 +1,10 @@
-/** The traits by which triage, sweeps and reports treat each kind of finding, and each finding. */
+/** Traits determine how triage, sweeps and reports treat a finding. */
 import type { CycleName } from "@gossip-glomers/checkers";
 import type { FindingKind } from "./kinds.ts";
 
 /**
- * The first questions, in the order in which triage asks them. A deadlock comes before a crash, because Go
- * ends a program in which all goroutines wait.
+ * The basic problems that triage checks for, in order. A deadlock comes before a crash, because Go aborts a
+ * program when all goroutines are blocked.
  */
 export const QUESTIONS = [
   "deadlock",
@@ -20,7 +20,7 @@ export const QUESTIONS = [
 type Question = (typeof QUESTIONS)[number];
 
 export interface FindingTraits {
-  /** The first question that the finding answers with yes. */
+  /** Which of the `QUESTIONS` this finding reports, if any. */
   readonly question: Question | null;
   /**
    * The findings that this one may have caused:
@@ -35,11 +35,11 @@ export interface FindingTraits {
    * successful operations, or any successful read for the checker to judge.
    */
   readonly absence: "update" | "reply" | "success" | "read" | null;
-  /** Whether it shows a fault of a node for which clients would wait on an idle machine, too. */
+  /** Whether it shows a node problem that would keep clients waiting even on an idle machine. */
   readonly explainsWait: boolean;
   /**
-   * Load only delays messages. So it can make a reply or an update late or missing, and make nodes resend. It
-   * cannot cause a crash, malformed output or a wrong answer.
+   * Whether CPU load could cause the finding. Load only delays messages, so it can cause late or missing
+   * replies and updates, and resends, but not crashes, malformed output or wrong answers.
    */
   readonly mayBeDueToLoad: boolean;
   /**
@@ -47,7 +47,7 @@ export interface FindingTraits {
    * themselves, or what follows when few succeed.
    */
   readonly unavailability: "failures" | "consequence" | null;
-  /** Whether correct nodes get it as a warning so often under faults that a sweep does not list it. */
+  /** Whether sweeps omit this warning, because correct nodes often get it under faults. */
   readonly isRoutineWarning: boolean;
   /** Whether an injected fault accounts for it, as a partition does for the timeout of an RPC. */
   readonly isDueToFault: boolean;
@@ -63,7 +63,7 @@ export type OwnTraits = Partial<
 /** The traits of a finding that shows what a node did instead of replying, such as throwing an error. */
 export const NODE_MISTAKE: OwnTraits = { explainsWait: true, mayBeDueToLoad: false };
 
-/** A finding that stands by itself, such as a wrong answer: neither load nor faults excuse it. */
+/** The defaults, for an independent finding such as a wrong answer. Neither CPU load nor faults excuse it. */
 const PLAIN: FindingTraits = {
   question: null,
   reach: null,
@@ -251,7 +251,10 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
 
 const TRAITS_BY_KIND: ReadonlyMap<string, FindingTraits> = new Map(Object.entries(TRAITS));
 
-/** A kind outside the table is a cycle, or was stored by another version. */
+/**
+ * Returns the kind's traits with the finding's overrides. Unlisted kinds (cycles, or kinds stored by another
+ * version) get the defaults.
+ */
 export function getTraits({
   kind,
   traits,
@@ -266,7 +269,10 @@ export function isStormFinding(finding: Parameters<typeof getTraits>[0]): boolea
   return getTraits(finding).question === "storm";
 }
 
-/** Whether a finding is a reason for its run's verdict. An exception may lead the report of a failure, but fails no run. */
+/**
+ * Whether a finding contributes to the verdict. An uncaught error may head a failure report, but never fails
+ * a run.
+ */
 export function isReasonForVerdict({
   kind,
   severity,

@@ -70,7 +70,7 @@ function explainFailure(kafka: KafkaAnalysis, hasAnomalies: boolean): readonly F
     : explainMaelstromFailure(log, failure, isByDefinition);
 }
 
-/** If every poll has the same mistake, one finding says so. It takes over the kind of the first error. */
+/** If every poll has the same mistake, replaces all findings with one, which keeps the first error's kind. */
 function replaceSymptomsByPattern(run: Run, findings: readonly Finding[]): readonly Finding[] {
   const firstError = findings.find(isError);
   if (firstError === undefined) return findings;
@@ -78,7 +78,7 @@ function replaceSymptomsByPattern(run: Run, findings: readonly Finding[]): reado
   return pattern === undefined ? findings : buildFindings(run, firstError.kind, "error", [pattern]);
 }
 
-/** Maelstrom checks neither where a poll starts, nor whether it ever catches up. */
+/** Covers what Maelstrom does not check: where a poll starts, and whether it ever catches up. */
 function explainUncheckedPolls(kafka: KafkaAnalysis): readonly Finding[] {
   const unseen = explainUnseenAtEnd(kafka);
   return unseen.length > 0 ? unseen : explainSkippedFirstRecords(kafka.log);
@@ -104,7 +104,7 @@ function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
     for (const { kind, cases } of tier) {
       const addsKey = cases.some(({ key }) => !reportedKeys.has(key));
       if (!addsKey) continue;
-      // In a key with a more fundamental anomaly, this one is probably its symptom.
+      // Skip keys with a more fundamental anomaly, which probably caused this one.
       const ownCases = cases.filter(({ key }) => !keysOfEarlierTiers.has(key));
       const explained = ownCases.slice(0, MAX_EXPLAINED_CASES).map(({ explain }) => explain);
       const omittedCount = ownCases.length - explained.length;

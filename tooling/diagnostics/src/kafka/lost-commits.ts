@@ -23,7 +23,7 @@ import { focusStep } from "../steps/focus.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 
-/** A final phase may begin at once, when a node that shares its commits periodically has yet to do so. */
+/** Gives nodes that share commits periodically time to do so, since the final phase may begin immediately. */
 const MIN_FOREIGN_COMMIT_AGE_NS: Nanoseconds = 10e9;
 
 interface LostCommit {
@@ -35,13 +35,13 @@ interface LostCommit {
 export function explainLostCommits(run: Run): readonly Finding[] {
   const finalStart = run.history.find(({ final }) => final === true)?.time ?? Number.POSITIVE_INFINITY;
   const isOldAtEnd: IsDue = (commit, listing) =>
-    // Many nodes take 0 for "no commit".
+    // Skip offset 0, which many nodes treat as "no commit".
     commit.offset !== 0 &&
     commit.node !== listing.node &&
     listing.request.at >= finalStart &&
     listing.request.at - commit.reply.at >= MIN_FOREIGN_COMMIT_AGE_NS;
   const forgotten = explainUnlisted(run, "lost-commit", wasAcknowledgedAtSameNodeBefore);
-  // A node that lists not even its own commits has one mistake, and not two.
+  // If a node forgets even its own commits, do not report unshared commits as a second mistake.
   if (forgotten.length > 0 || finalStart === Number.POSITIVE_INFINITY) return forgotten;
   return explainUnlisted(run, "unshared-commit", isOldAtEnd);
 }
@@ -82,7 +82,7 @@ function findLostCommits(run: Run, key: string, isDue: IsDue): readonly LostComm
   return lost;
 }
 
-/** Message ids count up in the order of sending. */
+/** Compares message ids, which increase in send order. */
 function wasAcknowledgedAtSameNodeBefore(
   commit: AcknowledgedExchange,
   listing: AcknowledgedExchange,
@@ -94,7 +94,7 @@ function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): Finding
   const { node, key, reply } = listing;
   const context = [commit.request, commit.reply, listing.request];
   const messages = [...context, reply].map(({ id }) => id);
-  // The history does not have these offsets, so the default step cannot say them.
+  // The history omits these offsets, so read them from the message.
   const wrong = focusStep(run, messageStep(run, reply, { isWrong: true, isGuilty: true }), {
     on: "listed-offset",
     key,

@@ -54,7 +54,8 @@ export function explainMaelstromFailure(
   // If a key has records and its polls are empty, the missing records get a finding of their own.
   if (kind === "only-empty-polls") cases = cases.filter(({ key }) => !analysis.writerOf.has(key));
   const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
-  // An error makes the run invalid by the definition, and the note on the two verdicts then says the same.
+  // Skip the advice if the error makes the run invalid by definition. The note on the differing verdicts
+  // covers it.
   const isNotedElsewhere = isByDefinition && severity === "error";
   const allAdvice = isNotedElsewhere ? advice : [phrase("advice-maelstrom-analysis-fails"), ...advice];
   return buildFindings(analysis.run, kind, severity, explanations, { advice: allAdvice });

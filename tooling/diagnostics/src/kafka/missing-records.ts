@@ -45,11 +45,11 @@ interface DueRecord extends Omit<SentRecord, "offset"> {
 }
 
 export interface MissingRecord extends DueRecord {
-  /** Maelstrom's name for the first anomaly that has the record. */
+  /** Maelstrom's name for the first anomaly that involves the record. */
   readonly anomalyType: LogAnomalyName | "unseen";
 }
 
-/** A poll that shows that a send took effect, and the record by which it does. */
+/** A poll, and the record in it, that prove that a send took effect. */
 interface Evidence {
   readonly poll: Operation;
   readonly record: LogRecord;
@@ -171,7 +171,7 @@ export function explainOmission(
   return explainMissedWrite(run, missed);
 }
 
-/** No successful poll is known to have asked for the record. */
+/** Explains a missing record that no successful poll is known to have asked for. */
 function explainRecordWithoutPoll(analysis: LogAnalysis, record: DueRecord): FindingCase {
   const { history } = analysis.run;
   const failedPolls = history.filter(({ type, f }) => type === "info" && f === "poll");
@@ -183,7 +183,10 @@ function explainRecordWithoutPoll(analysis: LogAnalysis, record: DueRecord): Fin
   });
 }
 
-/** A client commits what it has polled in the same operation. If the commit fails, the history lacks the records. */
+/**
+ * Distinguishes a record that was never returned from one returned only to failed polls. A poll operation
+ * also commits, and if the commit fails, the history omits the records.
+ */
 function describeUnpolled(run: Run, record: DueRecord): HeadlinePhrase {
   const pairs = listAcknowledged(run, "poll", String(record.key)).flatMap((poll) => poll.pairs);
   const wasReturned = pairs.some((pair) => isExactList(pair) && pair[1] === record.value);
@@ -191,7 +194,10 @@ function describeUnpolled(run: Run, record: DueRecord): HeadlinePhrase {
   return phrase(id, recordParams(record));
 }
 
-/** Unless a poll is known to have omitted a record, only the end of the run shows that no client got it. */
+/**
+ * Returns the end of the run, which is when a record counts as missing if no poll is known to have omitted
+ * it.
+ */
 function findEndTime({ run }: LogAnalysis, { send }: DueRecord): Nanoseconds {
   return run.history.at(-1)?.time ?? send.time;
 }
@@ -205,7 +211,7 @@ function findOmittingPoll({ run, completed }: LogAnalysis, record: DueRecord): O
   if (dueOffset === null) return undefined;
   let lastPoll: Operation | undefined;
   for (const { operation: poll, polls } of completed) {
-    // The history does not have what a failed poll returned.
+    // The history omits the results of failed polls.
     if (poll.type !== "ok") continue;
     const exchange = findPoll(run, poll.index, String(record.key));
     const asksForRecord = exchange !== undefined && (exchange.offset ?? 0) <= dueOffset;

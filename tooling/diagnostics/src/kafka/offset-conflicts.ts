@@ -62,7 +62,8 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
 }
 
 /**
- * Explains the first of the records at a shared offset that a poll shows elsewhere than its send returned.
+ * Explains the first record at a shared offset whose polled offset differs from the one that its send
+ * returned.
  */
 function explainAnyMovedRecord(
   analysis: LogAnalysis,
@@ -99,7 +100,7 @@ export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): Findi
   return buildRecordCase(analysis, {
     headline: phrase("record-duplicated", { ...recordParams(record), offsetCount: offsets.length }),
     record,
-    // A send whose outcome is unknown has no offset, so the anomaly does not list it.
+    // Add the send explicitly. The anomaly omits an indeterminate send, which has no offset.
     operations: [...new Set([...(sent === undefined ? [] : [sent.send]), ...operations])],
   });
 }

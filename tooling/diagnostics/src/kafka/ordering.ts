@@ -15,7 +15,7 @@ import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 import { buildRecordCase, labelRecord } from "./record-case.ts";
 
-/** Stands for the record in an anomaly that concerns no single one. */
+/** A placeholder for anomalies that concern no single record. */
 const WHOLE_RUN: LogRecord = { key: null, value: null };
 
 /**
@@ -41,7 +41,7 @@ export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase)
   });
 }
 
-/** The size of a nonmonotonic poll is how far back in the log it went. */
+/** Whether the same record was polled again. `size` is how far back in the log the poll went. */
 function isRepetition({ size }: LogCase): boolean {
   return size === 0;
 }
@@ -57,7 +57,7 @@ function findCauseOfDisorder({ run }: LogAnalysis, logCase: LogCase): Cause | un
   return startsEarly ? { facts: [], advice: phrase("advice-poll-starts-at-offset") } : undefined;
 }
 
-/** A client's later send to a key got an offset that is not above that of its earlier one. */
+/** Explains a client's sends to one key whose offsets did not increase. */
 export function explainNonmonotonicSend(analysis: LogAnalysis, logCase: LogCase): FindingCase {
   const { key, values, operations } = logCase;
   return buildRecordCase(analysis, {

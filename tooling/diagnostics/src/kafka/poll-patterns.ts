@@ -59,7 +59,7 @@ export function findPollPattern(run: Run): FindingCase | undefined {
   return explainSwappedPairs(run, pairs, findSend) ?? explainShiftedOffsets(run, pairs, findSend);
 }
 
-/** Every send returned the same offset, even those that one node got for one key. */
+/** Detects that every send returned the same offset, even for the same node and key. */
 function explainConstantOffset(run: Run): FindingCase | undefined {
   const sends = [...groupExchangesByKey(run).keys()].flatMap((key) => listAcknowledged(run, "send", key));
   const offset = sends[0]?.offset ?? null;
@@ -67,7 +67,8 @@ function explainConstantOffset(run: Run): FindingCase | undefined {
   const logs = [...groupBy(sends, ({ node, key }) => `${node} ${key}`).values()];
   const [first, ...later] = logs.find((log) => log.length >= MIN_EXAMPLES) ?? [];
   if (first === undefined) return undefined;
-  // Sends that overlap may share an offset because of a race, which is another mistake.
+  // Require sends that do not overlap. Concurrent sends may share an offset through a race, which is a
+  // different bug.
   const second = later.find(({ request }) => request.id > first.reply.id);
   if (second === undefined) return undefined;
 
@@ -85,7 +86,7 @@ function explainConstantOffset(run: Run): FindingCase | undefined {
   });
 }
 
-/** No poll returned anything, not even at the node that had acknowledged a record that it asked for. */
+/** Detects that every poll was empty, even at the node that had acknowledged a requested record. */
 function explainEmptyPolls(run: Run): FindingCase | undefined {
   const examples: Example[] = [];
   let recordCount = 0;
@@ -100,7 +101,7 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
   // The last poll is the best example, because the node has had the most time.
   const last = examples.sort((a, b) => a.poll.request.id - b.poll.request.id).at(-1);
   const pollCount = new Set(examples.map(({ poll }) => poll.request)).size;
-  // The final phase asks for a missing record a hundred times, which is still one example.
+  // Count records as well as polls, because the final phase may poll for one missing record a hundred times.
   if (last === undefined || Math.min(pollCount, recordCount) < MIN_EXAMPLES) return undefined;
 
   return buildPatternCase(run, last, 0, {
@@ -109,7 +110,7 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
   });
 }
 
-/** Every pair agrees with a send if it is read as `[value, offset]`. */
+/** Detects that every pair matches a send when read as `[value, offset]`. */
 function explainSwappedPairs(
   run: Run,
   pairs: readonly PolledPair[],
@@ -123,7 +124,7 @@ function explainSwappedPairs(
     // A send without a reply has no offset to compare with.
     if (!isAcknowledged(send)) continue;
     if (send.offset !== pair.value) {
-      // A race may give two sends one offset. No poll can agree with both, however it orders its pairs.
+      // Skip sends that share an offset after a race. No poll can match both, swapped or not.
       if (sharesOffset(run, send)) continue;
       return undefined;
     }

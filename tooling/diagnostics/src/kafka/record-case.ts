@@ -41,7 +41,8 @@ export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): 
     );
   const key = record.key === null ? undefined : String(record.key);
 
-  // Without its `messages`, the finding lists those of all operations, including the ones that have no step.
+  // Drop `messages`, so that the finding lists the messages of all operations, including those without a
+  // step.
   const { messages: _, ...findingCase } = buildCase({
     headline,
     ...stateCause(cause),

@@ -1,4 +1,4 @@
-/** Warns of what the check of a log had to leave open, or to assume. */
+/** Warns about what the log checker could not verify or had to assume. */
 import type { KafkaAnalysis } from "@gossip-glomers/checkers";
 import { type Finding, plainFinding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";

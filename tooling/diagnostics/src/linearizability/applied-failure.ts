@@ -100,13 +100,16 @@ export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailu
     rejected,
   };
   // A service that accepts an update has applied it. A node's acceptance may be only a vote, after which the
-  // update can still rightly fail with an error that reports the state. That doubt is gone if an identical
-  // request was rejected, because then the error stems from the retry.
+  // update can still legitimately fail with a state error. But if an identical request was rejected, the
+  // error came from the retry.
   const isCertain = rejected !== undefined || isKvService(answered.request.dest) || !reportsState(update);
   return isCertain ? failure : undefined;
 }
 
-/** A further field beside the type could take the confirmation back, whatever it is called. */
+/**
+ * Whether the body is, or wraps, a bare `write_ok` or `cas_ok`. Any extra field could negate the
+ * confirmation.
+ */
 function containsConfirmation(body: ExactJson | undefined): boolean {
   if (!isExactRecord(body)) return false;
   const { type, msg_id: _msgId, in_reply_to: _inReplyTo, ...payload } = body;
@@ -141,7 +144,10 @@ function passesUpdateOn(run: Run, request: SendEvent, update: RegisterCall): boo
   return carriesUpdate(run, request, update);
 }
 
-/** A service holds either one register under each of its keys, or all of them in one object. */
+/**
+ * Whether a service request stores the update. The service may hold one register per key, or all in one
+ * object.
+ */
 function storesUpdate(request: SendEvent, { key, newValue }: RegisterCall): boolean {
   const stored = bodyField(request, bodyField(request, "type") === "cas" ? "to" : "value");
   if (isExactRecord(stored)) return isSameDatum(stored[String(key)] ?? null, newValue);
@@ -184,7 +190,7 @@ export function findFailureThatResolves(
     const failure = findAppliedFailure(run, update);
     if (failure === undefined) continue;
     if (Journal.of(run).arrivalPosition(failure.answered.request) > observer.completedAt) continue;
-    // The update takes effect whatever the register holds. Its error then says nothing about the state.
+    // Treat the update as an unconditional write, and ignore what its error said about the state.
     const invokedAt = update.invocation.index;
     const asWrite = {
       expected: undefined,

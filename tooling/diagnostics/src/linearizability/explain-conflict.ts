@@ -1,8 +1,8 @@
 /**
  * Explains a register on which operations contradict each other.
  *
- * The checker's witness reduces the key's history to a *conflict*, such as "5 was written, and then 3 was read".
- * Unless the trace shows a cause, it is described as that of any other model (../model/).
+ * The checker's witness reduces the key's history to a *conflict*, such as "5 was written, and then 3 was
+ * read". If the trace shows no cause, the generic explanation in ../model/ is used.
  */
 import {
   type ClientRegisterOp,
@@ -40,9 +40,9 @@ import {
 
 export interface ExplainedConflict {
   readonly hasCause: boolean;
-  /** The operations that contradict each other. Empty if no few of them do. */
+  /** The operations that contradict each other. Empty if no small set does. */
   readonly witness: readonly ClientRegisterOp[];
-  /** These two take a search, so they are computed on demand. */
+  /** These two functions are lazy because they run a search. */
   readonly findDeadEnd: () => DeadEnd | null;
   readonly buildCase: () => FindingCase;
 }
@@ -87,8 +87,8 @@ export function explainConflict(
 }
 
 /**
- * The operation at which the checker got stuck may be right, and only reveal that an earlier result was stale. If
- * the trace proves that and shows why, the story is about that result.
+ * Looks for a result that the trace proves stale, with a known cause. The operation at which the checker got
+ * stuck may be correct, and only reveal an earlier stale result.
  */
 function findStaleResult(run: Run, conflict: Conflict): (() => FindingCase) | undefined {
   const { history, partners, unlinearizable } = conflict;
@@ -128,8 +128,8 @@ function presentConflict(
 }
 
 /**
- * Returns the latest update that may have written the value of a wrong read, unless one is drawn. The witness omits it
- * if the read is wrong either way, but a reader would wonder where the value came from.
+ * Returns the latest update that may have written a wrong read's value, unless the diagram already shows one.
+ * The witness omits it if the read is wrong either way, but the user would wonder where the value came from.
  */
 function listUndrawnWriter(
   run: Run,
@@ -168,10 +168,11 @@ function findCause(
     stale.f === "read" ? explainReadOfService(run, stale.end, formatValue(stale.key)) : undefined;
   const known = atService ?? restart;
   if (known !== undefined) return known;
-  // The node that executed the update may have got the other value from an update that came after it.
+  // Do not blame the node that executed the update if a later update may have written the value that it
+  // returned.
   const isSurelyMissed = partners.includes(update) && followsAllSuppliers(history, stale, update);
   if (!isSurelyMissed && nameHandler(run, update.end) === node) return undefined;
-  // A successful cas waits for its own replication, during which any message may arrive.
+  // Skip a successful cas, because any message may arrive while it waits for replication.
   const oldMessage = stale.written === undefined ? explainOldMessage(run, stale.end) : undefined;
   return oldMessage ?? explainLocalAnswer(run, stale, update);
 }

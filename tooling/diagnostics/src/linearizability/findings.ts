@@ -1,9 +1,9 @@
 /**
  * Explains the verdict on the registers of lin-kv.
  *
- * For each key that is not linearizable, the checker names the first operation that no order explains. Its
- * witness and its picture are those of any model (../model/). This folder adds what only a register has: its
- * causes and warnings. `explain-conflict.ts` is the place to start.
+ * For each key that is not linearizable, the checker names the first operation that no order explains. The
+ * witness and diagram are shared with other models (../model/). This folder adds register-specific causes and
+ * warnings. Start with `explain-conflict.ts`.
  */
 import {
   type ClientRegisterOp,
@@ -28,7 +28,9 @@ import {
   warnOfReadsWithError22,
 } from "./warnings.ts";
 
-/** The search for a cause is slow, so only the keys that broke first compete to lead the finding. */
+/**
+ * Finding a cause is slow, so only the first few failing keys are candidates for the finding's first case.
+ */
 const MAX_LEAD_CANDIDATES = 4;
 
 /** A register that is not linearizable. */
@@ -69,7 +71,7 @@ function warnOfHiddenMistakes(run: Run, analysis: LinearizabilityAnalysis): read
   return [...findings, ...warnOfMissingCas(run)];
 }
 
-/** This test is cheap. It spares a long history the cost of `keyedRun`, which may copy every operation. */
+/** A cheap check that avoids calling `keyedRun`, which may copy every operation. */
 function hasFailedRead(run: Run): boolean {
   return run.history.some(({ type, f }) => type === "fail" && f === "read");
 }
@@ -77,8 +79,8 @@ function hasFailedRead(run: Run): boolean {
 /** All keys form one finding, because one bug usually breaks many. */
 function explainViolations({ keyedRun, registers, maelstromRegisters }: LinearizabilityAnalysis) {
   const run = keyedRun();
-  // Successful operations that contradict each other are the clearer evidence. Maelstrom's verdict rests on
-  // those alone, so its result comes first.
+  // List the keys that Maelstrom rejects first. Its verdict uses only successful operations, which are
+  // clearer evidence.
   const rejectedByBoth = maelstromRegisters.filter(({ valid }) => valid === false);
   const keys = new Set(rejectedByBoth.map(({ key }) => identityOf(key)));
   const others = registers.filter(({ key }) => !keys.has(identityOf(key)));
@@ -97,7 +99,7 @@ function explainViolations({ keyedRun, registers, maelstromRegisters }: Lineariz
   }
   const findings = buildFindings(run, "not-linearizable", "error", cases);
   const linearization = drawLongestOrder(run, lead, lead.explain());
-  // A spread would evaluate the finding's lazy fields.
+  // Mutate the finding, because a spread would evaluate its lazy fields.
   return linearization === null
     ? findings
     : findings.map((finding) => Object.assign(finding, { linearization }));
@@ -130,11 +132,12 @@ function labelConflict(register: RegisterResult, explained: FindingCase): Findin
 }
 
 /**
- * A finding shows only the details of its first case, so only that key is tested for sequential consistency.
+ * Labels the first case, and notes if its key is sequentially consistent. Only the first case's details are
+ * shown.
  */
 function labelLeadConflict(register: RegisterResult, explained: FindingCase): FindingCase {
   const described = labelConflict(register, explained);
-  // The test ignores what errors report about the state.
+  // Skip keys with errors, because the check ignores what errors report about the state.
   const hasErrors = register.ops.some(({ end }) => end.type === "fail");
   if (hasErrors || !isSequentiallyConsistent(register.ops)) return described;
   const key = formatValue(register.key);
@@ -144,7 +147,7 @@ function labelLeadConflict(register: RegisterResult, explained: FindingCase): Fi
   };
 }
 
-/** A search that ran out of its budget found no fault of the nodes, so this is only a warning. */
+/** Warns about keys whose search ran out of budget. That proves no bug in the nodes. */
 function explainUndecided(run: Run, registers: readonly RegisterResult[]): readonly Finding[] {
   const cases = registers
     .filter(({ valid }) => valid === "unknown")

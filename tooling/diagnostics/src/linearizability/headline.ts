@@ -68,7 +68,7 @@ function nameObservation(conflict: Conflict, result: RegisterResult): HeadlinePh
     : phrase("register-reply-fits-no-order", result);
 }
 
-/** The checker keeps a failed operation only if its error reports the state. */
+/** Whether the call is a null read or a state error. The checker drops all other failed operations. */
 function isObservation({ f, outcome, expected }: RegisterCall): boolean {
   return outcome === "fail" || (f === "read" && expected === undefined);
 }
@@ -82,7 +82,7 @@ function findSoleEarlierPartner({ partners, unlinearizable }: Conflict): Registe
   return partners.find(({ completedAt }) => completedAt < unlinearizable.invokedAt);
 }
 
-/** Lists the updates, failed ones included, that asked for the value which the wrong operation found. */
+/** Lists the updates, including failed ones, that tried to write the value that the wrong operation found. */
 function listSuppliers({ history, unlinearizable }: Conflict): readonly RegisterCall[] {
   return history
     .filter((call) => call !== unlinearizable && call.invokedAt < unlinearizable.completedAt)

@@ -38,9 +38,9 @@ interface MissedUpdate {
   readonly updateHandling: Handling;
 }
 
-/** @param update an update of which the result of `stale` shows nothing */
+/** @param update an update that the result of `stale` does not reflect */
 export function explainLocalAnswer(run: Run, stale: RegisterCall, update: RegisterCall): Cause | undefined {
-  // A service can bring an update without any message between the nodes.
+  // Give up if a service is used, since it can pass on an update without any message between nodes.
   if (listServiceCalls(run).length > 0) return undefined;
   const staleHandling = stale.findHandling();
   const updateHandling = update.findHandling();
@@ -71,7 +71,7 @@ function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefin
     ? undefined
     : locateLossOfUpdate(run, missed);
   if (loss === undefined) {
-    // The node may have had the update. A cas may then have gone wrong in its comparison instead.
+    // The node may have had the update, so explain only reads. A cas may have compared incorrectly instead.
     return missed.stale.f === "read" ? noRoundTrip : undefined;
   }
   const both = joinCauses(noRoundTrip, loss.cause);
@@ -119,7 +119,7 @@ function listPossibleCarriers(
   });
 }
 
-/** Values of registers repeat, so no message is certain to carry this very update. */
+/** Finds where the update was lost. Register values repeat, so the carriers are never certain. */
 function locateLossOfUpdate(run: Run, missed: MissedUpdate): LostWrite | undefined {
   const { update, staleHandling, updateHandling } = missed;
   const { node, handlerReplyPosition } = staleHandling;

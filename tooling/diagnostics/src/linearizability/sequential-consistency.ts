@@ -8,7 +8,7 @@
 import { type ClientRegisterOp, identityOf, isSameDatum } from "@gossip-glomers/checkers";
 import { type Datum, groupBy } from "@gossip-glomers/history";
 
-/** The search takes about 30 ms to visit this many states, which is as much as a detail is worth. */
+/** Limits the search to about 30 ms, since the result is only a detail. */
 const MAX_STATES = 3_000;
 
 /** One client's operations, in its own order. */

@@ -30,7 +30,9 @@ import { phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findAppliedFailure, reportsState } from "./applied-failure.ts";
 import { describeCall, listRegisterCalls, type RegisterCall } from "./operations.ts";
 
-/** Knossos takes a read of null for one without a result, so a node that always answers null passes. */
+/**
+ * Warns about null reads. Knossos treats them as having no result, so a node that always returns null passes.
+ */
 export function warnOfNullReads(run: Run): readonly Finding[] {
   const reads = run.history.filter(({ type, f }) => type === "ok" && f === "read");
   const nullReads = reads.filter(({ value }) => isVector(value) && value[1] === null);
@@ -53,7 +55,10 @@ export function warnOfNullReads(run: Run): readonly Finding[] {
   return buildFindings(run, "read-of-null", "warning", [explained]);
 }
 
-/** Knossos ignores a read that fails. But no operation deletes a key, so error 20 after a write is wrong. */
+/**
+ * Warns about error 20 after a write, which is wrong because keys are never deleted. Knossos ignores failed
+ * reads.
+ */
 export function warnOfMissingKeys(run: Run): readonly Finding[] {
   const lastUpdates = new Map<Identity, RegisterCall>();
   const cases: (() => FindingCase)[] = [];
@@ -87,7 +92,7 @@ function explainMissingKey(run: Run, read: RegisterCall, update: RegisterCall): 
   });
 }
 
-/** Error 22 says that a cas found another value than it expected. A read expects none. */
+/** Warns about reads that got error 22 (precondition failed), which applies only to cas. */
 export function warnOfReadsWithError22(run: Run): readonly Finding[] {
   const cases = listRegisterCalls(run)
     .filter((call) => isFailedRead(call, "precondition-failed"))
@@ -122,10 +127,10 @@ function nameErrorSource(run: Run, read: RegisterCall): string {
   return isReplaced && read.reply !== undefined ? senderOf(read.reply) : nameHandler(run, read.end);
 }
 
-/** These errors are answers of a cas that works. */
+/** Errors that a working cas may return. */
 const CAS_REFUSALS: ReadonlySet<string | undefined> = new Set(["key-does-not-exist", "precondition-failed"]);
 
-/** A store that is built step by step has reads and writes first. Its author wants to know that they work. */
+/** Notes that reads and writes work but cas never does, for users who implement cas last. */
 export function warnOfMissingCas(run: Run): readonly Finding[] {
   const has = (type: string, f: string) => run.history.some((op) => op.type === type && op.f === f);
   const hasCasBeenRefused = run.history.some((op) => op.f === "cas" && CAS_REFUSALS.has(readErrorName(op)));
@@ -146,7 +151,7 @@ export function warnOfMissingCas(run: Run): readonly Finding[] {
 export function warnOfAppliedFailures(run: Run): readonly Finding[] {
   const cases: (() => FindingCase)[] = [];
   for (const call of listRegisterCalls(run)) {
-    // Most failures report the register's state, and only a read could show that one of those is wrong.
+    // Skip state errors, which are most failures. Only a read could prove one wrong.
     if (call.outcome !== "fail" || reportsState(call)) continue;
     const failure = findAppliedFailure(run, call);
     if (failure?.isConfirmed && appliesWhatItAccepts(run, failure.answered.request.dest)) {
@@ -157,7 +162,8 @@ export function warnOfAppliedFailures(run: Run): readonly Finding[] {
 }
 
 /**
- * An acceptor may never apply a proposal. A service does, and so does a node that executes others' requests.
+ * Whether the receiver is a service or executes forwarded requests. A mere acceptor may never apply a
+ * proposal.
  */
 function appliesWhatItAccepts(run: Run, receiver: string): boolean {
   if (isKvService(receiver)) return true;

@@ -31,7 +31,7 @@ import {
 import { findCountedError, isQuotedIn, quoteSourceLine, withoutNumbers } from "./logged-errors.ts";
 import { quoteLogs } from "./stderr.ts";
 
-/** A later line is rather a timer's. */
+/** A line logged later than this probably comes from a timer. */
 const MAX_DELAY_NS: Nanoseconds = 1e8;
 
 /**
@@ -56,7 +56,10 @@ export function addLogQuotes(
   return [...quotes.filter((quote) => !isRepeat(quote)), counted];
 }
 
-/** Returns lines that differ only in numbers. Errors are left to logged-errors.ts, which counts them for the whole run. */
+/**
+ * Returns the largest group of lines that differ only in numbers. Skips errors, which logged-errors.ts counts
+ * for the whole run.
+ */
 function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[] {
   const entries = listEntriesWhileOpen(run, request).filter(
     (entry) => saysSomething(entry) && findCountedError(run, entry) === null,
@@ -82,7 +85,10 @@ function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase
   );
 }
 
-/** If the mark is on a node's reply, the mistake may be in the handler of any message that the story brings it. */
+/**
+ * Finds the log entries about the guilty step. If that is a node's reply, searches the earlier messages to
+ * that node, since any of their handlers may be at fault.
+ */
 function findEntries(run: Run, steps: readonly Step[]): readonly LogEntry[] {
   const marked = steps.find(({ isGuilty }) => isGuilty);
   if (marked === undefined) return [];
@@ -114,7 +120,7 @@ function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
   const immediate = following.filter(
     ({ position }) => nextInput === undefined || position < nextInput.position,
   );
-  // In real time, further input may overtake the log.
+  // Also match by name, because in real time the next input may arrive before the log line.
   const isNamed = (entry: LogEntry) => names(entry, typeOf(message)) && names(entry, message.src);
   const named = following.find(isNamed);
   return named === undefined || immediate.includes(named) ? immediate : [named];

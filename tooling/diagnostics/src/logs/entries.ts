@@ -1,6 +1,6 @@
 /**
- * Reads a node's stderr as a list of entries: one for each exception, with all of its stack trace, and one for each
- * other line. Whatever is said about a log rests on these, so no part of a trace can pass for an error of its own.
+ * Parses a node's stderr into entries: one per exception, including its stack trace, and one per other line.
+ * All log analysis uses entries, so a stack trace line is never mistaken for a separate error.
  */
 import {
   type ClientRequest,
@@ -17,13 +17,13 @@ import {
 import { removeColours } from "../wording/excerpts.ts";
 import { findTraces, type LoggedError } from "./stack-trace.ts";
 
-/** The entry of an exception has the place and the line at which its trace begins. */
+/** An exception's entry has the position and text of the trace's first line. */
 export interface LogEntry extends LogEvent {
   readonly position: TracePosition;
   readonly exception?: LoggedError;
 }
 
-/** Longer lines are data. */
+/** Search only the start of a line, since longer lines are data dumps. */
 export const MAX_SEARCHED_CHARS = 200;
 
 /** Many libraries print each message, as in `Received {…}` or `[OUTPUT] {…}`. */
@@ -37,19 +37,21 @@ const MESSAGE_RECORD =
 const HANDLER_ERROR_HEADER = /\bException handling \w+\.Message\{|^#error \{$/;
 const CLOJURE_CAUSE_KEY = /^ :cause /;
 
-/** Whether the entry only repeats a message, which the trace has too. */
+/** Whether the entry only prints a message that is already in the trace. */
 export function isMessageRecord({ line, exception }: LogEntry): boolean {
   return exception === undefined && MESSAGE_RECORD.test(line.slice(0, MAX_SEARCHED_CHARS));
 }
 
-/** Whether the entry is neither a stack trace, nor the record of a message, nor a line such as `}`. */
+/**
+ * Whether the entry is ordinary log text, rather than a stack trace, a printed message or a line such as `}`.
+ */
 export function saysSomething(entry: LogEntry): boolean {
   return entry.exception === undefined && /[\p{L}\p{N}]/u.test(entry.line) && !isMessageRecord(entry);
 }
 
 export const listEntriesByNode: (run: Run) => ReadonlyMap<string, readonly LogEntry[]> = perRun((run) => {
   const linesByNode = new Map<string, LogEntry[]>();
-  /** The further lines of the latest exception that came as data. A host logs them all at once. */
+  /** How many lines of the latest structured exception remain to be skipped. A host logs them all at once. */
   let skippedCount = 0;
   for (const [position, event] of run.events.entries()) {
     if (event.kind !== "log") continue;
@@ -86,8 +88,7 @@ export function listOwnExceptions(entries: readonly LogEntry[]): readonly Logged
   return entries.flatMap(({ exception }) => (exception?.isInProject ? [exception] : []));
 }
 
-/** Returns the entries of a node. Only the lines that did not come as data are searched for stack traces. */
-/** Returns the lines of the author's code at which a node's logged exceptions arose. */
+/** Returns the lines of user code at which a node's logged exceptions were thrown. */
 export function listThrowingLines(run: Run, node: string): readonly SourceLocation[] {
   return listEntries(run, node).flatMap(({ exception }) => exception?.frame ?? []);
 }
@@ -105,7 +106,7 @@ export function toLoggedError({ message, frames, invalidReply }: ThrownException
   const [frame = null] = frames;
   const error = { message, frame, isInProject: frame !== null, excerpt: [line] };
   if (invalidReply === undefined) return error;
-  // The invalid replies of one handler differ in their values.
+  // Group invalid replies by type, because their values differ even for one handler.
   const type = isExactRecord(invalidReply.body) ? invalidReply.body.type : undefined;
   return { ...error, signature: `invalid ${printExactJson(type ?? null)}` };
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the frames of a stack trace, and tells whose code each is in. The mistake is almost never in a library,
- * nor in the helper that `glomers new` writes, so a location is the innermost frame outside both.
+ * Parses stack frames, and classifies each as user, helper or library code. The bug is rarely in a library or
+ * in the helper that `glomers new` generates, so reports use the innermost frame outside both.
  */
 import { parseFileAndLine, parseStackFrame } from "@gossip-glomers/history";
 
@@ -18,11 +18,14 @@ export interface PrintedFrame extends Frame {
 }
 
 export interface FrameFormat {
-  /** Returns null for any line but that with a frame's location. */
+  /** Parses a frame's location line. Returns null for any other line. */
   readonly readLocation: (text: string) => Frame | null;
   /** Set if the function is named on the line above the location. */
   readonly hasFunctionAbove?: true;
-  /** These two are matched against the location's line, after the function's and a newline if it has one. */
+  /**
+   * `library` and `helper` are matched against the frame's text: the function line, if any, then a newline
+   * and the location line.
+   */
   readonly library: RegExp;
   readonly helper?: RegExp;
 }
@@ -33,7 +36,7 @@ const GO_STANDARD_PACKAGES =
   internal io iter log maps math net os panic path reflect regexp runtime slices sort strconv strings sync syscall text
   time unicode unique`.replace(/\s+/g, "|");
 
-/** A frame of the JVM names no folder, so libraries are known only by their packages. */
+/** JVM frames have no paths, so libraries are recognised by package. */
 const JVM_LIBRARY_PACKAGES =
   `java javax jakarta jdk sun kotlin kotlinx scala clojure akka reactor com.sun com.fasterxml
   tools.jackson com.google com.eclipsesource com.alibaba com.squareup io.netty io.vertx io.reactivex org.apache org.json

@@ -1,13 +1,13 @@
 /**
- * Counts the errors in the nodes' stderr, for the screen of any failure.
+ * Counts the errors in the nodes' stderr, for failure reports.
  *
  *     n0 and n1 logged 84 errors like "ReferenceError: mesage is not defined", from node.mjs:18.
  *
  * An exception in a task or a handler often leaves a node running, and its symptom comes much later. Nothing here
  * claims that an error caused the failure.
  *
- * Correct nodes get a refused cas and a missing key all the time, and many log them. Such a line is marked as an echo
- * of the service's reply, so that a screen can leave it out.
+ * Correct nodes often get "cas failed" and "key missing" errors from services, and many log them. These lines
+ * are marked as *echoes* of the service's reply, so that a report can omit them.
  */
 import {
   bodyField,
@@ -27,7 +27,7 @@ import { shortenPath } from "../wording/phrases/triage.ts";
 import { type LogEntry, listEntriesByNode } from "./entries.ts";
 import type { LoggedError } from "./stack-trace.ts";
 
-/** The story needs the rest of the screen. */
+/** Kept small to leave room for the explanation in the report. */
 const MAX_SHOWN_ERRORS = 3;
 
 const MAX_ERROR_WORDS = 14;
@@ -35,15 +35,18 @@ const MAX_ERROR_WORDS = 14;
 /** `TypeError: …`, `callback error: …` or `Exception handling …`, after any prefix of a logger. */
 const ERROR_TEXT = /\b[\w.]*(Error|Exception)(: |\(| handling ).*|(\b[a-z]+ )?\b(error|ERROR): .*/;
 
-/** A line that records a reply, whose error the trace has, or an indented line of a stack trace. */
+/**
+ * Matches lines to skip: a printed reply, whose error is already in the trace, or an indented stack trace
+ * line.
+ */
 const QUOTATION = /in_reply_to|^\s/;
 
 /** Longer lines are data, and the pattern would take quadratic time on them. */
 const MAX_SEARCHED_CHARS = 500;
 
 /**
- * Panics, and the errors with which a runtime reports a mistake in the code. A correct node may well log the
- * stack traces of others, such as timeouts and failed RPCs.
+ * Panics and runtime errors that indicate a bug. A correct node may log stack traces for other errors, such
+ * as timeouts and failed RPCs.
  */
 const PROGRAMMING_ERRORS: readonly RegExp[] = [
   /^panic: |^thread '.*panicked at /,
@@ -67,9 +70,10 @@ export interface ErrorNote extends Pick<CountedError, "error" | "isEcho"> {
 }
 
 /**
- * Returns a sentence for each of the most telling errors.
+ * Returns a sentence for each of the most informative errors.
  *
- * @param finding is shown beside them. The error at its marked message comes first, and one that it states is left out.
+ * @param finding the finding shown beside them. The error at its marked message comes first, and errors that
+ * it already states are omitted.
  */
 export function describeLoggedErrors(run: Run, finding?: Finding): readonly ErrorNote[] {
   const { headline, because = [], quotes = [] } = finding?.story.phrases ?? {};
@@ -83,7 +87,7 @@ export function describeLoggedErrors(run: Run, finding?: Finding): readonly Erro
   return [...notes.filter(isMarked), ...notes.filter((note) => !isMarked(note))].slice(0, MAX_SHOWN_ERRORS);
 }
 
-/** Returns null if the entry is no error, or only an echo. */
+/** Returns the note for the entry's error, or null if it is not an error or only an echo. */
 export function findCountedError(run: Run, entry: LogEntry): ErrorNote | null {
   const error = readError(entry);
   const counted = error && countErrors(run).get(identifyError(error));
@@ -107,7 +111,7 @@ export function isQuotedIn(phrases: readonly Phrase[], { message }: LoggedError)
   });
 }
 
-/** Quotes what a sentence with this text and the error's line leaves out: the end of a long message, and the code. */
+/** Quotes what the error's sentence omits: the full message if `text` is truncated, and the source line. */
 export function quoteRestOfError(error: LoggedError, text: string): readonly Quote[] {
   const message = phrase("detail-output", { stream: "stderr", line: truncateLine(error.message) });
   return [...(text.endsWith("…") ? [message] : []), ...quoteSourceLine(error)];
@@ -119,7 +123,7 @@ export function quoteSourceLine({ frame, source }: LoggedError): readonly Quote[
   return [{ ...phrase("detail-source-line", { line, text: truncateLine(source) }), repeats: "code" }];
 }
 
-/** An echo is filed under the service's text, and any other error under its identity. */
+/** Counts errors, keyed by the service's error text for echoes, and by `identifyError` otherwise. */
 const countErrors = perRun((run: Run): ReadonlyMap<string, CountedError> => {
   const counts = new Map<string, CountedError>();
   for (const entry of [...listEntriesByNode(run).values()].flat()) {
@@ -146,14 +150,20 @@ function rankError({ error, isEcho }: CountedError): number {
   return isEcho ? 3 : 2;
 }
 
-/** An error with a frame was thrown, and may have ended its handler, so it is more than an echo. */
+/**
+ * Returns the service error text that the error repeats. An error with a frame never counts, because it was
+ * thrown and may have ended its handler.
+ */
 function findEchoedText(run: Run, error: LoggedError): string | undefined {
   if (error.frame !== null || isProgrammingError(error)) return undefined;
   const shape = withoutNumbers(error.message);
   return listServiceErrorTexts(run).find((text) => shape.includes(text));
 }
 
-/** Each text ends before its first string or collection, which loggers escape in ways of their own. */
+/**
+ * Lists the services' error texts, each cut before its first string or collection, because loggers escape
+ * those differently.
+ */
 const listServiceErrorTexts = perRun((run: Run): readonly string[] => {
   const texts = new Set<string>();
   for (const message of run.messages.values()) {
@@ -173,13 +183,16 @@ function readError({ line, exception }: LogEntry): LoggedError | null {
   return { message, frame: null, isInProject: false, excerpt: [line] };
 }
 
-/** Errors are the same bug if they were raised on one line or, without a frame, differ only in numbers. */
+/**
+ * Returns a key for grouping errors: those raised on the same line or, without a frame, differing only in
+ * numbers.
+ */
 export function identifyError({ frame, message, signature }: LoggedError): string {
   if (signature !== undefined) return signature;
   return frame === null ? withoutNumbers(message) : `${frame.file}:${frame.line}`;
 }
 
-/** `KeyError: 3` and `KeyError: -17` are the same mistake, and so are `bad [1]` and `bad [1, 2]`. */
+/** Normalises numbers, so that `KeyError: 3` matches `KeyError: -17`, and `bad [1]` matches `bad [1, 2]`. */
 export function withoutNumbers(text: string): string {
   return text.replace(/-?\d+([., ]+-?\d+)*/g, "0");
 }

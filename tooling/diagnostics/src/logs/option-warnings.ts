@@ -6,10 +6,13 @@ import { getOrAdd, type Run } from "@gossip-glomers/history";
 import { type PhraseOf, phrase } from "../wording/phrase.ts";
 import { listEntriesByNode } from "./entries.ts";
 
-/** In a log, the warning follows its level, and in a process also a timestamp. A longer line is not the library's. */
+/**
+ * The warning may follow a log level and, in a real process, a timestamp. Longer lines are not from the
+ * library.
+ */
 const OPTION_WARNING = /^(?:(?:\S+ )?WARN +)?Invalid option: (.{1,300}\.)$/;
 
-/** The story needs the rest of the screen. */
+/** Kept small to leave room for the explanation in the report. */
 const MAX_SHOWN_WARNINGS = 3;
 
 /** Returns the warning without its prefix, or null if the line is something else. */

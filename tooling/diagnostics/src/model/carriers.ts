@@ -60,7 +60,7 @@ export function findDuplicatedUpdate(
   return findLatest(withUnexpectedValue) ?? findLatest(withInvolvedData) ?? null;
 }
 
-/** Returns the values that the wrong reply has, and no allowed reply has. */
+/** Returns the values that occur in the wrong reply but in no allowed reply. */
 function findUnexpectedValues({ blocked, unexpectedValues }: DeadEnd): ReadonlySet<string> {
   const unexpected = new Set(unexpectedValues);
   // The wrong call's own arguments, such as its key, do not distinguish one update from another.

@@ -78,7 +78,7 @@ function addFields(findings: readonly Finding[], fields: Partial<Finding>): read
   return findings.map((finding) => Object.assign(finding, fields));
 }
 
-/** Builds one finding for all keys, with the picture of the first. */
+/** Builds one finding for all keys, with the first key's linearization diagram. */
 function explainKeys(
   run: Run,
   kind: FindingKind,
@@ -113,7 +113,7 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const { deadEnd, witness, assumedCount } = counterexample;
   const { blocked, states, linearization } = deadEnd;
   const lastUpdate = linearization.findLast(({ hasChangedState }) => hasChangedState);
-  // A witness that rests on earlier operations may lack the one that set the state.
+  // Add the update that set the state, which a witness that assumes earlier operations may omit.
   const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
   const refused = deadEnd.refused.at(-1);
   const contradictory = needsUpdate ? [lastUpdate, blocked] : witness;
@@ -181,7 +181,7 @@ function buildHeadline(
   return phrase("model-allows-only", { ...observed, allowed: allowed.map(abbreviate) });
 }
 
-/** Says what the state was when a call got stuck, and what the model allows there. */
+/** Describes the state at the call that could not be linearized, and what the model allows there. */
 export function describeStates(deadEnd: DeadEnd): Pick<FindingCase, "because" | "details"> {
   const lastUpdate = deadEnd.linearization.findLast(({ hasChangedState }) => hasChangedState);
   const isKnown = deadEnd.states.length === 1 && !deadEnd.hasMoreStates;

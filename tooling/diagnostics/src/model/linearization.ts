@@ -79,7 +79,7 @@ export function buildLinearization(
   }
   // The picture spans from its first linearized row to the completion of the blocked operation.
   const start = omittedCount === 0 ? 0 : (rows[0]?.position ?? 0);
-  // An operation without a completion has no deadline and never blocks, so the fallback only serves the type.
+  // The fallback only satisfies the type checker: an operation without a completion never blocks.
   const deadline = blocked.completion?.index ?? point;
   rows.push(toRow(blocked, "blocked", deadline - BETWEEN_EVENTS));
   for (const call of unplaced) {

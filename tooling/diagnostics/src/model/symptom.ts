@@ -12,7 +12,7 @@ export function identifyWrongCall({ invocation, outcome }: DescribedCall): Sympt
   return { type: "operation", f: invocation.f, outcome: outcome.type, error };
 }
 
-/** Without a name, the call that completed last stands for the violation. Null if there is neither. */
+/** Identifies a violation by its name, or else by the call that completed last. Null if there is neither. */
 export function identifyViolation({ name, calls }: ViolatedInvariant): Symptom | null {
   if (name !== null) return { type: "property", name };
   const last = calls.toSorted((a, b) => endIndex(a) - endIndex(b)).at(-1);

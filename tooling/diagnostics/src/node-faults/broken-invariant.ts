@@ -15,7 +15,7 @@ export function explainBrokenInvariant(run: Run, { name, text, messages }: Broke
     steps: listWitnessSteps(run, { messages: sent, symptom: latest }),
     messages,
     signature: name,
-    // The event itself stands at the end of the trace.
+    // Use the message's time, because the fault event is recorded at the end of the trace.
     ...(latest !== undefined && { at: latest.at }),
   };
 }

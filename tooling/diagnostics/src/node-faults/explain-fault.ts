@@ -122,7 +122,8 @@ function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reaso
 
   const evidence = showLine(run, event, line);
   if (line.trim() === "") {
-    // A logger may put an empty line before its text, and only the text leads the author to it.
+    // A logger may print an empty line before its text. Report the text, which helps the user find the
+    // logger.
     const next = run.nodeFaults.slice(run.nodeFaults.indexOf(event) + 1).find((later) => later.node === node);
     if (next?.fault.fault === "not-json" && next.fault.line.trim() !== "")
       return explainNonJsonLine(run, next, next.fault.line, next.fault.reason);
@@ -157,7 +158,7 @@ function explainInvalidEnvelope(run: Run, event: NodeFaultEvent, line: string, r
   };
 }
 
-/** Says only what Maelstrom's log proves about a line that it lacks. */
+/** Explains a bad line that Maelstrom's log does not quote, stating only what the log proves. */
 function explainUnquotedLine(run: Run, { node, at }: NodeFaultEvent, unquoted: UnquotedLine): CaseDraft {
   const note = phrase("line-unquoted", { unquoted });
   if (unquoted === "unknown") {
@@ -172,7 +173,7 @@ function explainUnquotedLine(run: Run, { node, at }: NodeFaultEvent, unquoted: U
     const advice = [phrase("advice-log-to-stderr")];
     return { headline: phrase("stdout-has-text", { node }), facts: [note], advice, steps: [] };
   }
-  // Any body that is no object gets the same reason.
+  // Validate a dummy envelope to get the reason, which is the same for any non-object body.
   const { path = "", message = "" } = checkEnvelope({ src: node, dest: node, body: "" }) ?? {};
   return {
     headline: phrase("envelope-invalid", { node }),
@@ -195,7 +196,10 @@ function explainLogLine(run: Run, event: NodeFaultEvent, line: string): CaseDraf
   };
 }
 
-/** Whether a line of JSON has no part of a message. With `in_reply_to`, it is a reply that lacks its envelope. */
+/**
+ * Whether a JSON line has no message fields. A line with `in_reply_to` is a reply without its envelope, not a
+ * log.
+ */
 function isJsonLog(line: string): boolean {
   return !/"(src|dest|body|in_reply_to)"\s*:/i.test(line);
 }
@@ -229,7 +233,7 @@ type LineEvidence = Required<Pick<CaseDraft, "steps" | "details" | "messages">>;
 /** Shows a line of stdout, after the input that it directly follows, if any. */
 function showLine(run: Run, event: NodeFaultEvent, line: string): LineEvidence {
   const { node, at, fault } = event;
-  // Times cannot order these events: the whole setup is at time 0.
+  // Order by position, because all setup events are at time 0.
   const printedAt = run.events.indexOf(event);
   const input = findPrecedingInput(run, node, printedAt);
   const prints = phrase("step-prints", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) });

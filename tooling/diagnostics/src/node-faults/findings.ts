@@ -41,7 +41,7 @@ export function explainNodeFaults(
     const kind = events[0]?.fault.fault;
     if (kind === undefined || kind === "repeated") continue;
     const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
-    // Only in Maelstrom's mode are these warnings, and there the node is muted.
+    // These faults are warnings only in Maelstrom compatibility mode, where they mute the node.
     const isMuted = severity === "warning" && MUTING_FAULTS.has(kind);
     const cases = events.map((event) => () => buildFaultCase(run, event, isMuted));
     findings.push(

@@ -43,7 +43,10 @@ export function explainLateReply(run: Run, event: NodeFaultEvent, { client, line
   };
 }
 
-/** The usual cause is a node that keeps one client's name, such as the sender of `init`, for all replies. */
+/**
+ * Explains a reply to a client that never asked. Usually the node reuses one name, such as the sender of
+ * `init`, for all replies.
+ */
 function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string, type: string): CaseDraft {
   const { node, at } = event;
   const received = clientRequests(run)
@@ -73,7 +76,7 @@ function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: C
   if (until < Number.POSITIVE_INFINITY) {
     const timeout = until - request.at;
     facts.push(phrase("client-timed-out", { client: request.src, timeout }));
-    // The wait matters if the node was in time by its own clock, which starts when the request arrives.
+    // Mention the transit time if the node replied within the timeout as measured from the request's arrival.
     const arrivedAt = run.deliveries.get(request.id);
     if (arrivedAt !== undefined && at - arrivedAt < timeout) {
       facts.push(

@@ -8,8 +8,8 @@
  *     redundant forwarding    each node passes 5 on, although its peers have it already
  *     too little batching     none of the above, so the only way to save is more values per message
  *
- * Every gossip protocol has a little of each. So a kind of waste is named only from a tenth of the traffic
- * on, where removing it makes a difference to the limit.
+ * Every gossip protocol has a little of each, so waste is reported only if it is at least a tenth of the
+ * traffic, enough to matter for the limit.
  */
 
 import {
@@ -41,7 +41,9 @@ const MIN_EARLY_RETRY_SHARE = 0.1;
 /** Requests may exceed the minimum without batching by this share before they count as redundant. */
 const TOLERATED_EXCESS_SHARE = 0.1;
 
-/** Says which messages a value costs, and how to save some. Empty if there were no values or messages. */
+/**
+ * Describes the messages sent per value, and how to reduce them. Empty if there were no values or messages.
+ */
 export function explainMessageCost(run: Run, nodes: readonly string[]): readonly Phrase[] {
   const routes = traceValueRoutes(run);
   const valueCount = routes.values.length;
@@ -53,8 +55,9 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
     .filter(isBetweenNodes)
     .filter((message) => isExactRecord(message.body) && !Journal.of(run).isReply(message));
 
-  // Empty requests belong to no value, so a cost per value would mislead. They are weighed against all
-  // messages, as the limit is, but the sentence gives them as a part of the requests, as no reply is empty.
+  // Empty requests belong to no value, so a cost per value would mislead. The threshold is a share of all
+  // messages, like the limit, but the sentence reports a share of requests, because replies are never counted
+  // as empty.
   const emptyCount = requests.filter(({ body }) => isEmptyRequest(body)).length;
   if (emptyCount >= messages.length * MIN_EMPTY_SHARE) {
     return [

@@ -1,5 +1,5 @@
 /**
- * Words that the machine or the nodes were overloaded. The engine decides whether the machine was.
+ * Describes an overloaded machine or overloaded nodes. The engine decides whether the machine was overloaded.
  *
  * Overload alone may explain a failure, so it is reported before any advice: "resend lost messages" does
  * not help a node whose messages are waiting in a queue.
@@ -16,9 +16,9 @@ export interface LoadFacts {
   readonly valid: Validity;
   readonly run: Run;
   readonly findings: readonly Pick<Finding, "kind" | "traits">[];
-  /** Null wherever the load was not measured. */
+  /** Null if CPU load was not measured. */
   readonly machineLoad: MachineLoad | null;
-  /** The wait for a processor that can explain what went wrong in the run, or null. */
+  /** Describes CPU starvation that could explain the run's problems, or null if there was none. */
   readonly symptoms: string | null;
   /** Counts only successful operations, in milliseconds. */
   readonly clientLatencies: { readonly median: number } | null;
@@ -29,7 +29,7 @@ const MS_PER_SECOND = 1e3;
 /** A node may consult others before it replies, but hardly over more network hops than this. */
 const MAX_HOPS_PER_REQUEST = 10;
 
-/** Without such a wait, slow answers are only worth a remark on a run that shows nothing worse. */
+/** Reports CPU starvation. Otherwise mentions slow replies, but only if the run shows nothing worse. */
 export function diagnoseOverload(facts: LoadFacts): readonly Phrase[] {
   const { symptoms, valid, findings, machineLoad } = facts;
   const saturation = explainSaturation(facts);
@@ -49,7 +49,7 @@ export function diagnoseOverload(facts: LoadFacts): readonly Phrase[] {
   ];
 }
 
-/** Explains a run in which not all nodes started, because they waited for a processor. */
+/** Explains a run in which some nodes did not start because they were starved of CPU. */
 export function diagnoseSlowStart(symptoms: string): readonly Phrase[] {
   return [
     phrase("overload-machine"),
@@ -76,7 +76,7 @@ function explainSaturation({ header, run, clientLatencies }: LoadFacts): Phrase 
   return phrase("overload-rate", { rate, performed, requested });
 }
 
-/** The final reads come after the time limit, and are not part of the rate. */
+/** Counts invocations before the time limit. The final reads come later, and are not part of the rate. */
 function countOperationsBegun({ history }: Run, timeLimitSeconds: number): number {
   const invocations = history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
   return invocations.filter(({ time }) => time < timeLimitSeconds * NS_PER_SECOND).length;
