@@ -1,4 +1,7 @@
-/** Asks which program is meant: with a menu in a terminal, and otherwise with a command for each. */
+/**
+ * Asks the user which program to test. Shows a menu in a terminal, and otherwise prints a command for each
+ * candidate.
+ */
 import { OptionError, type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../../cli/cli-name.ts";
@@ -23,7 +26,7 @@ const EXAMPLE: Subject = { kind: "bin", file: "java -jar node.jar", build: "make
 /** The command line that each suggestion extends. */
 export type Command = Pick<Context, "argv" | "programArgs">;
 
-/** Returns null if there is nobody to ask, or nothing to offer, or if the user wants none of the programs. */
+/** Returns null if there is no terminal or no candidate, or if the user picks none. */
 export async function pickProgram(
   question: string,
   choice: NoChoice,
@@ -45,7 +48,10 @@ export async function pickProgram(
   return program === undefined ? null : { ...program, origin: "named", guess: null };
 }
 
-/** Where there are nodes, another program is offered only if something speaks for it. */
+/**
+ * Lists the programs to offer. If the folder contains nodes, other programs need supporting evidence or a
+ * matching name.
+ */
 function listOffers({ ranked, contenders }: NoChoice): readonly RankedProgram[] {
   if (contenders.length > 0) return contenders;
   const hasNodes = ranked.some(({ candidate }) => candidate.isNode);
@@ -74,7 +80,10 @@ export function suggestEntry(key: string, choice: NoChoice): string {
   return `  ${formatEntry(key, entry)},`;
 }
 
-/** A file with only the new line would switch off the guesses that were right, so `--save` comes first. */
+/**
+ * If there is no config file, suggests `--save` first. A file with only the new entry would disable the
+ * correct guesses too.
+ */
 export function introduceEntries(hasConfig: boolean): string {
   const addition = `add a line like this to "parts" in ${CONFIG_FILE}:`;
   return hasConfig
@@ -82,7 +91,10 @@ export function introduceEntries(hasConfig: boolean): string {
     : `Or run ${getCliName()} challenges --save, and ${addition}`;
 }
 
-/** Owners copy their entries from a Makefile or a README, where a shell runs each command in the project. */
+/**
+ * Spelled out because users copy entries from a Makefile or README, whose commands run in a shell in the
+ * project folder.
+ */
 export const ENTRY_RULES = [
   'An entry may also have "args": ["-v"] and "env": { "NAME": "value" }.',
   "Entries do not run in a shell: for &&, cd or $, write sh -c '…'.",
@@ -99,7 +111,10 @@ export function listProgramCommands(choice: NoChoice, command: Command): readonl
   return lines;
 }
 
-/** The user's own `--build`, `--env` and arguments win over the program's. */
+/**
+ * Formats the command that tests a program. The user's `--build`, `--env` and arguments override the
+ * program's defaults.
+ */
 export function formatCommand(
   { kind, file, build, args, env = {} }: Subject,
   { argv, programArgs }: Command,

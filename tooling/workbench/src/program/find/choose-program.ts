@@ -1,14 +1,14 @@
 /**
- * Answers "what is tested here?" for `challenges`, `test`, `sweep` and `doctor`. The first of these wins:
+ * Chooses the program to test for `challenges`, `test`, `sweep` and `doctor`. In order of precedence:
  *
  * 1. `--bin` or `--module`;
- * 2. the entry in `glomers.json`. With that file, only the next step remains for a challenge;
- * 3. the program that was last named in this folder for this part;
- * 4. the one that was named for another part of the challenge, unless this part has a program of its own;
- * 5. a template's own node, or else the node with the best evidence, which `rank-programs.ts` weighs;
+ * 2. the entry in `glomers.json`. If that file exists, challenges skip steps 4 to 6;
+ * 3. the program that the user last named for this part in this folder;
+ * 4. the program named for another part of the challenge, unless this part has its own;
+ * 5. a template's node, or else the node with the best evidence (see `rank-programs.ts`);
  * 6. a template's node for another workload, or else the only node in the folder.
  *
- * If two are level, or none is left, nothing is chosen.
+ * If two programs tie, or none qualifies, nothing is chosen.
  */
 import { normalize } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -55,7 +55,7 @@ export interface ChosenProgram {
   readonly subject: Subject;
   /** The program as the user names it: with options, or in `glomers.json`. */
   readonly entry: Subject;
-  /** The build, if we have planned it. The user's own `--build` is only in `subject`. */
+  /** The build that we planned, if any. A user's `--build` appears only in `subject`. */
   readonly build: Build | null;
   readonly origin: "named" | "configured" | "remembered" | "guessed" | "solutions";
   /** The line of its entry, if `glomers.json` names it. */
@@ -75,9 +75,11 @@ export interface Guess {
 export interface NoChoice {
   /** The best comes first. */
   readonly ranked: readonly RankedProgram[];
-  /** Those that the evidence points to: nodes that are level, or programs that must not run unasked. */
+  /**
+   * The programs that the evidence supports: tied nodes, or programs that must not run without confirmation.
+   */
   readonly contenders: readonly RankedProgram[];
-  /** Set if the owner has not come to this part yet. It then has no contenders. */
+  /** Set if the user has not started this part yet. `contenders` is then empty. */
   readonly isUnattempted?: true;
   /** Why a workspace has no solution of this part. */
   readonly unsolvedReason?: string;
@@ -87,7 +89,7 @@ export function chooseProgram(flags: ProgramFlags, goal: Goal, folder: Folder): 
   const config = flags.named === null ? folder.config : null;
   const ids = config === null ? [] : listGoalParts(goal).map(({ id }) => id);
   if (config === null || ids.length === 0) return chooseWithoutConfig(flags, goal, folder);
-  // A workload's last part has the most capable program.
+  // Prefer the workload's last part, whose program is the most capable.
   const entry = ids.map((id) => findEntry(config, id)).findLast((found) => found !== undefined);
   if (entry !== undefined) return chooseEntry(entry, flags, folder);
   const remembered = folder.remembered.find(({ row }) => ids.includes(row));
@@ -132,7 +134,10 @@ export function guessProgram(flags: ProgramFlags, goal: Goal, folder: Folder): C
   return { ...applyFlags(selectLaunch(candidate, flags.build), args, flags), origin: "guessed", guess };
 }
 
-/** The folders in a home hold downloads and other people's projects. */
+/**
+ * Whether the program is in a subfolder of a home directory, where it may be a download or someone else's
+ * project.
+ */
 function isStranger({ entry }: Candidate, { isProject, templates }: FolderContents): boolean {
   return !isProject && entry.includes("/") && templates.get(entry)?.folder !== ".";
 }
@@ -145,12 +150,17 @@ function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgra
   if (best === undefined) return [];
   const level = supported.filter((program) => compareScores(program, best) === 0);
   if (best.evidence?.kind !== "name alone") return level;
-  // The name may belong to a tool beside the real node, or to the real node beside a draft.
+  // A matching name is not enough to win: it may belong to a helper tool, or to the real node next to a
+  // draft. Include the best program with other evidence too.
   const handler = supported.find(({ evidence }) => evidence?.kind !== "name alone");
   return handler === undefined ? level : [...new Set([handler, ...level])];
 }
 
-/** A new part starts from the program of the last one. Any other node whose name claims something else would fail for no fault of its own. */
+/**
+ * Picks a program when there are no contenders: the folder's template node, the previous part's program, or
+ * the only node. Rejects that only node if its name suggests another part or challenge, which would make it
+ * fail unfairly.
+ */
 function findDefaultProgram(
   ranked: readonly RankedProgram[],
   contenders: readonly RankedProgram[],
@@ -166,14 +176,17 @@ function findDefaultProgram(
   const nodes = ranked.filter(
     ({ candidate }) => candidate.isNode && (candidate.canReply || candidate.workloads.length > 0),
   );
-  // In the middle of an edit, a template may show no sign of being a node.
+  // Fall back to template file names, because a half-edited template may not look like a node.
   const programs = nodes.length > 0 ? nodes : ranked.filter(({ candidate }) => isTemplateProgram(candidate));
   const [only] = programs;
   const isOutranked = ranked.some(isNamedForGoal);
   return programs.length === 1 && only?.fit === "unknown" && !isOutranked ? only : undefined;
 }
 
-/** One program usually grows through the parts of a challenge, but some repositories have one for each. */
+/**
+ * Returns the remembered program for this part. Falls back to another part's, since one program usually
+ * evolves through a challenge, unless the folder has a separate program for this part.
+ */
 function recallProgram(goal: Goal, folder: Folder): Subject | null {
   const programs = folder.remembered.filter(({ workload }) => workload === goal.workload);
   const exact = programs.find(({ row }) => row === goal.part);
@@ -196,7 +209,7 @@ function claimsAnotherPart(subject: Subject, goal: Goal): boolean {
   return listPaths(subject).some((path) => rateClaim(readClaim(path), goal) === "another part");
 }
 
-/** The `-c` of `sh -c` is no path, and claims no part. */
+/** Lists a command line's words except flags, so that the `-c` in `sh -c` is not read as part c. */
 function listPaths({ file }: Subject): readonly string[] {
   const words = splitShellWords(file).flatMap((word) => word.split(" "));
   return words.filter((word) => !word.startsWith("-"));
@@ -214,7 +227,7 @@ function chooseByOptions(
   return { ...applyFlags(withEnv(launch, env), args, flags), origin, guess: null };
 }
 
-/** `--bin src/bin/echo.rs` names a program by its source, which needs the folder's plan to build and start it. */
+/** Finds how to build and start a program that is named by its source, as in `--bin src/bin/echo.rs`. */
 function findLaunch(options: ProgramOptions, folder: Folder): Launch | undefined {
   const mayBePlanned =
     options.build?.startsWith("make") ?? (isSource(options.file) && !folder.isProgram(options.file));
@@ -224,7 +237,9 @@ function findLaunch(options: ProgramOptions, folder: Folder): Launch | undefined
   return launches.find((launch) => isDeepStrictEqual(launch.options, wanted));
 }
 
-/** `--build`, `--env` and the arguments after `--` also apply to a program that no flag names. */
+/**
+ * Applies `--build`, `--env` and the arguments after `--`, even to a program that was not named with a flag.
+ */
 export function applyFlags(
   launch: Launch,
   ownArgs: readonly string[],

@@ -9,7 +9,10 @@ import { readConfig } from "./config/read-config.ts";
 import { type FolderContents, findPrograms } from "./discovery/find-programs.ts";
 import { listRememberedPrograms, type RememberedProgram } from "./remembered.ts";
 
-/** The working directory, as a source of programs. It is scanned at most once, and not if a flag decides. */
+/**
+ * The programs in the working directory. Scans lazily and at most once, so naming a program can skip the
+ * scan.
+ */
 export class Folder {
   readonly #place: Pick<Context, "directory" | "env">;
   #contents: FolderContents | undefined;
@@ -25,7 +28,7 @@ export class Folder {
     return this.#contents;
   }
 
-  /** Says where the search fell short, if there was one. */
+  /** Returns notes on what the scan missed, if it has run. */
   listSearchNotes(): readonly string[] {
     const notes: string[] = [];
     if (this.#contents?.isComplete === false)
@@ -38,7 +41,8 @@ export class Folder {
   }
 
   /**
-   * Null if the user has no table here. One of solutions does not count: they never stand in for a user's node.
+   * The user's `glomers.json`, or null. Ignores a config for the bundled solutions, which must never be
+   * tested in place of a user's node.
    *
    * @throws {OptionError} if the file is invalid
    */
@@ -66,7 +70,7 @@ export class Folder {
     return relative(this.#place.directory, resolve(this.#place.directory, path));
   }
 
-  /** Whether a file names its own interpreter, and so needs no plan to start it. */
+  /** Whether a file is an executable script with a shebang, which can be started directly. */
   isProgram(path: string): boolean {
     const absolute = resolve(this.#place.directory, path);
     return hasExecuteBit(absolute) && readHead(absolute, 2) === "#!";

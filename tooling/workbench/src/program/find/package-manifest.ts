@@ -7,7 +7,9 @@ import { readSource } from "../files/source-tree.ts";
 /** The JavaScript and TypeScript nodes that `glomers new` writes. */
 export const GENERATED_NODES: readonly string[] = ["node.mjs", "node.ts", "server.ts"];
 
-/** A package.json may only install tools, such as `glomers`, for a project in another language. */
+/**
+ * A package.json alone is not enough, because it may only install tools for a project in another language.
+ */
 export function hasJavaScriptNode(folder: string): boolean {
   const manifest = parseOrNull(readSource({ root: folder }, "package.json"));
   if (getField(manifest, "exports") !== undefined) return true;
@@ -17,7 +19,7 @@ export function hasJavaScriptNode(folder: string): boolean {
   return files.some((file) => file !== null && existsSync(join(folder, file)));
 }
 
-/** Starts a file with Node, and gives Node no flag. */
+/** Matches `node FILE` without flags. */
 const PLAIN_SCRIPT = /^node [^-\s]\S*$/;
 
 /** The script named `test` that `npm init` writes. */
@@ -43,7 +45,9 @@ export function readTools(text: string): {
   };
 }
 
-/** Whether the text of a package.json has our scope, as in a clone of any release, or the settings of a solution. */
+/**
+ * Whether a package.json uses our npm scope, as clones of every release do, or contains solution settings.
+ */
 export function isSolutionManifest(text: string): boolean {
   const manifest = parseOrNull(text);
   const name = getField(manifest, "name");
@@ -79,7 +83,7 @@ function getUnscopedName(manifest: unknown): string {
   return typeof name === "string" ? name.replace(/^@[^/]*\//, "") : "";
 }
 
-/** A workspace's package may have these in place of entries in `glomers.json`. */
+/** Settings that a workspace package may use instead of `glomers.json` entries. */
 export interface PartSettings {
   /** The program's arguments for this challenge. */
   readonly args: readonly string[];

@@ -1,4 +1,4 @@
-/** Reads the options that name a program, for the commands that can also do without them. */
+/** Reads the options that name a program, for commands that can also auto-detect it. */
 import {
   clusterOptions,
   OptionError,

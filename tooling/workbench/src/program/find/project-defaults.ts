@@ -1,4 +1,4 @@
-/** Lets `test`, `sweep` and `explore` omit the options that a project from `glomers new` already answers. */
+/** Supplies default options for `test`, `sweep` and `explore` in a `glomers new` project. */
 import { join, resolve } from "node:path";
 import { OptionReader, workloadNames } from "@gossip-glomers/engine";
 import type { Command, CommandLine } from "../../cli/command.ts";

@@ -1,8 +1,8 @@
 /**
  * Remembers the program that the user named for each part in a folder.
  *
- * The record holds commands that later run unasked. So it is kept in the user's own state directory (XDG Base
- * Directory Specification), and never in the folder, where a cloned repository could supply one.
+ * The saved commands later run without confirmation, so we store them in the user's state directory (XDG Base
+ * Directory Specification). If they were stored in the project, a cloned repository could supply its own.
  */
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -14,13 +14,13 @@ import type { Context } from "../../cli/context.ts";
 type Place = Pick<Context, "directory" | "env">;
 
 export interface RememberedProgram {
-  /** The part's id. This type is the format of the file, which fixes the field's name. */
+  /** The part's id. The field name is part of the file format. */
   readonly row: string;
   readonly workload: string;
   readonly subject: Subject;
 }
 
-/** The latest comes first. A missing or damaged file records nothing. */
+/** Returns the programs newest first, or none if the file is missing or corrupt. */
 export function listRememberedPrograms(place: Place): readonly RememberedProgram[] {
   try {
     const programs: unknown = JSON.parse(readFileSync(locateRecord(place), "utf8")).programs;
@@ -51,7 +51,7 @@ export function rememberPrograms(added: readonly RememberedProgram[], place: Pla
 }
 
 export function locateRecord({ directory, env }: Place): string {
-  // A relative path would lead into the working directory. The specification says to ignore one.
+  // Ignore a relative path, as the specification requires. It would point into the working directory.
   const configured = env.XDG_STATE_HOME ?? "";
   const state = isAbsolute(configured) ? configured : join(homedir(), ".local", "state");
   const name = createHash("sha256").update(directory).digest("hex");

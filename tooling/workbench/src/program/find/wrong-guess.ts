@@ -1,4 +1,4 @@
-/** Handles a guessed program that does not start as a node. The mistake may be ours. */
+/** Handles an auto-detected program that does not start as a node, which may mean that we guessed wrong. */
 import { dirname, join, normalize } from "node:path";
 import { isInvalidReplyTo } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
@@ -11,14 +11,14 @@ import type { Goal } from "./discovery/name-fit.ts";
 import { rankPrograms } from "./discovery/rank-programs.ts";
 import { Folder } from "./folder.ts";
 
-/** Why a run says nothing about a solution. Virtual time may be the cause of the first two. */
+/** Why the program did not start as a node. Virtual time may cause the first two. */
 export type FalseStart =
   "needs real time" | "exited before init" | "did not answer init" | "invalid reply to init";
 
 export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
   if (outcome.kind !== "crashed") return null;
   if (outcome.realTimeNeed !== undefined) return "needs real time";
-  // A program that knows `init_ok` is a node, and its other mistakes are its own.
+  // A program that sends `init_ok` is a node, so any other mistake is a real failure.
   const isNode = outcome.events.some(
     (event) => event.kind === "send" && Object(event.body).type === "init_ok",
   );
@@ -30,8 +30,8 @@ export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
 }
 
 /**
- * Whether the program cannot be the wrong one: it is a template's node, or the owner's Maelstrom command has its path.
- * From a command that names another file, such as `~/go/bin/echo`, we have only inferred the source.
+ * Whether the guess is certain: the program is a template's node, or the user's Maelstrom command names its
+ * exact path. A source that we inferred from a path such as `~/go/bin/echo` is not certain.
  */
 export function isKnownNode({ isTemplate, evidence, candidate }: Guess): boolean {
   if (isTemplate) return true;
@@ -40,7 +40,7 @@ export function isKnownNode({ isTemplate, evidence, candidate }: Guess): boolean
   return [join(dirname(file), bin), normalize(bin)].includes(candidate.entry);
 }
 
-/** Returns a guessed program on the other clock. Null if it has only one. */
+/** Switches a guessed program between virtual and real time. Returns null if it supports only one of them. */
 export function findFallback(program: ChosenProgram): ChosenProgram | null {
   const { guess, subject, build } = program;
   const fallback = guess?.candidate.fallback ?? null;

@@ -1,4 +1,4 @@
-/** The commands of `glomers.json` are split into words, and no shell runs them. */
+/** Helpers for the commands in `glomers.json`, which run without a shell. */
 import { shellQuote } from "@gossip-glomers/engine";
 
 const QUOTED = /'[^']*'|"(?:[^"\\]|\\.)*"|\\./g;

@@ -1,4 +1,4 @@
-/** `glomers.json`: the table from part to program, as its owner has written it down. */
+/** `glomers.json`: the user's mapping from parts to programs. */
 import { getOfficialOptions, OptionError, PARTS, type Part, type Subject } from "@gossip-glomers/engine";
 import { closest, distance } from "fastest-levenshtein";
 import type { Goal } from "../discovery/name-fit.ts";
@@ -12,7 +12,7 @@ export interface ConfigEntry {
 }
 
 export interface Config {
-  /** By the keys as they are written, which `part-keys.ts` reads. */
+  /** Keyed exactly as in the file. `part-keys.ts` parses the keys. */
   readonly parts: ReadonlyMap<string, ConfigEntry>;
   /** Whether the entries are a workspace's packages, which run as with `--solutions`. */
   readonly isSolutions: boolean;
@@ -25,7 +25,7 @@ export function findEntry({ parts }: Config, id: string): ConfigEntry | undefine
   return narrowest === undefined ? undefined : parts.get(narrowest);
 }
 
-/** A goal without a part stands for all official parts of its workload, which may be none. */
+/** Returns the goal's part, or all official parts of its workload (possibly none) if it names no part. */
 export function listGoalParts({ part, workload }: Goal): readonly Part[] {
   if (part !== null) return PARTS.filter(({ id }) => id === part);
   return PARTS.filter((other) => other.limit !== null && getOfficialOptions(other).workload === workload);

@@ -20,7 +20,7 @@ export function expandHome(config: Config, place: Place): Config {
   return { ...config, parts: new Map(parts) };
 }
 
-/** `args` and `env` reach the program as they are written, like quoted words. */
+/** Expands `~` in the program and the build. `args` and `env` stay literal, like quoted shell words. */
 function expandOptions(options: Subject, place: Place): Subject {
   const { build } = options;
   return {
@@ -30,7 +30,7 @@ function expandOptions(options: Subject, place: Place): Subject {
   };
 }
 
-/** As for `--bin`, a file of that name wins over a command line. It also wins over the home folder. */
+/** As with `--bin`, an existing file takes precedence over a command line, and also over `~` expansion. */
 function expandProgram({ kind, file }: Subject, place: Place): string {
   if (existsSync(resolve(place.directory, file))) return file;
   const home = locateHome(place);

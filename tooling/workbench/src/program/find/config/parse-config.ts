@@ -9,7 +9,7 @@ import { BACKSLASH_PROBLEM, findLine, parseSyntax } from "./syntax.ts";
 export const ROOT_KEYS: readonly string[] = ["parts", "solutions", "$schema"];
 export const ENTRY_KEYS: readonly string[] = ["module", "bin", "build", "args", "env"];
 
-/** Words that are near in meaning, and not in spelling. */
+/** Likely wrong keys that edit distance cannot match to the right one. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ["rows", "parts"],
   ["challenges", "parts"],
@@ -19,7 +19,7 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...PARTS.map(({ challenge, id }) => [challenge, getChallengeNumber(id)] as const),
 ]);
 
-/** Any other `$` in a value may be meant literally. */
+/** Variables that the user surely expects a shell to expand. Any other `$` may be literal. */
 const FOLDER_VARIABLE = /\$\{?(PWD|HOME|PATH)\b\}?/;
 
 class Mistake extends Error {
@@ -32,7 +32,7 @@ class Mistake extends Error {
 }
 
 /**
- * Returns null for what `--json > glomers.json` leaves: an empty file while the command runs, and then its result.
+ * Returns null if the file came from `--json > glomers.json`, and so is empty or contains a test result.
  *
  * @throws {OptionError} with the line of the first mistake
  */
@@ -98,7 +98,7 @@ function readEntry(node: Node, knownKeys: readonly string[]): Subject {
 
 function readCommand(node: Node): string {
   const command = readString(node);
-  // In "bin\node", JSON sees a line break.
+  // Catch Windows paths such as "bin\node", where JSON reads `\n` as a line break.
   if (/\p{Cc}/u.test(command)) throw new Mistake(node, BACKSLASH_PROBLEM);
   if (command.trim() === "")
     throw new Mistake(node, "Expected a path or a command, but the string is empty. Fill it in.");

@@ -9,7 +9,7 @@ export function getChallengeNumber(id: string): string {
   return String(Number.parseInt(id, 10));
 }
 
-/** Returns the ids of the parts that a key such as `3a–3c 4` stands for. There are none if any of it is unknown. */
+/** Expands a key such as `3a–3c 4` to part ids. Returns none if any item is unknown. */
 export function listKeyParts(key: string): readonly string[] {
   const items = key
     .replace(/\s*[-–—]\s*/g, "-")
@@ -27,14 +27,17 @@ function listNamedParts(name: string): readonly string[] {
 function listRangeParts(range: string): readonly string[] {
   const [from = "", written = "", ...rest] = range.split("-");
   const to = /^[a-e]/.test(written) ? getChallengeNumber(from) + written : written;
-  // `3d+f` is listed after `3e`, but is no part of `3e–4`.
+  // Skip `+f` parts unless the range names one: `3d+f` sorts after `3e`, but does not belong to `3e–4`.
   const ids = PART_IDS.filter((id) => range.includes("+f") || !id.includes("+f"));
   const first = ids.findIndex((id) => id === from || getChallengeNumber(id) === from);
   const last = ids.findLastIndex((id) => id === to || getChallengeNumber(id) === to);
   return first === -1 || rest.length > 0 ? [] : ids.slice(first, last + 1).flatMap(listNamedParts);
 }
 
-/** Returns the parts for which neither key wins. A key wins over one that has all of its parts, and more. */
+/**
+ * Returns the parts that two keys share, unless one key is a strict subset of the other and so takes
+ * precedence.
+ */
 export function listContestedParts(key: string, otherKey: string): readonly string[] {
   const parts = listKeyParts(key);
   const otherParts = listKeyParts(otherKey);
@@ -44,7 +47,7 @@ export function listContestedParts(key: string, otherKey: string): readonly stri
   return isNested ? [] : shared;
 }
 
-/** Returns the key for some official parts: a range if there are more than two, and none is left out. */
+/** Formats official parts as a key: a range for three or more consecutive parts, and otherwise a list. */
 export function formatKey(ids: readonly string[]): string {
   const range = `${ids[0]}-${ids.at(-1)}`;
   const covered = listKeyParts(range).filter((id) => !id.includes("+f"));

@@ -6,13 +6,13 @@ import { listEntries } from "../../files/project-files.ts";
 import { CONFIG_FILE, type Config } from "./config.ts";
 import { parseConfig } from "./parse-config.ts";
 
-/** Notepad appends `.txt`, and Windows ignores case. */
+/** Matches misnamed config files. For example, Notepad appends `.txt`, and Windows ignores case. */
 const NEAR_NAME = /^glomers\.json(c|5|\.txt)?$/i;
 
 /**
- * Returns null if the folder has no table.
+ * Returns null if the folder has no config.
  *
- * @throws {OptionError} if it has one that is unreadable or invalid
+ * @throws {OptionError} if the file is unreadable or invalid
  */
 export function readConfig(directory: string): Config | null {
   return parseConfig(readConfigText(directory));
@@ -38,10 +38,10 @@ function readBytes(path: string): Uint8Array {
 function decodeText(bytes: Uint8Array): string {
   try {
     const text = new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes);
-    // UTF-32 passes for UTF-16 with a zero between its characters.
+    // Reject UTF-32, which decodes as UTF-16 with zeros between the characters.
     if (!text.includes("\0")) return text;
   } catch {
-    // The file is in a code page, and does not say in which.
+    // The file uses an unknown code page. Report that below.
   }
   throw new OptionError(`${CONFIG_FILE} is neither UTF-8 nor UTF-16. Save it as UTF-8.`);
 }

@@ -1,4 +1,4 @@
-/** Parses JSON with comments and trailing commas, and words its syntax errors. */
+/** Parses JSON with comments and trailing commas, and explains syntax errors. */
 import { type Node, type ParseError, parseTree, printParseErrorCode } from "jsonc-parser";
 import { createConfigError } from "./config.ts";
 

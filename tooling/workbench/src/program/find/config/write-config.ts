@@ -1,4 +1,4 @@
-/** Adds entries to the text of `glomers.json`, and leaves every character of the owner's in place. */
+/** Adds entries to `glomers.json`, preserving the user's text and formatting. */
 import type { Subject } from "@gossip-glomers/engine";
 import { findNodeAtLocation, stripComments } from "jsonc-parser";
 import { findShellSyntax, wrapInShell } from "./commands.ts";
@@ -10,7 +10,7 @@ export function formatEntry(key: string, { kind, file, build, args, env = {} }: 
   const quote = (text: string): string => JSON.stringify(text);
   const fields = [`"${kind}": ${quote(file)}`];
   if (build !== undefined) {
-    // A shell has run `--build`, and has expanded variables within double quotes too.
+    // `--build` ran in a shell, so keep one if it is needed, even just for a variable in double quotes.
     const needsShell = findShellSyntax(build) !== undefined || /[$`]/.test(build);
     fields.push(`"build": ${quote(needsShell ? wrapInShell(build) : build)}`);
   }
@@ -21,7 +21,8 @@ export function formatEntry(key: string, { kind, file, build, args, env = {} }: 
 }
 
 /**
- * The parser's own `modify` would spread an entry over many lines, and move a comment away from its line.
+ * Appends entries to "parts". Avoids the parser's `modify`, which spreads an entry over many lines and
+ * displaces comments.
  *
  * @param lines - entries without their commas, and after them any comments
  * @param schema - the value of `$schema` for a new table, if any
@@ -45,7 +46,7 @@ export function addEntries(text: string, lines: readonly string[], schema?: stri
   const hasTrailingComma = stripComments(tail).includes(",");
   const newline = text.includes("\r\n") ? "\r\n" : "\n";
   const indent = /^[ \t]+(?=")/m.exec(text)?.[0] ?? "  ";
-  // An entry before a comment keeps its comma, so that a draft needs only its `//` removed.
+  // Keep the comma before a commented-out entry, so that the user only needs to remove the `//`.
   const addComma = (line: string, index: number): string =>
     !line.startsWith("//") && (hasTrailingComma || index < lines.length - 1) ? `${line},` : line;
   return [

@@ -6,12 +6,12 @@ import type { CodeSigns } from "./code-signs.ts";
 /** The values of `--bin` or `--module`, and of `--build`. */
 export type ProgramOptions = Omit<Subject, "args">;
 
-/** A build that we have planned. Its words come from a repository, so no shell reads them. */
+/** A build that we planned. It runs without a shell, because its arguments come from the repository. */
 export interface Build {
   readonly words: readonly string[];
   /** Where it runs, relative to the working directory. */
   readonly folder: string;
-  /** Set if the tool is Cargo, which then says where it has put this binary. */
+  /** Set for Cargo builds, which report the path of this binary. */
   readonly cargoBinary?: string;
 }
 
@@ -32,11 +32,11 @@ export interface Candidate extends CodeSigns {
   /** The other way to run it, such as a process in place of virtual time. */
   readonly fallback: Launch | null;
   /**
-   * Takes the place of `launch` for a challenge, whose runs can move to real time. Those of `test` and `sweep` cannot,
-   * so without a flag they keep a program for Python, Rust, Deno or Bun, which may need files or sockets, in real time.
+   * Replaces `launch` for challenges, whose runs can move to real time. `test` and `sweep` runs cannot, so
+   * they default to real time for Python, Rust, Deno and Bun programs, which may need files or sockets.
    */
   readonly challengeLaunch?: Launch;
-  /** The names that its owner's build may give the executable. */
+  /** The names that the user's build may give the executable. */
   readonly binaryNames: readonly string[];
 }
 
@@ -53,14 +53,20 @@ export function withEnv(launch: Launch, env: Subject["env"]): Launch {
   return env === undefined ? launch : { ...launch, options: { ...launch.options, env } };
 }
 
-/** Returns the candidate as a challenge runs it. The owner's variables hold for both clocks. */
+/**
+ * Returns the candidate as a challenge runs it. The user's environment variables apply in both real and
+ * virtual time.
+ */
 export function forChallenge(candidate: Candidate): Candidate {
   const { launch, challengeLaunch } = candidate;
   if (challengeLaunch === undefined) return candidate;
   return { ...candidate, launch: withEnv(challengeLaunch, launch.options.env), fallback: launch };
 }
 
-/** The user's `--build` takes the place of Cargo's, so it is their executable that runs, and not a guest of our making. */
+/**
+ * If the user's `--build` replaces our Cargo build, runs their executable rather than building one for
+ * virtual time.
+ */
 export function selectLaunch({ launch, fallback }: Candidate, ownBuild: string | null): Launch {
   return ownBuild !== null && fallback?.build?.cargoBinary !== undefined ? fallback : launch;
 }
@@ -91,7 +97,7 @@ export function joinWords(words: readonly string[]): string {
   return words.map(quote).join(" ");
 }
 
-/** A command would take a path with a leading hyphen for an option. */
+/** Prefixes `./` to a path that would otherwise look like an option. */
 export function toOperand(path: string): string {
   return path.startsWith("-") ? `./${path}` : path;
 }

@@ -41,14 +41,17 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
     const hasModules = MODULE_DECLARATION.test(text);
     const usesOtherCode = hasModules || OUTWARD_PATH.test(text);
     const signs = readCodeSigns({ path: entry, text }, usesOtherCode ? modules : []);
-    // A library that several binaries share declares the messages of them all.
+    // Trust only the entry file here, because a library shared by several binaries declares all their
+    // messages.
     const isShownByEntry = binaries.length > 1 && !hasModules && signs.entryWorkloads.length > 0;
-    // A manifest may declare a file outside of its folder, from which `--module` would not find it.
+    // Check that `--module ENTRY` finds this binary. It will not if the manifest declares a file outside the
+    // crate's folder.
     const isNamedByEntry = tryCargoBinary(binary.entry, root)?.folder === binary.folder;
     return {
       ...signs,
       workloads: isShownByEntry ? signs.entryWorkloads : signs.workloads,
-      // Serde derives `init_ok` from `InitOk`, and the envelope may be in another crate.
+      // Search the whole workspace, because Serde derives `init_ok` from `InitOk`, and another crate may
+      // define the envelope.
       isNode: signs.isNode || workspaceHasProtocol,
       canReply: signs.canReply || (usesOtherCode && canReply(workspaceFiles)),
       entry,

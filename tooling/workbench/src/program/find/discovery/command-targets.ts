@@ -1,6 +1,6 @@
 /**
- * Finds the program that an owner's command means. The command usually names an executable, such as
- * `~/go/bin/maelstrom-counter`, which may be old or on another machine. So it selects the source that builds that.
+ * Finds the program that a user's Maelstrom command refers to. The command usually names an executable, such
+ * as `~/go/bin/maelstrom-counter`, which may be outdated or on another machine, so we look for its source.
  */
 import { basename, dirname, join, normalize } from "node:path";
 import { isWithin } from "../../files/project-files.ts";
@@ -23,7 +23,8 @@ export function findCommandTargets(
   candidates: readonly Candidate[],
   tree: SourceTree,
 ): readonly CommandTarget[] {
-  // A README often keeps the commands of challenges whose code has since been overwritten.
+  // Skip nodes for other workloads, because a README often keeps commands whose code has since been
+  // overwritten.
   const nodes = candidates.filter(
     ({ isNode, workloads }) => isNode && mayHandle(workloads, command.workload),
   );
@@ -34,11 +35,12 @@ export function findCommandTargets(
   );
   const wrapped = named === undefined || named.isNode ? [] : readSource(tree, named.entry).split(/[\s"']+/);
 
-  // The first search that finds anything decides. A path is better evidence than a build, and a build than a mention.
+  // Use the first search with a result. They are ordered by strength of evidence: paths, builds, then
+  // mentions.
   const searches = [
     // The command names the source itself, in its own folder.
     () => keepBestMatches(nearby, command.bin, ({ entry }) => [entry]),
-    // The command lies in the folder of a single node.
+    // The command's folder contains exactly one node.
     () => (folder !== "." && nearby.length === 1 ? nearby : []),
     // The command names a source elsewhere.
     () => keepBestMatches(nodes, command.bin, ({ entry }) => [entry]),
@@ -63,18 +65,24 @@ export function findCommandTargets(
     : [{ command, candidate }];
 }
 
-/** Some Makefiles build every program into the same file. */
+/** Discards an ambiguous match, as when a Makefile builds every program to the same file. */
 function keepOne(candidates: readonly Candidate[]): readonly Candidate[] {
   return candidates.length === 1 ? candidates : [];
 }
 
-/** Only the challenges' messages are recognised, and some code names none of them. */
+/**
+ * Assumes true when unsure, because we recognise only the challenges' messages, and some code names none of
+ * them.
+ */
 function mayHandle(workloads: readonly string[], workload: string): boolean {
   const isRecognised = /^(echo|unique-ids|broadcast|g-counter|kafka|txn-rw-register)$/.test(workload);
   return !isRecognised || workloads.length === 0 || workloads.includes(workload);
 }
 
-/** Several programs may build the same name. The recipe may then say which one it builds. */
+/**
+ * Keeps the nodes whose executable name matches the command. Among several, prefers those that the recipe
+ * mentions.
+ */
 function keepBuildersOf(nodes: readonly Candidate[], { bin, context }: OwnerCommand): readonly Candidate[] {
   const listOutputs = ({ entry, binaryNames }: Candidate): readonly string[] =>
     binaryNames.map((name) => join(dirname(dirname(entry)), name));
@@ -113,8 +121,8 @@ function keepMentioned(candidates: readonly Candidate[], words: readonly string[
 }
 
 /**
- * For a language whose build we do not know, the owner's Makefile may know it. That is only offered, because it
- * may do anything.
+ * Proposes building with the user's Makefile, for languages that we cannot build ourselves. It never runs
+ * automatically, because a Makefile can do anything.
  *
  * @param existing - the file at that path, which needs no build if it is a script
  */
@@ -134,7 +142,7 @@ function offerMakeTarget(
     ([, name]) => name,
   );
   const words = ["make", ...(folder === "." ? [] : ["-C", folder])];
-  // The first rule is Make's default.
+  // Omit the target if it is the first rule, which is Make's default.
   if (rules.indexOf(target) > 0) words.push(target);
   const start = { kind: "bin", file: entry } as const;
   const launch = { options: { ...start, build: words.join(" ") }, start, build: { words, folder: "." } };

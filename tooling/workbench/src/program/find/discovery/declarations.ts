@@ -1,18 +1,19 @@
 /**
- * Reads from JavaScript or TypeScript whether loading it starts anything, and whether an import takes only types. A
- * parser for TypeScript would take longer to load than the whole search takes, so in doubt, a file starts something.
+ * Guesses whether loading a JavaScript or TypeScript file runs anything, and whether an import is type-only.
+ * Uses regular expressions, because loading a TypeScript parser would take longer than the whole search. When
+ * unsure, assumes that the file runs something.
  */
 
 const COMMENT_OR_STRING =
   /\/\/.*|\/\*[\s\S]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[\s\S]|[^`\\])*`/g;
 
-/** In an outline, these stand for a pair of brackets with all that is between them. */
+/** In an outline, these placeholders replace a pair of brackets and its contents. */
 const PARENTHESES = "○";
 const BLOCK = "□";
 
 const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
 
-/** The parts of an outline that have parentheses, but call none of the author's code. */
+/** Outline fragments that contain parentheses but call no user code. */
 const INERT_PARTS = [
   /\bfunction\b[^○]*○/g,
   /○(\s*:[^=\n]*)?\s*=>\s*.*/g,
@@ -23,26 +24,32 @@ const INERT_PARTS = [
 const DECLARATION = /\b(class|const|enum|function|interface|let|type|var)\b/;
 const VARIABLE = /\b(const|let|var)\b[^=\n]*=\s*.*(\n\s*\..*)*/g;
 
-/** A call, a variable whose object may hide one, a statement with a condition or a block, or an import for its effect. */
+/**
+ * Matches possible side effects: a call, an object initializer that may contain one, a conditional or block
+ * statement, or a side-effect import.
+ */
 const EFFECT = /○|\b(const|let|var)\b[^=\n]*=\s*□|\b(await|new|try)\b|^\s*□\s*$|\bimport\s*""/m;
 
-/** A server is started by `glomers`, and a static block or field by its class. */
+/**
+ * Matches code that runs without a top-level call: an exported server, or a class's static block or field.
+ */
 const OTHER_START =
   /\bexports?\b[^;(]*\b(server|createServer)\b|\bexport \* from ["'][^.]|\bstatic\s*(\{|[^;(\n]*=.*\()/;
 
 const READS_INPUT = /stdin|readline|readSync|readFile|of console/i;
 
-/** Any package but a library of schemas may read the input. */
+/** Assume that any package except a schema library may read stdin. */
 const UNKNOWN_PACKAGE = /\b(from|require)[\s(]*["'](?!\.|(npm:)?(zod|valibot|effect|arktype|@sinclair)\b)/;
 
 /** A line that begins with a call, a loop or an `await`. */
 const STATEMENT = /^([\w$]+\s*[.(]|(await|for|new|try|void)\b|\()/m;
 
-/** @param texts - a file, and those that loading it loads too */
+/** @param texts - a file's text, followed by the files that it loads */
 export function onlyDeclares(texts: readonly string[]): boolean {
   const outlines = texts.map(toOutline);
   if (!DECLARATION.test(outlines[0] ?? "") || texts.some((text) => OTHER_START.test(text))) return false;
-  // A variable's initializer may build a schema. It can start a node only in code that reads input.
+  // Ignore variable initializers, which may just build a schema, unless the code reads input and so could
+  // start a node.
   const mayReadInput = texts
     .map(removeComments)
     .some((text) => READS_INPUT.test(text) || UNKNOWN_PACKAGE.test(text));
@@ -50,7 +57,10 @@ export function onlyDeclares(texts: readonly string[]): boolean {
   return outlines.every((outline) => outline !== null && !hasEffect(outline, inertParts));
 }
 
-/** Unlike `onlyDeclares`, this takes a file in doubt for one that starts nothing. */
+/**
+ * Whether the file clearly runs a top-level statement. Unlike `onlyDeclares`, assumes that nothing runs when
+ * unsure.
+ */
 export function hasStatement(text: string): boolean {
   return STATEMENT.test(removeComments(text));
 }
@@ -101,6 +111,6 @@ function isType(binding: string, target: string): boolean {
   if (keyword !== undefined) return true;
   const isDeclaredAs = (keywords: string): boolean =>
     new RegExp(`\\b(${keywords})\\s+${name}\\b`).test(target);
-  // With zod, a schema and its type often share a name.
+  // Check for a value too, because a zod schema and its type often share a name.
   return name !== "" && isDeclaredAs("type|interface") && !isDeclaredAs("class|const|enum|function|let|var");
 }

@@ -1,4 +1,4 @@
-/** Finds the programs in a folder and below it, and what their owner says about them. It only reads files. */
+/** Finds the programs under a folder, and the user's commands that refer to them. Only reads files. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
@@ -18,7 +18,7 @@ import { listCommandFiles, listTaskNames, type OwnerCommand, parseOwnerCommands 
 import { createExecutableCandidate, findExecutables, findScripts } from "./scripts.ts";
 import { identifyTemplate, type Template } from "./template.ts";
 
-/** CMake keeps its probes of the compiler here, and timestamps that end in `.ts`. */
+/** Skipped, because CMake stores compiler probes here, and timestamp files that end in `.ts`. */
 const CMAKE_FILES = /(^|\/)CMakeFiles\//;
 
 export interface FolderContents {
@@ -33,13 +33,13 @@ export interface FolderContents {
   /** Whether the search has reached every folder. */
   readonly isComplete: boolean;
   readonly candidates: readonly Candidate[];
-  /** The projects from `glomers new`, by the entries of their nodes. */
+  /** The `glomers new` projects, keyed by their node's entry file. */
   readonly templates: ReadonlyMap<string, Template>;
-  /** The owner's commands for Maelstrom. */
+  /** The user's Maelstrom commands. */
   readonly commands: readonly OwnerCommand[];
-  /** Those commands whose programs were found, each with a program that it means. */
+  /** Pairs each of those commands with the programs that it may refer to. */
   readonly targets: readonly CommandTarget[];
-  /** The names of the owner's scripts and rules, such as `test-3e`. */
+  /** The names of the user's scripts and rules, such as `test-3e`. */
   readonly taskNames: readonly string[];
 }
 
@@ -74,14 +74,14 @@ function readContents(
   const tree = createSourceTree(folder, selectLiveFiles(files));
   const listed = findCandidates(tree, env);
 
-  // The scripts in `tests` are no nodes, but they do name them.
+  // Include `tests` folders here, because test scripts refer to the nodes.
   const ownFiles = files.filter((path) => !/(^|\/)(vendor|third_party|deps)\//.test(path));
   const commandFiles = listCommandFiles({ ...tree, files: ownFiles }, listWorkflows(folder));
   const commands = commandFiles.flatMap((file) => parseOwnerCommands(file, readSource(tree, file)));
   let taskNames: readonly string[] | undefined;
   const found = [...listed, ...findIgnoredExecutables(commands, listed, tree)];
   const targets = commands.flatMap((command) => findCommandTargets(command, found, tree));
-  // A target of the Makefile takes the place of the old executable at its path.
+  // A Makefile target replaces an old executable with the same path.
   const byEntry = new Map(
     [...found, ...targets.map(({ candidate }) => candidate)].map((candidate) => [candidate.entry, candidate]),
   );
@@ -119,7 +119,10 @@ export function findCandidates(tree: SourceTree, env: NodeJS.ProcessEnv = proces
   ].filter(({ entry }) => !CMAKE_FILES.test(entry) && isInside(tree, entry));
 }
 
-/** Most owners ignore what they build. If a command names such a file, it can still be offered. */
+/**
+ * Finds executables that a command names but the scan missed, since most users add build output to
+ * `.gitignore`.
+ */
 function findIgnoredExecutables(
   commands: readonly OwnerCommand[],
   listed: readonly Candidate[],
@@ -144,7 +147,10 @@ function containsHome(folder: string, env: NodeJS.ProcessEnv): boolean {
   return isWithin(resolveLinks(env.HOME || homedir()), resolveLinks(folder));
 }
 
-/** A home folder may be a repository too, of its dotfiles. That has no manifest, and tracks no node. */
+/**
+ * Whether a home folder is a project's checkout. A dotfiles repository is not: it has no manifest and tracks
+ * no node.
+ */
 function isCheckout({ root, manifests }: SourceTree, candidates: readonly Candidate[]): boolean {
   if (!existsSync(join(root, ".git"))) return false;
   if (manifests.some((path) => dirname(path) === ".")) return true;
@@ -152,7 +158,7 @@ function isCheckout({ root, manifests }: SourceTree, candidates: readonly Candid
   return candidates.some(({ entry, isNode }) => isNode && tracked.has(join(root, entry)));
 }
 
-/** Code that is ignored or retired is still the user's. */
+/** Also counts the user's ignored and archived code. */
 function containsCode(root: string): boolean {
   const files = omitMaelstrom(listProjectFiles(root, { withIgnored: true }));
   const { sources, executables } = createSourceTree(
@@ -171,7 +177,9 @@ function indexTemplates(root: string, candidates: readonly Candidate[]): Readonl
   return templates;
 }
 
-/** A link or a manifest may point anywhere, and a file outside the folder never runs unasked. */
+/**
+ * Guards against links and manifests that point outside the folder. Such files must never run automatically.
+ */
 function isInside({ root }: SourceTree, entry: string): boolean {
   const path = join(root, entry);
   return existsSync(path) && isWithin(realpathSync(path), realpathSync(root));

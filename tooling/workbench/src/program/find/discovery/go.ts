@@ -15,14 +15,14 @@ interface GoFile extends SourceText {
   readonly folder: string;
 }
 
-/** The packages whose folders have one name. An import path ends in that name, unless it is a module's root. */
+/** All packages with the same folder name. Their import paths end in that name, except at a module's root. */
 interface Library {
   readonly files: GoFile[];
   readonly importedNames: Set<string>;
 }
 
 /**
- * Finds each `main` package. Some authors keep one program per file in a single folder; then, each file.
+ * Finds each `main` package. If several files in one folder define `main`, each counts as a program.
  *
  * @param cache - the folder for executables that are built outside the project
  */
@@ -31,7 +31,7 @@ export function findGoPrograms(tree: SourceTree, cache: string): readonly Candid
     .filter((path) => path.endsWith(".go") && !/^_|_test\.go$/.test(basename(path)))
     .map((path) => ({ path, folder: dirname(path), text: readSource(tree, path) }));
   const mains = files.filter(({ text }) => /^package main\b/m.test(text) && /^func\s+main\s*\(/m.test(text));
-  // In the middle of an edit, the compiler explains best what the folder's own main.go lacks.
+  // Accept a top-level main.go even if it is half edited, so that the compiler can explain what is missing.
   if (!mains.some(({ folder }) => folder === "."))
     mains.push(...files.filter(({ path }) => path === "main.go"));
   const libraries = indexLibraries(files.filter((file) => !mains.includes(file)));

@@ -47,7 +47,10 @@ function listGradleFolders(tree: SourceTree, path: string, script: "build" | "se
   );
 }
 
-/** Only the application plugin collects the dependencies. Without it, they must be in the project's own jar. */
+/**
+ * Uses `installDist` with the application plugin, which collects dependencies. Otherwise the project's jar
+ * must contain them.
+ */
 function planGradleBuild(tree: SourceTree, path: string): JavaBuild | null {
   const [module] = listGradleFolders(tree, path, "build");
   if (module === undefined) return null;
@@ -65,7 +68,7 @@ function planGradleBuild(tree: SourceTree, path: string): JavaBuild | null {
   return { command: [...command, "installDist"], classPath: [join(module, "build/install", name, "lib/*")] };
 }
 
-/** A wrapper runs the version of the build tool that the project asks for. */
+/** Finds the project's wrapper script, which runs the required version of the build tool. */
 function findWrapper({ root }: SourceTree, project: string, name: string): string | null {
   const path = join(project, name);
   return hasExecuteBit(join(root, path)) ? `./${path}` : null;
@@ -84,10 +87,11 @@ function planMavenBuild(tree: SourceTree, folders: readonly string[]): JavaBuild
 
 function planJavacBuild(tree: SourceTree, path: string, sourceRoot: string): JavaBuild {
   const jars = tree.executables.filter((file) => /(^|\/)libs?\/.*\.jar$/.test(file));
-  // Two programs may each have a class Main.
+  // Use a separate output folder per source root, because two programs may both define `Main`.
   const classes = join("build/classes", sourceRoot);
   const classPath = [classes, ...jars];
-  // On the class path, the root would offer the owner's own .class files, and those classes would be left out.
+  // Keep the source root off the class path, or javac would skip classes for which the user already has
+  // .class files.
   const paths = ["-sourcepath", toOperand(sourceRoot), "-cp", classPath.join(":")];
   const command = ["javac", "-d", classes, ...paths, toOperand(path)];
   return { command, classPath };

@@ -1,9 +1,12 @@
-/** Reads which challenge a name claims, as in `cmd/3e-broadcast`, `kafka/b` or `fault_tolerant.rb`. */
+/**
+ * Infers which challenge a name refers to (its "claim"), as in `cmd/3e-broadcast`, `kafka/b` or
+ * `fault_tolerant.rb`.
+ */
 
 /** From the best fit to the worst. */
 export type Fit = "this part" | "this challenge" | "unknown" | "another part" | "another challenge";
 
-/** The purpose for which a program is sought. */
+/** The workload or part that we need a program for. */
 export interface Goal {
   readonly workload: string;
   /** A part's id, such as 3d. Null for `test` and `sweep`. */
@@ -25,7 +28,7 @@ interface Topic {
   readonly titles?: readonly (readonly [letters: string, words: RegExp])[];
 }
 
-/** In the order of their numbers. */
+/** Ordered by challenge number. */
 const CHALLENGE_TOPICS: readonly Topic[] = [
   { workload: "echo", words: /echo/ },
   { workload: "unique-ids", words: /uniq|generate|\b(uu?|gu)?ids?\b/ },
@@ -82,9 +85,10 @@ const PART_RANGE = /(?<!\d[a-e]-)([356])([a-e])(?:-|–|[-_]to[-_])\1?([a-e])(?!
 const PART_ID = /\b0?([1-6]) ?([a-e]+)\b/;
 
 /**
- * The innermost folder or file that says something wins: `3-broadcast/3c/main.go` claims 3c.
+ * The innermost informative path segment wins: `3-broadcast/3c/main.go` claims 3c.
  *
- * @param assumedWorkload - what the code handles, which gives a meaning to a name such as `multi-node.py`
+ * @param assumedWorkload - the workload that the code handles, for interpreting a name such as
+ * `multi-node.py`
  */
 export function readClaim(path: string, assumedWorkload?: string): Claim | null {
   const names = path
@@ -132,7 +136,10 @@ function readTopic(name: string): Topic | undefined {
   );
 }
 
-/** A bare number counts last, and not as a version: `main2.py` is no solution of challenge 2. */
+/**
+ * Reads a bare challenge number, as a last resort. Ignores version suffixes: `main2.py` does not claim
+ * challenge 2.
+ */
 function readNumberedTopic(name: string): Topic | undefined {
   const number = /^(?:.*\b(?:challenge|chall?|ch|c|problem|task|exercise|solution) )?0?([1-6])\b/.exec(
     name,
@@ -140,7 +147,10 @@ function readNumberedTopic(name: string): Topic | undefined {
   return CHALLENGE_TOPICS[Number(number) - 1];
 }
 
-/** A lone letter means a part only beside the challenge's name: `kafka/b` claims 5b, and `b.py` nothing. */
+/**
+ * Reads the part letters. A lone letter counts only if the path names the challenge: `kafka/b` claims 5b, but
+ * `b.py` claims nothing.
+ */
 function readLetters(
   name: string,
   { letters, titles = [] }: Topic,
@@ -168,7 +178,7 @@ export function getPartLetter(part: string | null): string | null {
   return /^\d([a-e])/.exec(part ?? "")?.[1] ?? null;
 }
 
-/** Whether a name contains the workload's, which need not be one of Maelstrom's. */
+/** Whether a path contains the workload's name. Works for custom workloads too. */
 export function namesWorkload(path: string, workload: string): boolean {
   return ` ${toWords(path)} `.includes(` ${toWords(workload.replace(/^.*\/|\.\w+$/g, ""))} `);
 }

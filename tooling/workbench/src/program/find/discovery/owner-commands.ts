@@ -1,6 +1,6 @@
 /**
- * Finds the `maelstrom test` commands that a project's owner has written down. They say which program solves which
- * part. They are only read: nothing here runs a command or asks a shell for the value of a variable.
+ * Finds the `maelstrom test` commands in the user's files, which show which program solves which part. Only
+ * parses them: nothing here runs a command or asks a shell to expand a variable.
  */
 import { basename, dirname, join, normalize } from "node:path";
 import { getOfficialOptions, PARTS, splitShellWords } from "@gossip-glomers/engine";
@@ -17,7 +17,7 @@ export interface OwnerCommand extends Claim {
   /** The program's arguments, after `--`. */
   readonly args: readonly string[];
   readonly variables: OwnerVariables;
-  /** Owners comment out the parts that are done, but also the programs that they have given up. */
+  /** Whether the command is commented out, which may mean a finished part or an abandoned program. */
   readonly isComment: boolean;
   /** The words of the command and of the lines that lead up to it, such as a `cd` and a build. */
   readonly context: readonly string[];
@@ -42,7 +42,7 @@ const RULE = /^ {0,4}([\w./%+-]+):(?!=)\s*(\S*)/;
 /** Variables that refer to each other could otherwise double a line's length with each definition. */
 const MAX_LINE_LENGTH = 2_000;
 
-/** A recipe is short. In a long script, earlier lines concern other programs. */
+/** Enough for a typical recipe. In a long script, earlier lines concern other programs. */
 const MAX_CONTEXT_LINES = 6;
 
 const SHELL_OPERATOR = /^(&&?|\|\|?|;|\d?[<>&].*|#.*)$/;
@@ -59,14 +59,14 @@ export function listCommandFiles(tree: SourceTree, workflows: readonly string[])
   ];
 }
 
-/** Lists the names by which the owner runs things: that of the file, and those of its rules. Notes run nothing. */
+/** Lists a file's runnable names: the file itself and its rules. Documentation files have none. */
 export function listTaskNames(file: string, text: string): readonly string[] {
   if (/\.(md|txt|org)$/i.test(file)) return [];
   const rules = text.split("\n").flatMap((line) => RULE.exec(line)?.[1] ?? []);
   return [file, ...rules.map((rule) => join(dirname(file), rule))];
 }
 
-/** A command for one part of a challenge is not for a goal without a part, which stands for all of them. */
+/** Whether a command targets the goal. A part-specific command does not match a goal without a part. */
 export function isForGoal({ workload, letters }: OwnerCommand, goal: Goal): boolean {
   const letter = getPartLetter(goal.part);
   return workload === goal.workload && (letter === null ? letters === "" : letters.includes(letter));
@@ -84,7 +84,7 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
     const line = expandVariables(written, variables);
     const [, name, value = ""] = ASSIGNMENT.exec(line) ?? [];
     if (name !== undefined) variables.set(name, value.replace(/^(["'])(.*)\1\s*$/, "$2").trim());
-    // An indented line may be in a branch or in another recipe.
+    // Skip indented exports, which may belong to a conditional or another recipe.
     if (name !== undefined && line.startsWith("export "))
       exported.push(`${name}=${splitShellWords(value)[0] ?? ""}`);
     const [, target, prerequisite = ""] = RULE.exec(line) ?? [];
@@ -102,7 +102,7 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
     if (command === null) continue;
     const names = [join(dirname(file), label), file].map((path) => readClaim(path, command.workload));
     const letters = names.reduce(narrowLetters, command.letters);
-    // A folder may have the workload's name, which every command contains.
+    // Drop the `-w` option, or its value would count as a mention of a folder named after the workload.
     const context = recent.flatMap((words) => splitShellWords(words.replace(/ (-w|--workload) +\S+/, "")));
     commands.push({ ...command, letters, file, line: number, context });
     recent = [];
@@ -113,7 +113,7 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
   }));
 }
 
-/** The options of 3d and 3e are the same, and so are those of 5b and 5c. A name may tell them apart. */
+/** Uses a name to distinguish parts with identical options, such as 3d and 3e, or 5b and 5c. */
 export function narrowLetters(letters: string, claim: Claim | null): string {
   const shared = [...letters].filter((letter) => claim?.letters.includes(letter));
   return shared.length === 0 ? letters : shared.join("");
@@ -158,7 +158,7 @@ function parseCommand(
   exported: readonly string[],
 ): Pick<OwnerCommand, "workload" | "letters" | "bin" | "args" | "variables" | "isComment"> | null {
   if (!line.includes("--bin")) return null;
-  // `$(basename "$PWD")` is one word to a shell, and its value is unknown.
+  // Replace a command substitution such as `$(basename "$PWD")` with a single placeholder word.
   const words = splitShellWords(line.replace(/\$\([^()]*\)/g, "$$UNKNOWN"));
   const workloadAt = words.findIndex((word) => /^(-w|--workload(=.*)?)$/.test(word));
   if (workloadAt === -1) return null;
@@ -185,7 +185,7 @@ function listLeadingWords(command: readonly string[]): readonly string[] {
   return words.slice(words.findLastIndex((word) => word.endsWith(";")) + 1);
 }
 
-/** People write Maelstrom's own options after the program's, where it ignores them. */
+/** Returns the arguments after `--`, stopping at any Maelstrom option, which users often misplace there. */
 function readProgramArguments(command: readonly string[]): readonly string[] {
   if (!command.includes("--")) return [];
   const words = command.slice(command.indexOf("--") + 1);
@@ -200,7 +200,7 @@ interface RunShape {
   readonly model: string | null;
 }
 
-/** Returns the letters of the parts whose official runs are the most like this command's. */
+/** Returns the letters of the parts whose official tests are closest to this command. */
 function matchParts(workload: string, command: readonly string[]): string {
   const shape = readRunShape(command);
   const parts = PARTS.filter((part) => part.limit !== null && getOfficialOptions(part).workload === workload);
@@ -217,7 +217,7 @@ function readRunShape(command: readonly string[]): RunShape {
   };
 }
 
-/** The size of the cluster says the most, then the consistency model, and then the partitions. */
+/** Cluster size has the highest weight, then the consistency model, then partitions. */
 function measureDistance(a: RunShape, b: RunShape): number {
   const classifySize = ({ nodeCount }: RunShape): number => Number(nodeCount > 1) + Number(nodeCount >= 10);
   const sizeDiffers = classifySize(a) !== classifySize(b);

@@ -1,17 +1,19 @@
-/** Reads the variables that an owner's command sets, and that Maelstrom would pass on to the nodes. */
+/** Reads the environment variables that a user's command sets, which Maelstrom would pass to the nodes. */
 
 export interface OwnerVariables {
   readonly env: Readonly<Record<string, string>>;
-  /** The names of those that are not passed on. */
+  /** The names of the variables that we do not pass on. */
   readonly omitted: readonly string[];
 }
 
 const ASSIGNMENT = /^@?([A-Za-z_]\w*)=(.*)$/;
 
-/** A path would be one on the owner's machine, and only a shell knows the value of `$X`. */
+/** Excludes paths, which are machine-specific, and `$X`, which needs a shell. */
 const PLAIN_VALUE = /^[\w=.,:+ -]*$/;
 
-/** These make a runtime load other code, and a line in a README must not run any. */
+/**
+ * Omitted because they make a runtime load extra code, and a line in a README must not be able to do that.
+ */
 const LOADER_VARIABLE = /^(LD_|DYLD_|(BASH_)?ENV$)|(PATH|HOME|LIB|OPTS?|OPTIONS)$/;
 
 /** The last assignment to a variable wins. Other words are skipped. */

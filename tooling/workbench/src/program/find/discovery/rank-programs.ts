@@ -1,12 +1,12 @@
 /**
- * Weighs the evidence that a program solves a part. Each kind outweighs all that follow it:
+ * Ranks programs by the evidence that they solve a part. Each kind outweighs all later kinds:
  *
- * 1. a command of the owner's runs it with the options of this part;
+ * 1. a user's command runs the program with this part's options;
  * 2. its name claims this part, or else this challenge;
- * 3. a command of the owner's runs it on another part of this challenge;
+ * 3. a user's command runs it on another part of this challenge;
  * 4. its code handles the challenge's messages.
  *
- * In a project from `glomers new`, only the first displaces its node.
+ * In a `glomers new` project, only the first kind can override the template's node.
  */
 import { LANGUAGES } from "../../../new/project.ts";
 import { languageNames } from "../../../new/template-names.ts";
@@ -20,25 +20,31 @@ import { isForGoal, narrowLetters, type OwnerCommand } from "./owner-commands.ts
 
 export type Evidence =
   | { readonly kind: "command"; readonly command: OwnerCommand }
-  /** `rival` is another program that a name or a command gives to this part. */
+  /** `rival` is another program that a name or a command assigns to this part. */
   | { readonly kind: "template"; readonly rival: string | null }
   /** With `name alone`, the code shows none of the part's messages. It runs only if the user asks for that part. */
   | { readonly kind: "name" | "name alone" | "messages" }
-  /** The names stop before this part, at this program. It runs only if the user or a rule asks for the part. */
+  /**
+   * The program is named for the latest earlier part. It runs only if the user or a build rule asks for this
+   * part.
+   */
   | { readonly kind: "earlier part" };
 
 export interface RankedProgram {
   readonly candidate: Candidate;
-  /** The arguments that the owner's command gives it. */
+  /** The program's arguments in the user's command. */
   readonly args: readonly string[];
   readonly fit: Fit;
-  /** The strongest evidence. Null if there is none, or if the name speaks against it. */
+  /** The strongest evidence. Null if there is none, or if the name contradicts it. */
   readonly evidence: Evidence | null;
   /** Whether a command or the name singles out this part, as opposed to the whole challenge. */
   readonly isForThisPart: boolean;
-  /** Whether it may be meant for the first part only, as `kafka` beside `kafka-5b` may not be meant for 5c. */
+  /**
+   * Whether the program may be only for the first part. For example, next to `kafka-5b`, `kafka` may not be
+   * meant for 5c.
+   */
   readonly isDoubtful: boolean;
-  /** The letters of the parts that its name and the owner's commands give it. */
+  /** The part letters that the program's name and the user's commands assign to it. */
   readonly letters: string;
   readonly score: Score;
 }
@@ -75,7 +81,9 @@ const LOOKALIKES: ReadonlyMap<string, string> = new Map([
   ["txn-rw-register", "txn-list-append"],
 ]);
 
-/** Returns every program, the best first. One that the owner runs with different arguments has an entry for each. */
+/**
+ * Returns all programs, best first. A program appears once for each set of arguments in the user's commands.
+ */
 export function rankPrograms(contents: FolderContents, goal: Goal): readonly RankedProgram[] {
   const projects = listTemplateProjects(contents, goal);
   const ranked =
@@ -92,7 +100,10 @@ interface TemplateProject {
   readonly node: Candidate;
 }
 
-/** A project's node hides the other programs in its folder, unless the owner's command runs one on this part. */
+/**
+ * A template's node hides the other programs in its folder, unless a user's command runs one of them on this
+ * part.
+ */
 function rankAmongTemplates(
   contents: FolderContents,
   projects: readonly TemplateProject[],
@@ -100,7 +111,7 @@ function rankAmongTemplates(
 ): readonly RankedProgram[] {
   const rootProject = projects.find(({ folder }) => folder === ".");
   const visible = rootProject === undefined ? omitHidden(contents, projects) : [rootProject.node];
-  // Even a single node is weighed, because the owner's command may give it arguments.
+  // Rank even a single node, to pick up arguments from the user's command.
   const ranked = weighEvidence(visible, contents.targets, goal);
   const [best, ...others] = ranked;
   if (best === undefined) return ranked;
@@ -109,13 +120,14 @@ function rankAmongTemplates(
   const commanded = rankCommandedNodes(contents, templateNodes, goal);
   const commandedEntry = commanded[0]?.candidate.entry;
   if (!hasEntry(templateNodes, best.candidate.entry)) {
-    // No template's node has won, so the ranking stands, unless it has not seen the commanded node.
+    // No template node won, so keep the ranking, unless it excluded the node that the user's command runs.
     const isCommandedHidden = commandedEntry !== undefined && !hasEntry(visible, commandedEntry);
     return isCommandedHidden ? commanded : ranked;
   }
   if (commandedEntry !== undefined && commandedEntry !== best.candidate.entry) return commanded;
 
-  // The owner may mean a program that is named for the part, and must not take the node's pass for its pass.
+  // Report a hidden program that is named for this part, so that the user does not assume that it was the one
+  // tested.
   const hidden = contents.candidates.filter((candidate) => candidate.isNode && !visible.includes(candidate));
   const rival = weighEvidence(hidden, contents.targets, goal).find(({ isForThisPart }) => isForThisPart);
   const evidence: Evidence = { kind: "template", rival: rival?.candidate.entry ?? null };
@@ -135,7 +147,7 @@ function omitHidden(
   return candidates.filter(({ entry }) => templates.has(entry) || !isInProject(entry));
 }
 
-/** Ranks the nodes that the owner's own commands run on this very part. Only they displace a template's node. */
+/** Ranks the nodes that the user's commands run on this exact part. Only these override a template's node. */
 function rankCommandedNodes(
   { targets, templates }: FolderContents,
   templateNodes: readonly Candidate[],
@@ -151,22 +163,25 @@ function rankCommandedNodes(
   return weighEvidence([...nodes], commanded, goal).filter(({ score }) => score.hasPartCommand);
 }
 
-/** Whether a command that leads to some other program may have been written for a template's node. */
+/** Whether a command that matches another program may have been written for a template's node. */
 function mayMeanTemplateNode(
   { command, candidate }: CommandTarget,
   targets: readonly CommandTarget[],
   templateNodes: readonly Candidate[],
 ): boolean {
   if (templateNodes.includes(candidate)) return false;
-  // `--bin node.mjs` leads to the template's node, and also to a copy such as `3c/node.mjs`.
+  // `--bin node.mjs` matches both the template's node and a copy such as `3c/node.mjs`.
   const programs = targets.filter((target) => target.command === command).map((target) => target.candidate);
   if (programs.some((program) => templateNodes.includes(program))) return true;
-  // While a template's code is half written, it counts as no node, and its command leads to any copy that does.
+  // A half-written template is not recognised as a node, so its command may wrongly match a copy.
   const isHalfWritten = templateNodes.some(({ isNode }) => !isNode);
   return isHalfWritten && !command.bin.endsWith(candidate.entry);
 }
 
-/** A node may have been rewritten for another workload, so its code counts before its title. */
+/**
+ * Lists the template projects for a workload. Trusts the code over the title, because the node may have been
+ * rewritten.
+ */
 function listTemplateProjects({ candidates, templates }: FolderContents, { workload }: Goal) {
   const projects: TemplateProject[] = [];
   for (const node of candidates) {
@@ -208,7 +223,7 @@ function weighEvidence(
   return ranked
     .map((program) => ({
       ...program,
-      // A new part starts from the program of the last one.
+      // Prefer the previous part's program as the starting point for a new part.
       score: {
         ...program.score,
         isLatest: precedingLetter !== null && program.letters.includes(precedingLetter),
@@ -218,7 +233,10 @@ function weighEvidence(
     .sort((a, b) => compareScores(b, a));
 }
 
-/** A command in a comment yields to a live one for its parts, and to another node whose name fits as well. */
+/**
+ * Drops a commented-out command if an active command covers the same parts, or another node's name fits at
+ * least as well.
+ */
 function omitOutdatedComments(
   targets: FolderContents["targets"],
   candidates: readonly Candidate[],
@@ -240,7 +258,10 @@ function omitOutdatedComments(
   });
 }
 
-/** Returns the letter at which the owner's commands and names stop. Null unless that precedes the goal's. */
+/**
+ * Returns the last part letter in the user's commands and file names, or null unless it precedes the goal's
+ * letter.
+ */
 export function findFinalLetterBefore(
   ranked: readonly Pick<RankedProgram, "letters">[],
   goal: Goal,
@@ -254,7 +275,7 @@ export function findFinalLetterBefore(
 
 function claimsEarlierPart(candidate: Candidate, goal: Goal): boolean {
   const claim = readCandidateClaim(candidate);
-  // `a` is left out: beside `kafka-single-node`, `kafka` is the program for several nodes.
+  // Ignore part `a`: next to `kafka-single-node`, `kafka` is the multi-node program.
   const lastLetter = claim?.letters.at(-1) ?? "a";
   return (
     claim?.workload === goal.workload && lastLetter > "a" && lastLetter < (getPartLetter(goal.part) ?? "")
@@ -295,7 +316,8 @@ function groupBySettings(
   goal: Goal,
 ): readonly (readonly OwnerCommand[])[] {
   const letter = getPartLetter(goal.part);
-  // The commands for 3d and 3e may differ only in a variable. Elsewhere, one such as DEBUG is no reason to ask.
+  // Compare environment variables only when they may distinguish parts, as for 3d and 3e. Otherwise a
+  // variable such as DEBUG would cause a needless prompt.
   function toKey({ args, letters, variables }: OwnerCommand): string {
     const isShared = letter !== null && letters.length > 1 && letters.includes(letter);
     return JSON.stringify([args, isShared ? variables.env : {}]);
@@ -331,7 +353,7 @@ function rankProgram(
     score: {
       isSupportedNode: candidate.isNode && evidence !== null,
       hasPartCommand: partCommand !== undefined,
-      // A command for 3e fits it better than one that may be for 3d.
+      // A command for 3e alone beats one that could be for 3d or 3e.
       commandPrecision: letter === "" ? 0 : -(partCommand?.letters.length ?? 0),
       nameFit: FIT_SCORES[isTemplate && fit === "unknown" ? "this challenge" : fit],
       // `efficient-2` fits 3e better than `efficient`, which may be 3d.
@@ -342,7 +364,7 @@ function rankProgram(
       entryHandlesWorkload: candidate.entryWorkloads.includes(goal.workload),
       isTemplate,
       isNode: candidate.isNode,
-      // `counter/first-try` is a variant of `counter`.
+      // Prefer `counter` to a variant such as `counter/first-try`.
       shallowness: -candidate.entry.split("/").length,
     },
   };

@@ -1,9 +1,9 @@
 /**
  * Finds the programs that need no build: scripts, modules on our library, and executables.
  *
- * In these languages a library looks like a program. So the imports decide: a file that another one imports is
- * a library, unless it tests whether it was started itself. An import of types loads nothing, so its target is a program
- * if it has a statement that runs. JavaScript that only declares things is no program either.
+ * In these languages, libraries look like programs, so we use the import graph. An imported file is a library
+ * unless it has a main guard. A type-only import loads nothing, so its target is still a program if it runs a
+ * top-level statement. JavaScript files with only declarations are not programs.
  */
 import { basename, dirname, extname, join } from "node:path";
 import { initSync, parse } from "es-module-lexer";
@@ -15,13 +15,16 @@ import { hasStatement, importsOnlyTypes, onlyDeclares } from "./declarations.ts"
 import { INTERPRETERS, JAVASCRIPT, planScriptLaunch, SERVER_EXPORT } from "./script-launch.ts";
 import { identifyTemplate } from "./template.ts";
 
-/** The usual folders of a compiler's output, in case that no `.gitignore` lists them. */
+/** The usual compiler output folders, in case `.gitignore` does not list them. */
 const COMPILED_JAVASCRIPT = /(^|\/)(dist|build|out)\/.*\.[cm]?js$/;
 
 /** Tests, declarations and the configuration of tools. */
 const AUXILIARY_FILE = /^test[_.-]|[_.-](test|spec|config|d)\.\w+$|^(conftest|setup)\.py$/;
 
-/** A workload and a simulation import `glomers` too, and a shell script with `--bin` starts a test. */
+/**
+ * Matches test code that resembles a node: workloads and simulations that import `glomers`, and shell scripts
+ * with `--bin`.
+ */
 const TESTS_A_NODE = /(glomers|workbench)\/(workload|simulate)["']|^#!.*sh\b[\s\S]*\s--bin\b/;
 
 const MAIN_GUARD =
@@ -31,7 +34,7 @@ const RUN_NODE_CALL = /\brunNode\(\s*server\b/;
 const RUN_SERVER_CALL = /\brunServer\(\s*server\b/;
 const RUN_SERVER_IMPORT = /\brunServer\b[\w\s,]*\}\s*from\s*["']@gossip-glomers\/protocol\/stdio["']/;
 
-/** A template's node starts itself, whichever script imports it. */
+/** A template's node that calls `serve` is a program, even if another script imports it. */
 const TEMPLATE_START = /^(await )?(maelstrom\.)?serve\b/m;
 
 type Imports = ReadonlyMap<SourceText, readonly SourceText[]>;
@@ -50,7 +53,7 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
   function isEntry(script: SourceText): boolean {
     if (SERVER_EXPORT.test(script.text)) return true;
     if (TEMPLATE_START.test(script.text) && identifyTemplate(tree.root, script.path) !== null) return true;
-    // The server itself runs faster than the program that only starts it.
+    // Skip a launcher that only starts a server, because testing the server directly is faster.
     const startsServer =
       passesServerToLibrary(script) && imports.get(script)?.some(({ text }) => SERVER_EXPORT.test(text));
     if (startsServer || basename(script.path) === "__init__.py") return false;
@@ -59,13 +62,13 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
     return !isDeclarations(script);
   }
   function isDeclarations(script: SourceText): boolean {
-    // A shebang or a template makes a program of a file, also in the middle of an edit.
+    // A file with a shebang or from a template is always a program, even when half edited.
     if (!JAVASCRIPT.test(script.path) || script.text.startsWith("#!")) return false;
     const texts = listReachable(script, loads).map(({ text }) => text);
     return onlyDeclares(texts) && identifyTemplate(tree.root, script.path) === null;
   }
   return scripts.filter(isEntry).map((script) => {
-    // The types of its messages also show what a program handles.
+    // Include type-only imports, because message types also show what a program handles.
     const imported = listReachable(script, imports).slice(1);
     return {
       ...readCodeSigns(script, imported),
@@ -86,11 +89,11 @@ function listReachable(script: SourceText, imports: Imports): readonly SourceTex
 
 function passesServerToLibrary({ text }: SourceText): boolean {
   if (RUN_NODE_CALL.test(text)) return true;
-  // `runServer` is a common name. A user's own function may expect another kind of server than ours.
+  // Check the import too, because the user may have an unrelated function named `runServer`.
   return RUN_SERVER_CALL.test(text) && RUN_SERVER_IMPORT.test(text);
 }
 
-/** Nothing shows whether these are nodes, or were built from the current sources. */
+/** Lists compiled executables. We cannot tell whether they are nodes, or whether they are up to date. */
 export function findExecutables(tree: SourceTree): readonly Candidate[] {
   const binaries = tree.executables.filter((path) => !readSource(tree, path).startsWith("#!"));
   return binaries.map(createExecutableCandidate);
@@ -121,8 +124,8 @@ function listScripts(tree: SourceTree): readonly SourceText[] {
 }
 
 /**
- * Returns the scripts that each one imports, and those of them that it loads. A name is looked up beside the importer,
- * and then above it.
+ * Maps each script to its imports, and to the subset that it loads at run time. Resolves names in the
+ * importer's folder, then in its ancestors.
  */
 function resolveImports(scripts: readonly SourceText[]): { imports: Imports; loads: Imports } {
   const toKey = (script: SourceText, name: string): string => `${detectLanguage(script)} ${name}`;
@@ -158,7 +161,7 @@ function resolveImports(scripts: readonly SourceText[]): { imports: Imports; loa
   return { imports, loads };
 }
 
-/** Returns the language's usual extension. A file without one names its interpreter in its first line. */
+/** Returns the language's usual extension, using the shebang if the file has none. */
 function detectLanguage({ path, text }: SourceText): string {
   if (JAVASCRIPT.test(path)) return ".js";
   if (extname(path) !== "") return extname(path);
@@ -190,7 +193,7 @@ function listMatches(text: string, pattern: RegExp): readonly string[] {
   return Array.from(text.matchAll(pattern), ([, name = ""]) => name);
 }
 
-/** A file with a syntax error imports nothing. If it is run, the build explains the error. */
+/** Returns no imports for a file with a syntax error. If the file runs, its build reports the error. */
 function listEsImports(text: string): readonly Import[] {
   initSync();
   try {

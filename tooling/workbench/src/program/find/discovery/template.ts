@@ -8,13 +8,16 @@ import { TEMPLATE_LIBRARY_OPENING } from "@gossip-glomers/guests/node";
 import { TEMPLATES } from "../../../new/project.ts";
 import { readSource } from "../../files/source-tree.ts";
 
-/** Heads the README in every release, and most nodes. */
+/** The title of the README in every release, and of most nodes. */
 const TITLE = /A node for Maelstrom's workload `?([\w-]+)/;
 
-/** Heads the node of `--empty`, whose reader may not have heard of Maelstrom. */
+/** The title of an `--empty` node, which avoids mentioning Maelstrom to beginners. */
 const EMPTY_NODE_TITLE = /A node for ([\w-]+), made by glomers new\./;
 
-/** The support files open with one of these, and remain when the user has rewritten the node and the README. */
+/**
+ * The openings of the support files, which identify a template even after the user rewrites the node and the
+ * README.
+ */
 const SUPPORT_FILE_OPENINGS = [
   TEMPLATE_LIBRARY_OPENING,
   "Package maelstrom runs a node: it reads and writes",
@@ -24,7 +27,7 @@ const SUPPORT_FILE_OPENINGS = [
 /** Paths are relative to the root of the search. */
 export interface Template {
   readonly folder: string;
-  /** The command in this file is ours, and says nothing about the owner's plans. */
+  /** We generated the command in this file, so it is not evidence of the user's intent. */
   readonly readme: string;
   /** The node and its support files. */
   readonly files: readonly string[];
@@ -57,7 +60,7 @@ export function identifyTemplate(root: string, entry: string): Template | null {
   };
 }
 
-/** Returns the files of the project from `glomers new` that `root` is, if it is one. */
+/** Returns the template's files if `root` is a `glomers new` project. */
 export function listTemplateFiles(root: string): readonly string[] {
   return TEMPLATES.flatMap(({ source }) => identifyTemplate(root, source)?.files ?? []);
 }

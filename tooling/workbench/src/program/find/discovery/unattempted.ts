@@ -3,16 +3,16 @@ import { type Goal, rateClaim, readClaim } from "./name-fit.ts";
 import { isForGoal } from "./owner-commands.ts";
 import { findFinalLetterBefore, rankPrograms } from "./rank-programs.ts";
 
-/** Whether the owner's commands and names stop at an earlier part of the challenge. */
+/** Whether the user's commands and file names cover only earlier parts of the challenge. */
 export function isUnattempted(contents: FolderContents, goal: Goal): boolean {
   const ranked = rankPrograms(contents, goal);
   const [best] = ranked;
   if (best === undefined || findFinalLetterBefore(ranked, goal) === null) return false;
   if (isNamedByTask(contents, goal)) return false;
   if (best.evidence === null || best.isDoubtful) return true;
-  // The command in a template's README is ours, and does not show how far the owner has come.
+  // We generated the command in a template's README, so it does not show the user's progress.
   if (contents.templates.has(best.candidate.entry)) return false;
-  // Beside `kafka-single-node`, nothing limits `kafka` to any part.
+  // A program without part letters, such as `kafka` next to `kafka-single-node`, may solve any part.
   return best.letters !== "";
 }
 
