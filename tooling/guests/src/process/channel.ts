@@ -6,15 +6,18 @@ import { untrackMemory } from "./memory.ts";
 import { readProcessState } from "./process-state.ts";
 import { type Effect, parseReply, type Reply } from "./protocol.ts";
 
-/** A process that sleeps this long within one request waits for something other than the simulator. */
+/** A process that sleeps this long during a request is assumed to be blocked outside the simulator. */
 const MAX_ASLEEP_TICKS = 2 * TICKS_PER_SECOND;
 
-/** A process that has ended may have replied just before, and that reply comes with the next read. */
+/** Read once more after a process ends, because it may have replied just before. */
 const MAX_ENDED_TICKS = 2;
 
 const LAST_WORDS_TICKS = 2 * TICKS_PER_SECOND;
 
-/** The process will never reply. All processes of its keeper are ended, because it may have left half a reply. */
+/**
+ * The process will never reply. Its keeper's other processes are killed too, because their shared pipe may
+ * hold a partial reply.
+ */
 export class ProcessLost extends Error {
   override readonly name: string = "ProcessLost";
   readonly state: "unresponsive" | "ended";
@@ -31,12 +34,15 @@ export class ProcessLost extends Error {
 let slowChannel: Channel | null = null;
 let slowPidSlot: Int32Array = new Int32Array(1);
 
-/** Keeps the id of a process for which this thread has long waited in `slot[0]`, so that a watchdog can measure it. */
+/**
+ * Publishes in `slot[0]` the PID of a slow process that is blocking this thread, so that a watchdog can
+ * measure it.
+ */
 export function publishSlowProcess(slot: Int32Array): void {
   slowPidSlot = slot;
 }
 
-/** Returns the last words of the process for which this thread has long waited, if there is one. */
+/** Interrupts the slow process that is blocking this thread, if any, and returns its final effects. */
 export function interruptSlowProcess(): readonly Effect[] {
   return slowChannel?.interrupt() ?? [];
 }
@@ -48,7 +54,7 @@ export class Channel {
   #placeholderFd: number | null;
   #isClosed = false;
 
-  /** @param placeholderFd - a reader of the requests that stands in until the process has opened them itself */
+  /** @param placeholderFd - holds the request FIFO open for reading until the process opens it */
   constructor(keeper: Keeper, pid: number, requestFd: number, placeholderFd: number | null = null) {
     this.#keeper = keeper;
     this.pid = pid;
@@ -61,8 +67,8 @@ export class Channel {
   }
 
   /**
-   * Sends a request, and blocks until its reply has come.
-   * @param maxCpuMs - a process that has used more in all is taken to ignore its requests
+   * Sends a request, and blocks until the reply arrives.
+   * @param maxCpuMs - the total CPU time after which the process counts as unresponsive
    * @throws {ProcessLost | ProtocolError}
    */
   exchange(head: string, payload: string | Uint8Array = "", maxCpuMs = Number.POSITIVE_INFINITY): Reply {
@@ -79,7 +85,7 @@ export class Channel {
     }
   }
 
-  /** Asks a process that is within a turn for its effects and its stack. It exits then. */
+  /** Interrupts a process mid-turn. It reports its effects and stack trace, and then exits. */
   interrupt(): readonly Effect[] {
     try {
       process.kill(this.pid, "SIGURG");
@@ -91,12 +97,12 @@ export class Channel {
         if (piece.endsWith("\n")) return parseReply(line).effects;
       }
     } catch {
-      // Last words only add to a report.
+      // Best effort: the final effects only add detail to a report.
     }
     return [];
   }
 
-  /** The process exits when its requests end. */
+  /** Closes the request pipe, which makes the process exit. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -126,7 +132,7 @@ export class Channel {
       if (piece.endsWith("\n")) return line;
       if (piece !== "") continue;
       ticks.all += 1;
-      // The first tick may have been written long before the request.
+      // Ignore the first tick, which may predate the request.
       if (ticks.all === 1) continue;
       this.#markAsSlow(true);
       ticks[readProcessState(this.pid)] += 1;

@@ -1,4 +1,7 @@
-/** A process that loads a language's runtime once, and forks the nodes. That takes a hundredth of a start. */
+/**
+ * A process that loads a language runtime once, and then forks the nodes. Forking is about 100 times faster
+ * than a fresh start.
+ */
 import { spawn } from "node:child_process";
 import { closeSync, constants, openSync, readFileSync } from "node:fs";
 import { Channel, ProcessLost } from "./channel.ts";
@@ -7,7 +10,9 @@ import { trackMemory } from "./memory.ts";
 import { readProcessState } from "./process-state.ts";
 import { type Effect, ProtocolError, type Reply, readNumber } from "./protocol.ts";
 
-/** A program whose runner has not loaded may loop for ever. The limit on a step would then blame a node. */
+/**
+ * Stops a program that loops forever because its runner did not load, before the step timeout blames a node.
+ */
 const MAX_START_CPU_MS = 3_000;
 
 export interface ServerCommand {
@@ -17,10 +22,10 @@ export interface ServerCommand {
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** The values in which the nodes that are forked from one server differ. */
+/** The values that differ between nodes forked from one server. */
 export interface Identity {
   readonly seed: number;
-  /** The id that the program sees for its process. */
+  /** The PID that the program sees. */
   readonly pid: number;
 }
 
@@ -31,10 +36,10 @@ export class ServerFailed extends Error {
 
 export class ForkServer {
   readonly #keeper: Keeper;
-  /** Reads what the server has printed. The file itself is gone as soon as the server is lost. */
+  /** The server's output. Held open, because the file is deleted as soon as the server is lost. */
   readonly #logFd: number;
   readonly #requestFd: number;
-  /** The id of the process that answers. That is the launcher, until it has forked the server. Undefined if none has started. */
+  /** The launcher's PID, and then the server's once it is forked. Undefined if nothing started. */
   #pid: number | undefined;
   #channel: Channel | null = null;
 
@@ -49,7 +54,7 @@ export class ForkServer {
     const logFd = openSync(logPath, "w");
     this.#logFd = openSync(logPath, "r");
     const stdio = ["ignore" as const, logFd, logFd, readFd, keeper.replyFd];
-    // It leads a process group, which the nodes inherit.
+    // `detached` creates a process group, which the nodes inherit.
     const launcher = spawn(executable, args, { cwd: directory, env, stdio, detached: true });
     launcher.on("error", () => {}).unref();
     this.#pid = launcher.pid;
@@ -69,7 +74,7 @@ export class ForkServer {
   }
 
   /**
-   * Sends a request that only this language's server knows. No node may be about to reply.
+   * Sends a language-specific request to the server. No node may have a reply pending.
    * @throws {ServerFailed}
    */
   ask(head: string): readonly Effect[] {
@@ -109,7 +114,7 @@ export class ForkServer {
 function readPid({ effects: [effect] }: Reply): number {
   if (effect?.[0] !== "forked") throw new ProtocolError("the server has not forked");
   const pid = readNumber(effect, 1);
-  // A signal for 0 or less would go to a whole group.
+  // Validate the PID, because signalling 0 or less would hit a whole process group.
   if (!Number.isInteger(pid) || pid <= 1) throw new ProtocolError(`${pid} is no id of a process`);
   return pid;
 }

@@ -2,7 +2,7 @@ import type { GuestSystem } from "../host/guest.ts";
 import type { Identity } from "./fork-server.ts";
 
 const MIN_PID = 1_000;
-/** With the processes of a run, this stays below Linux's limit of 2²². */
+/** The range of a run's first PID. Leaves room for later PIDs below Linux's limit of 2²². */
 const FIRST_PIDS = 3_000_000;
 
 /** Returns the identities for the processes of one run. As on a real machine, no two have the same id. */

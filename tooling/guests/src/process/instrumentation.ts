@@ -18,12 +18,15 @@ export interface PlannedPause {
 export interface ProcessInstrumentation {
   /** @param input - what the turn puts on stdin */
   beginTurn(input: Chunk): PlannedPause | null;
-  /** Returns the line that has caused an effect `out`, whose items from index 2 on say where it was. */
+  /** Returns the source line of an `out` effect, which is encoded from index 2 on. */
   locate(effect: Effect): SourceLocation | undefined;
-  /** Returns the place of an effect `unsupported` or `divergence`. Absent if the runner gives a file and a line. */
+  /**
+   * Returns the source line of an `unsupported` or `divergence` effect. Absent if the runner reports a file
+   * and line itself.
+   */
   locateCall?(effect: Effect): SourceLocation | undefined;
-  /** Returns the payload that answers an effect `ask`. */
+  /** Returns the reply payload for an `ask` effect. */
   answer(effect: Effect): Uint8Array;
-  /** Gets each effect that the guest does not know. */
+  /** Handles any effect that the guest does not recognize. */
   apply(effect: Effect): void;
 }

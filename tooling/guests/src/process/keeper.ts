@@ -1,9 +1,10 @@
 /**
- * Looks after the processes and files of one thread, from outside. The thread cannot: it may be terminated, our
- * process may be killed, and while it waits for a reply it is blocked in a read.
+ * Cleans up a thread's child processes and files. The thread cannot do this reliably: it may be terminated,
+ * killed with our process, or blocked reading a reply.
  *
- * So a shell, the *keeper*, holds one end of a socket, which the kernel closes however the thread ends. It then kills the
- * processes and removes their folder. Until then it writes *ticks* among the replies, which wake the thread.
+ * So a shell, the *keeper*, holds one end of a socket that the kernel closes however the thread ends. The
+ * keeper then kills the processes and removes their folder. Until then, it writes periodic *ticks* to the
+ * reply pipe, to wake the thread.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
@@ -45,7 +46,7 @@ export class Keeper {
   #isClosed = false;
 
   constructor() {
-    // The keeper is there before the folder, so that no moment of our death leaves the folder behind.
+    // Start the keeper before creating the folder, so that a crash cannot leak the folder.
     this.#lifeline = startShell(this.folder);
     mkdirSync(this.folder, { mode: 0o700 });
     const replies = this.createFifo("replies");
@@ -77,7 +78,7 @@ export class Keeper {
     this.#lifeline.write(`${group}\n`);
   }
 
-  /** Waits for the next piece of a reply. Returns an empty one after a tick. */
+  /** Blocks for the next chunk of a reply. Returns "" if only a tick arrived. */
   read(): string {
     const count = readSync(this.#readFd, this.#buffer, 0, READ_BYTES, null);
     const text = this.#buffer.toString("latin1", 0, count);
@@ -94,13 +95,13 @@ export class Keeper {
   }
 }
 
-/** Opening one end of a FIFO waits for the other end. With this reader, which does not wait, a writer need not either. */
+/** Opens a non-blocking reader on a FIFO, so that opening the write end does not block. */
 export function openPlaceholder(fifo: string): number {
   return openSync(fifo, constants.O_RDONLY | constants.O_NONBLOCK);
 }
 
 function startShell(folder: string): Socket {
-  // In a session of its own, it gets no Ctrl-C from the terminal.
+  // Detach the shell, so that it does not receive Ctrl-C from the terminal.
   const shell = spawn("/bin/sh", ["-c", SCRIPT, folder], {
     detached: true,
     cwd: "/",
@@ -113,7 +114,10 @@ function startShell(folder: string): Socket {
   return lifeline.on("error", () => {}).unref();
 }
 
-/** The user's PATH may have only Python on it, and on NixOS the usual folders have nothing. */
+/**
+ * Combines the standard folders with the user's PATH. That PATH may contain only Python, and on NixOS the
+ * standard folders lack the tools.
+ */
 function listToolFolders(): string {
   return `/usr/bin:/bin:${process.env.PATH ?? ""}`;
 }

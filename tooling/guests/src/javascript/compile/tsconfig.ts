@@ -1,8 +1,9 @@
 /**
  * Reads the settings of a `tsconfig.json` or `deno.json` that change what a program does.
  *
- * A project runs without an install, and often has a stray or half-written configuration. So whatever cannot be read is
- * skipped, and the rest still counts. `get-tsconfig` gives up on the whole file instead, so it only matches patterns here.
+ * Projects run without an install, and often have a stray or incomplete config. So we skip whatever cannot be
+ * read, and apply the rest. `get-tsconfig` would reject the whole file, so it is used only for pattern
+ * matching.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
@@ -21,24 +22,24 @@ const DENO_FILE_NAMES = ["deno.json", "deno.jsonc"];
 /** In a shared configuration, this stands for the folder of the one that extends it. */
 const CONFIG_FOLDER = /^\$\{configDir\}/;
 
-/** TypeScript rejects such an alias. */
+/** TypeScript rejects aliases with more than one wildcard. */
 const SEVERAL_STARS = /\*.*\*/;
 
-/** The targets before ES2022, which has class fields of its own. */
+/** Targets before ES2022, which introduced native class fields. */
 const TARGET_WITHOUT_FIELDS = /^es([356]|201\d|202[01])$/i;
 
 export interface CompilerSettings {
   readonly experimentalDecorators: boolean;
   readonly emitDecoratorMetadata: boolean;
   readonly useDefineForClassFields: boolean;
-  /** Whether an import stays even if no value of it is used, so that its module still runs. */
+  /** Whether unused imports are kept, so that their modules still run. */
   readonly verbatimModuleSyntax: boolean;
 }
 
 /** A path that `paths` or `baseUrl` offers for a specifier. It may lack its extension, or not exist. */
 export interface Alias {
   readonly path: string;
-  /** Whether it goes before an installed package. It does not if its configuration is meant for other files. */
+  /** Whether it takes precedence over an installed package. False if its config is meant for other files. */
   readonly isPreferred: boolean;
 }
 
@@ -52,7 +53,7 @@ interface Config {
   matchPaths(specifier: string): readonly string[];
 }
 
-/** The configurations by their folders, for a caller that asks about many files. It does not notice an edit. */
+/** Caches configs by folder, for callers that query many files. Edits do not invalidate it. */
 export type TsconfigCache = Map<string, readonly Config[]>;
 
 /** @param entry - the program's main file. As in `tsc`, its configuration also applies to what it imports. */
@@ -71,7 +72,7 @@ export function findCompilerSettings(file: string, entry: string): CompilerSetti
   };
 }
 
-/** Where `tsc` would write a file's JavaScript. Without a configuration, nothing says that it would. */
+/** Where `tsc` would emit a file's JavaScript. "none" if no config includes the file. */
 export type CompilerOutput = "none" | "beside the source" | "in a folder";
 
 export function findCompilerOutput(file: string): CompilerOutput {
@@ -90,7 +91,7 @@ export function listAliases(
   const aliases = [...new Set([importer, entry])].flatMap((file) => {
     const owner = findOwner(file, cache);
     const [config] = owner === undefined ? listCandidates(file, cache) : [owner];
-    // The output of `tsc` gets the package "uuid", even if a `uuid.ts` happens to lie in `baseUrl`.
+    // Prefer the package "uuid" to a `uuid.ts` in `baseUrl`, as `tsc` output would at run time.
     const isCoincidence = (path: string): boolean =>
       path === join(String(config?.options.baseUrl), specifier) && namesPackage(importer, specifier);
     const paths = config?.matchPaths(specifier).filter((path) => !isCoincidence(path)) ?? [];
@@ -99,7 +100,7 @@ export function listAliases(
   return [...aliases, ...listImportMapAliases(importer, specifier)];
 }
 
-/** Follows those `imports` of a `deno.json` that name a file or, with a slash at their end, a folder. */
+/** Resolves the `imports` in `deno.json` that point to a local file or, with a trailing slash, a folder. */
 function listImportMapAliases(importer: string, specifier: string): readonly Alias[] {
   const file = findDenoFile(importer);
   if (file === undefined) return [];
@@ -108,7 +109,7 @@ function listImportMapAliases(importer: string, specifier: string): readonly Ali
     .filter((name) => name === specifier || (name.endsWith("/") && specifier.startsWith(name)))
     .toSorted((a, b) => b.length - a.length);
   const target = key === undefined ? "" : `${imports[key]}${specifier.slice(key.length)}`;
-  // The project may also be for Node, which would take an installed package.
+  // Let an installed package win, because the project may also target Node.
   return target.startsWith(".") ? [{ path: resolve(dirname(file), target), isPreferred: false }] : [];
 }
 
@@ -194,13 +195,13 @@ function readConfig(path: string): Config | null {
       toList(targets).map((target) => toAbsolute(base ?? pathsFolder, target)),
     ])
     .filter((entry) => !entry.flat().some((pattern) => SEVERAL_STARS.test(pattern)));
-  // The library gets only values whose types are certain.
+  // Pass only validated values to `get-tsconfig`.
   config.compilerOptions = {
     allowJs: options.allowJs === true,
     paths: Object.fromEntries(paths),
     ...(base !== undefined && { baseUrl: base }),
   };
-  // Left to itself, the library would write a file to see whether the disk ignores case.
+  // Specify case sensitivity, or the library would write a file to detect it.
   const matchFile = createFilesMatcher({ path, config }, true);
   return {
     options,
@@ -219,7 +220,7 @@ interface Layer {
 /**
  * Returns a file after those that it extends, so that a later layer overrides an earlier one.
  *
- * @param heirs - the files that extend this one, by which a cycle is noticed
+ * @param heirs - the files that extend this one, for cycle detection
  */
 function readLayers(file: string, heirs: readonly string[]): readonly Layer[] {
   const json = heirs.includes(file) ? null : readJson(file);

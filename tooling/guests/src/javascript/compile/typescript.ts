@@ -1,9 +1,9 @@
 /**
- * Compiles a TypeScript file to JavaScript, with its imports and exports as they are written.
+ * Compiles a TypeScript file to JavaScript, preserving its module syntax.
  *
- * Sucrase starts quickly and keeps every line, so it gets the files from which types are only removed. That is nearly
- * all. TypeScript's own compiler gets the others: those with decorators, namespaces or `using`, and those that Sucrase
- * cannot parse.
+ * Nearly all files only need their types stripped, and use Sucrase, which starts quickly and preserves line
+ * numbers. The TypeScript compiler handles decorators, namespaces, `using`, and anything Sucrase cannot
+ * parse.
  */
 import { type Program, parse } from "acorn";
 import { simple } from "acorn-walk";
@@ -17,10 +17,10 @@ const PARAMETER_PROPERTY = /\bconstructor\s*\([^{]*?\b(private|protected|public|
 /** Sucrase would silently drop the values in a namespace. With all these patterns, a false match only costs time. */
 const NAMESPACE = /(?<!\bdeclare\s+)\b(namespace|module)\s+[\w$.]+\s*\{/;
 
-/** Sucrase would move the static fields of a class with parameter properties behind such a block. */
+/** In a class with parameter properties, Sucrase would move static fields to after the static block. */
 const STATIC_BLOCK = /\bstatic\s*\{/;
 
-/** Matches a line, other than a comment, with syntax that Sucrase passes on although Node 20 lacks it. */
+/** Matches a non-comment line with syntax that Node 20 lacks and Sucrase does not transform. */
 const NEWER_SYNTAX = /^(?![ \t]*(\/\/|\/?\*(?!.*\*\/))).*((?<!["'])@|\b(using|accessor)\s)/m;
 
 /**
@@ -35,8 +35,9 @@ export function compileTypeScript(
   entry: string,
   overrides: Partial<CompilerSettings> = {},
 ): Compiled {
-  // A field's initializer may use a parameter property only if it is moved into the constructor. Both compilers must
-  // do so, or a namespace elsewhere in the file would change what the class means.
+  // A field initializer can use a parameter property only if it is moved into the constructor. Make both
+  // compilers move it, or adding a namespace to the file (which switches compilers) would change the class's
+  // behavior.
   const movesFields = PARAMETER_PROPERTY.test(text);
   const settings = { ...findCompilerSettings(path, entry), ...overrides };
   const code = removeTypes(text, settings, movesFields);
@@ -63,7 +64,10 @@ function parseScript(code: string): Program {
   return parse(code, { ecmaVersion: 2025, sourceType: "module", allowReturnOutsideFunction: true });
 }
 
-/** Before ES2022, a field without a value is only a type. Left in, it would erase what a base class has assigned. */
+/**
+ * Removes fields without an initializer. Before ES2022 they only declare a type, but native fields would
+ * erase what a base class assigned.
+ */
 function removeBareFields(code: string): string {
   let result = code;
   simple(parseScript(code), {

@@ -17,7 +17,7 @@ export const initialize: InitializeHook<string> = (path) => {
   entry = path;
 };
 
-/** A package is left to Node, whose answer is the true one. Only if it has none is the bundlers' search tried. */
+/** Lets Node resolve packages, and falls back to bundler-style resolution only if that fails. */
 export const resolve: ResolveHook = async (specifier, context, nextResolve) => {
   const importer = toPath(context.parentURL ?? "");
   if (importer === null || isBuiltin(specifier)) return nextResolve(specifier, context);
@@ -25,7 +25,8 @@ export const resolve: ResolveHook = async (specifier, context, nextResolve) => {
     const file = importer === null ? null : await searchFile(importer, specifier, "import", entry);
     return file === null ? null : pathToFileURL(file).href;
   }
-  // A query asks for another instance of a file, and the search would drop it.
+  // Leave specifiers with a query to Node. The query requests a separate module instance, and our search
+  // would drop it.
   const isPath = specifier.startsWith(".") && !specifier.includes("?");
   const isOurs = isPath ? !isInstalled(importer) : listAliases(importer, specifier, entry).length > 0;
   if (isOurs) return nextResolve((await search()) ?? specifier, context);
@@ -53,7 +54,10 @@ function toPath(url: string): string | null {
   return url.startsWith("file:") ? fileURLToPath(url) : null;
 }
 
-/** TypeScript imports JSON without an attribute, and also by its keys. */
+/**
+ * Wraps JSON in a module, because TypeScript allows JSON imports without an attribute, including named
+ * imports.
+ */
 function renderJsonModule(path: string): string {
   const text = readFileSync(path, "utf8").replace(/^\uFEFF/, "");
   const data: unknown = JSON.parse(text);

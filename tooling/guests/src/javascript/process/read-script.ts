@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { compileTypeScript } from "../compile/typescript.ts";
 
-/** Compiles a file. If its lines have moved, a comment at its end gives Node the map for stack traces. */
+/** Compiles a file. If lines have moved, appends an inline source map for stack traces. */
 export function readScript(path: string, entry: string): string {
   const text = readFileSync(path, "utf8").replace(/^\uFEFF?(#!.*)?/, "");
   try {

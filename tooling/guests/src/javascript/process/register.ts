@@ -9,7 +9,7 @@ import { isDeclaredEsModule } from "../build/program-folder.ts";
 export interface TypeScriptProcess {
   /** The absolute path of the main file. */
   readonly path: string;
-  /** A server is always imported. */
+  /** A server is always loaded as an ES module. */
   readonly isServer: boolean;
   /** The module that exports the hooks of `import-hooks.ts`. Node loads it in another thread. */
   readonly importHooks: URL;
@@ -22,7 +22,7 @@ export async function registerTypeScript({ path, isServer, importHooks }: TypeSc
     const { hookRequireIfPossible } = await import("./require-hooks.ts");
     if (hookRequireIfPossible(entry)) return;
   }
-  // Newer Nodes prefer an API that Node 20 lacks. Their warning would stand in the log of each node.
+  // Keep newer Nodes' deprecation warning out of every node's log. Node 20 lacks the replacement API.
   const { noDeprecation } = process;
   Reflect.set(process, "noDeprecation", true);
   register(importHooks, { data: entry });

@@ -1,6 +1,6 @@
 /**
- * Loads TypeScript as CommonJS, as `tsc` and `tsx` do outside a package of the type "module". Such code may use `require`
- * and `__dirname`, import any name of a CommonJS package, and pass on a type without saying that it is one.
+ * Loads TypeScript as CommonJS, as `tsc` and `tsx` do without `"type": "module"`. Such code may use `require`
+ * and `__dirname`, import any name from a CommonJS package, and re-export a type without `export type`.
  *
  * Node 20 has no public hook for `require`, so this uses the two internal ones on which `tsx` and `ts-node` rely too.
  */
@@ -72,7 +72,10 @@ function needsEsModules(entry: string, compile: Compile): boolean {
   return false;
 }
 
-/** A function would take `await (x)` for a call, but a static block rejects any `await` of its own. */
+/**
+ * Compiles the code as a static block, which rejects any top-level `await`. A function body would parse
+ * `await (x)` as a call.
+ */
 function hasTopLevelAwait(code: string): boolean {
   if (!/\bawait\b/.test(code)) return false;
   try {
@@ -87,13 +90,13 @@ function hasTopLevelAwait(code: string): boolean {
 function canRequire(file: string | null): boolean {
   if (file === null) return false;
   if (file.endsWith(".json") || !isDeclaredEsModule(file)) return true;
-  // One of the author's ES modules may import TypeScript in turn.
+  // Allow only installed ES modules, because the user's own may import TypeScript in turn.
   return CAN_REQUIRE_ES_MODULES && isInstalled(file);
 }
 
 function hookResolution(entry: string): void {
   const resolveFilename = Reflect.get(Module, "_resolveFilename");
-  // The search itself asks Node for the files that a `tsconfig.json` extends.
+  // Guard against re-entry, because the search calls Node's resolver for `extends` in `tsconfig.json`.
   let isSearching = false;
   function search(importer: string, specifier: string): string | null {
     const isOurs = !isBuiltin(specifier) && (isTypeScript(importer) || !isInstalled(importer));
@@ -122,7 +125,7 @@ function wrap(code: string): string {
 function createHelpers(module: NodeJS.Module, path: string, entry: string): object {
   const require = (specifier: string): unknown => module.require(specifier);
   async function dynamicImport(specifier: string, options?: ImportCallOptions): Promise<unknown> {
-    // The importer runs to its end first.
+    // Yield, so that the importer finishes first.
     await undefined;
     const file = isBuiltin(specifier) ? null : searchSpecifier(path, specifier, "import", entry);
     if (file !== null && isTypeScript(file)) return require(file);

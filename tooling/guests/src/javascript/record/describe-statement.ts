@@ -1,11 +1,11 @@
-/** Tells a recording what a statement does, and which of the node's state it reads and writes. */
+/** Describes for the recorder what a statement does, and which node state it reads and writes. */
 import type { LineAction } from "@gossip-glomers/history";
 import type { AnyNode, Function as FunctionNode } from "acorn";
 import { base, full, make } from "acorn-walk";
 import type { Statement } from "../../record/drafts.ts";
 import { listBoundNames } from "../build/hoist-exports.ts";
 
-/** The methods by which arrays, maps and sets change. */
+/** Methods that mutate arrays, maps and sets. */
 const MUTATOR = /^(add|clear|delete|fill|pop|push|reverse|set|shift|sort|splice|unshift)$/;
 
 /** The methods that pick or combine values. */
@@ -20,7 +20,7 @@ const JUMPS: readonly string[] = ["ReturnStatement", "ThrowStatement", "BreakSta
 
 const SKIP_FUNCTIONS = make({ Function() {}, Class() {} }, base);
 
-/** The variables of one function, each with the expression that it starts as. */
+/** Maps a function's local variables to their initializers. */
 export type Locals = ReadonlyMap<string, AnyNode | null>;
 
 export function findLocals({
@@ -41,14 +41,14 @@ export function isAwaiting(statement: AnyNode): boolean {
   );
 }
 
-/** Lists the nodes of trees, innermost first, without the insides of functions. */
+/** Lists AST nodes, innermost first, without descending into functions. */
 function listNodes(roots: readonly AnyNode[]): AnyNode[] {
   const nodes: AnyNode[] = [];
   for (const root of roots) full(root, (node) => nodes.push(node), SKIP_FUNCTIONS);
   return nodes;
 }
 
-/** Returns the parts of a statement without the statements in it, which are recorded by themselves. */
+/** Returns a statement's own expressions, excluding nested statements, which are recorded separately. */
 export function listHead(statement: AnyNode): AnyNode[] {
   switch (statement.type) {
     case "IfStatement":
@@ -119,7 +119,7 @@ function nameState(node: AnyNode, locals: Locals): string | null {
   return getPropertyName(node) === "" ? null : `.${getPropertyName(node)}`;
 }
 
-/** Returns `logs` for `logs[key]`, for `logs.get(key)`, and for a local variable that starts as one of those. */
+/** Returns `logs` for `logs[key]`, `logs.get(key)`, or a local variable initialized to either. */
 function nameContainer(node: AnyNode, locals: Locals): string | null {
   switch (node.type) {
     case "Identifier": {

@@ -1,4 +1,4 @@
-/** Builds a program once more for a recording, from the text that its first build has read. */
+/** Rebuilds a program with recording hooks, from the source text that the first build read. */
 import { init } from "es-module-lexer";
 import { lexModuleSync } from "../build/source-file.ts";
 import { toCommonJs } from "../build/to-commonjs.ts";

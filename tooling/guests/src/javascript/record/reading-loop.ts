@@ -1,7 +1,7 @@
 /**
- * Notes the `await` at which a loop over stdin stands while input waits for it, as `await handle(message)` does in a
- * `for await`. The loop is the call of an `async` function that has decoded the last two messages. A listener that is
- * called for each line is no such loop, and keeps no input waiting.
+ * Records the `await` that blocks a stdin loop while input is pending, such as `await handle(message)` in a
+ * `for await`. We recognize the loop as a single `async` call that decoded both of the last two messages. A
+ * per-line listener never blocks input, and does not count.
  */
 import type { Draft, DraftLine } from "../../record/drafts.ts";
 import type { ProcessLog } from "../../record/process-log.ts";
@@ -35,10 +35,10 @@ export class ReadingLoop {
     this.#updateStall();
   }
 
-  /** @param line - undefined once the thread goes on */
+  /** @param line - undefined when the thread resumes */
   noteAwait(thread: number, line: DraftLine | undefined): void {
     if (thread !== this.#thread) return;
-    // A listener may share its thread with a timer's loop.
+    // Ignore awaits in other executions, because a listener may share its thread with a timer loop.
     this.#awaitingLine = line?.draft === this.#draft ? line : undefined;
     this.#updateStall();
   }

@@ -4,10 +4,12 @@ import { types } from "node:util";
 const MAX_DEPTH = 3;
 const MAX_TEXT_LENGTH = 100;
 
-/** No further element is begun once a collection has this many characters. */
+/** Stop printing a collection's elements after this many characters. */
 const MAX_COLLECTION_LENGTH = 60;
 
-/** Listing even one key of an object lists them all, so a larger table is not printed again. */
+/**
+ * Objects with more keys are printed only once, because reading any of their keys means enumerating them all.
+ */
 const MAX_KEYS = 200;
 const largeObjects = new WeakSet<object>();
 
@@ -15,7 +17,7 @@ const largeObjects = new WeakSet<object>();
 const NO_DATA = "{…}";
 const EMPTY_FIELDS = [NO_DATA, "[]", "{}", "undefined"];
 
-/** Stands for a value that only a getter or a proxy knows. */
+/** Marks a value that cannot be read without running a getter or proxy. */
 export const UNKNOWN: unique symbol = Symbol("unknown");
 
 export function peek(object: unknown, key: unknown): unknown {
@@ -27,7 +29,7 @@ export function peek(object: unknown, key: unknown): unknown {
   return "value" in property ? property.value : UNKNOWN;
 }
 
-/** Returns null for a value that would say nothing, such as a function. */
+/** Formats a value, or returns null if it is uninformative, such as a function. */
 export function printValue(value: unknown, depth = 0): string | null {
   if (typeof value === "function" || typeof value === "symbol") return null;
   if (typeof value === "string")

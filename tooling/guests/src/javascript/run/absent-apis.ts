@@ -2,8 +2,8 @@
  * Notices when a program uses a global, or a property of one, that the running Node has and virtual time lacks.
  * Each release of Node adds some, so they are found by comparing with the real objects.
  *
- * Such an API stays absent. With a stand-in, a feature test such as `typeof navigator` would lead the program away
- * from a fallback that works.
+ * The API is not stubbed. A stub would pass feature tests such as `typeof navigator`, and steer the program
+ * away from a working fallback.
  */
 import { getOrAdd } from "@gossip-glomers/history";
 import type { Unsupported } from "./unsupported.ts";
@@ -18,7 +18,8 @@ export class AbsentApis {
   }
 
   /**
-   * Only a lookup that `simulated` cannot answer reaches its prototype, so a proxy there costs the others nothing.
+   * Reports lookups that `real` has but `simulated` lacks. The proxy is installed as the prototype, so it
+   * does not slow other lookups.
    *
    * @param prefix - the path of the object, such as `process.`, or nothing for the global object
    */
@@ -40,7 +41,7 @@ export class AbsentApis {
     Object.setPrototypeOf(simulated, watcher);
   }
 
-  /** A proxy cannot tell `typeof x` from a use of `x`, so the source decides. */
+  /** Checks the source for feature tests, because a proxy cannot distinguish `typeof x` from a use of `x`. */
   #isRequired(prefix: string, name: string): boolean {
     return getOrAdd(this.#isRequiredByApi, `${prefix}${name}`, () =>
       isUsedWithoutTest(name, prefix === "" ? "global" : "property", this.#sources),

@@ -10,7 +10,7 @@ import { overrideReal, requireReal } from "./real-modules.ts";
 import { createTimers } from "./timers.ts";
 import { REASONS } from "./unsupported.ts";
 
-/** These depend on neither time nor chance, and reach nothing outside. All nodes share them. */
+/** Modules that use no time, randomness or I/O. All nodes share the real implementations. */
 const PURE_MODULES =
   /^(_stream_\w+|assert|buffer|constants|diagnostics_channel|events|punycode|querystring|readline|stream|string_decoder|url|util)(\/|$)/;
 
@@ -54,7 +54,10 @@ export class BuiltinModules {
     return this.#cache.get(name);
   }
 
-  /** The thread would otherwise keep every storage of every run up to date, at each `await`. */
+  /**
+   * Disables each `AsyncLocalStorage`. Otherwise Node would keep updating those of past runs on every
+   * `await`.
+   */
   dispose(): void {
     for (const storage of this.#storages) storage.disable();
   }
@@ -118,7 +121,7 @@ export class BuiltinModules {
     return this.#fileSystem;
   }
 
-  /** A hook would see the simulator and the other nodes. */
+  /** Blocks `createHook`, because a hook would see the simulator and the other nodes. */
   #createAsyncHooks(): object {
     const storages = this.#storages;
     class TrackedStorage extends AsyncLocalStorage<unknown> {
@@ -133,7 +136,7 @@ export class BuiltinModules {
     });
   }
 
-  /** The real functions would start from the real working directory. */
+  /** Resolves paths against the simulated working directory. */
   #createPath(): object {
     const resolve = (...paths: string[]): string =>
       posix.resolve(this.#parts.system.files.getcwd(), ...paths);
@@ -144,7 +147,7 @@ export class BuiltinModules {
     };
   }
 
-  /** The real `parseArgs` would default to the real arguments. */
+  /** Makes `parseArgs` default to the simulated arguments. */
   #createUtil(): object {
     const parseRealArgs = Reflect.get(requireReal("util"), "parseArgs");
     const getArgs = (): unknown => Reflect.get(this.globals.process, "argv").slice(2);

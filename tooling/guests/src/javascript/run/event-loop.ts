@@ -14,16 +14,18 @@ import type { ProcessSystem } from "./process-system.ts";
 import type { SourceLocator } from "./source-locator.ts";
 import { BIN_ADVICE, UnsupportedError } from "./unsupported.ts";
 
-/** Shorter timers take no stack. A node that polls sets so many that their stacks would cost more than the run. */
+/**
+ * Shorter timers capture no stack trace. A polling node sets so many that capturing would dominate the run.
+ */
 const MIN_RPC_TIMEOUT: Nanoseconds = milliseconds(20);
 
 /**
- * An immediate takes no time, but a chain of them must, or a program that polls with `setImmediate` would stop
- * the clock. Beyond this length, each link takes a millisecond.
+ * After this many chained immediates, each takes a millisecond instead of no time. Otherwise polling with
+ * `setImmediate` would freeze the clock.
  */
 const MAX_INSTANT_IMMEDIATES = 100;
 
-/** An asynchronous call of the disk takes a time in this range, as a trip through Node's thread pool does. */
+/** The latency range of an asynchronous disk call, modelling a trip through Node's thread pool. */
 const MIN_DISK_CALL_NS = 20_000;
 const MAX_DISK_CALL_NS = 200_000;
 
@@ -99,8 +101,8 @@ export class EventLoop {
   }
 
   /**
-   * Returns a function that schedules a timer which the program is creating now. The timer remembers this call: when
-   * an RPC that nobody awaits times out, the error's stack has none of the author's lines.
+   * Returns a function that schedules a new timer, and records where it was created. When an unawaited RPC
+   * times out, the error's own stack trace contains no user code.
    */
   prepareTimer(delay: Nanoseconds): (fire: () => void) => Scheduled {
     if (this.#locator === null) return (fire) => this.setTimer(delay, fire);
@@ -128,7 +130,7 @@ export class EventLoop {
     });
   }
 
-  /** Completes a call of the disk after a seeded time, so that calls which overlap may finish in any order. */
+  /** Completes a disk call after a seeded delay, so that overlapping calls may finish in any order. */
   awaitDisk(task: () => void): void {
     this.ref();
     const duration = MIN_DISK_CALL_NS + this.#diskRandom.integer(MAX_DISK_CALL_NS - MIN_DISK_CALL_NS);

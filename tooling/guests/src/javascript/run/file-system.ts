@@ -53,7 +53,9 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
   const asyncCalls: Record<string, AsyncCall> = {};
   const syncCalls: Record<string, Call> = {};
 
-  /** To a server, its simulated data directory and the real files are one disk. */
+  /**
+   * Copies or renames between a server's simulated data directory and real files, which it sees as one disk.
+   */
   function moveBetweenDisks(name: string, source: unknown, target: unknown): void {
     syncCalls.writeFile?.(target, syncCalls.readFile?.(source));
     if (name === "rename") syncCalls.unlink?.(source);
@@ -169,7 +171,7 @@ function toCallbackStyle(name: string, asyncCall: AsyncCall, { loop }: ProcessPa
   return Object.assign(call, { [promisify.custom]: promisified });
 }
 
-/** An asynchronous read may omit its buffer, or have it among its options. */
+/** Normalizes the arguments of an asynchronous read, whose buffer may be omitted or passed as an option. */
 function completeReadArguments(args: readonly unknown[]): readonly unknown[] {
   const [descriptor, second] = args;
   if (ArrayBuffer.isView(second)) return args;

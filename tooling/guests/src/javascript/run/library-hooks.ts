@@ -1,6 +1,7 @@
 /**
- * Takes the exceptions of a whole program that runs on our library. The library asks for these hooks as it starts: see
- * `stdio/host.ts` in `protocol`. Its earlier releases do not, and their exceptions are only text on stderr.
+ * Receives exceptions from a whole program that uses our library. The library requests these hooks at startup
+ * (see `stdio/host.ts` in `protocol`). Older releases do not, so their exceptions appear only as text on
+ * stderr.
  */
 import type { Runtime } from "@gossip-glomers/protocol";
 import { toExceptionLog } from "@gossip-glomers/simulator/host";
@@ -17,7 +18,7 @@ export function installLibraryHooks(global: object, parts: ProcessParts, locator
     const logException = system.connectLibrary?.();
     if (logException === undefined) return undefined;
     return {
-      // The library's own generator would take a kilobyte of the node's stream at a time.
+      // Override the library's generator, which would consume the node's random stream a kilobyte at a time.
       ...(isServer(parts) && { random: () => system.random.float() }),
       reportException: (exception) => logException(toExceptionLog(exception, locateError)),
       noteErrorReply: (body, thrown, requestType) =>

@@ -7,7 +7,7 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:wor
 /** Can be sent to another thread, if `port` is transferred. */
 export interface ChannelEnd {
   readonly port: MessagePort;
-  /** Count the messages that were sent to this end, and to the other. */
+  /** Counters of the messages sent to this end and to the other end. */
   readonly incoming: Int32Array;
   readonly outgoing: Int32Array;
 }

@@ -22,7 +22,7 @@ export class MachineFiles {
   /** The real working directory of the command. */
   readonly #directory: string;
   readonly #descriptors = new Set<number>();
-  /** The entries of that directory on whose earlier content the process does not depend. */
+  /** Entries of that directory that the process uses without relying on their earlier content. */
   readonly #ownNames = new Set<string>();
   /** The paths that a dry run has moved to the simulated disk. Null in any other run. */
   readonly #divertedPaths: Set<string> | null;
@@ -50,13 +50,13 @@ export class MachineFiles {
   }
 
   /**
-   * In a dry run, moves the real file that a call would change to the simulated disk (copy-on-write). The nodes of the
-   * run that follows would otherwise start from a state that no test of the user's has left.
+   * In a dry run, copies a real file to the simulated disk before a call modifies it (copy-on-write).
+   * Otherwise the following run would start from files that the dry run left behind.
    */
   divertChange(name: string, [target, flags]: readonly unknown[], disk: SyncFileSystem): void {
     if (this.#divertedPaths === null || !isPath(target) || !this.has(target)) return;
     const isRead = name === "open" ? isReadOnly(flags) : READING_FUNCTIONS.test(name);
-    // A copy leaves its source as it is, and nobody looks for a temporary folder of another process.
+    // `copyFile` does not modify its source, and no other process looks for a `mkdtemp` folder.
     if (isRead || name === "copyFile" || name === "mkdtemp") return;
     const seen = this.#files.resolve(toText(target));
     const real = this.#toRealPath(seen);
@@ -64,11 +64,11 @@ export class MachineFiles {
     if (name === "mkdir" && stats !== undefined) return;
     this.#divertedPaths.add(seen);
     disk.mkdir(stats?.isDirectory() ? seen : posix.dirname(seen), { recursive: true });
-    // A log that is only appended to may be larger than the simulated disk.
+    // Skip the old content for writes and appends, because a log may be larger than the simulated disk.
     if (stats?.isFile() && !isCreating(name, flags)) disk.writeFile(seen, fs.readFileSync(real));
   }
 
-  /** @param name - that of a function of `fs`, without `Sync` */
+  /** @param name - an `fs` function name, without `Sync` */
   call(name: string, [target, ...rest]: readonly unknown[]): unknown {
     const real = typeof target === "number" ? target - DESCRIPTOR_OFFSET : this.#use(name, target, rest[0]);
     const hasSecondPath = name === "rename" || name === "copyFile";
@@ -91,8 +91,8 @@ export class MachineFiles {
   }
 
   /**
-   * Returns the real path. The process that confirms a pass starts in an empty folder, so this also notes a use that
-   * would go differently there, or would change the machine's files.
+   * Returns the real path. Also notes any access that modifies the machine's files or would behave
+   * differently in an empty folder, which is where a pass is confirmed with real processes.
    */
   #use(name: string, target: unknown, flags?: unknown): string {
     const seen = this.#files.resolve(isPath(target) ? toText(target) : "");

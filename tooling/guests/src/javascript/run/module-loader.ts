@@ -5,8 +5,9 @@
  * evaluates an ES module's imports, in order, and then calls it. Such a function is `async` only if the module
  * has a top-level `await`, because `require` can load any other.
  *
- * In a cycle, a module runs before one that it imports, and may already use that one's functions and re-exports. So
- * any other ES module is a generator, which can be *linked*: it binds its imports and exports, and then yields.
+ * In an import cycle, a module runs before one of its dependencies, but may already use that dependency's
+ * functions and re-exports. So ES modules without top-level `await` are compiled to generators that can be
+ * *linked* early: they bind their imports and exports, and then yield.
  */
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
@@ -54,7 +55,8 @@ export function compileModule(module: CompiledModule, variables: readonly string
       lineOffset: -1,
     });
   try {
-    // A function would take `await (x)` for a call, but a static block rejects any `await` of its own.
+    // Detect a top-level `await (x)` with a static block, which rejects it. A function body would parse it as
+    // a call.
     if (hasEsSyntax(module) && /\bawait\s*[([`]/.test(body)) new Script(`(class { static {${body}\n} })`);
     const script = hasEsSyntax(module)
       ? compile("function*", toGeneratorBody(body))
@@ -66,7 +68,7 @@ export function compileModule(module: CompiledModule, variables: readonly string
   }
 }
 
-/** Each step binds the imports anew, because more of their modules have run. */
+/** Rebinds the imports on every generator step, because more modules may have run since. */
 function toGeneratorBody(code: string): string {
   return code
     .replace(IMPORTS_START, "for (;;) {")
@@ -94,15 +96,15 @@ export interface Packages {
 export interface LoaderHost {
   readonly realm: Pick<Realm, "global" | "run">;
   getBuiltin(specifier: string): unknown;
-  /** Only a server has these. */
+  /** Set only for a server. */
   readonly packages?: Packages;
-  /** Only a whole program that may compute a specifier has this. */
+  /** Set only for a whole program that may compute a specifier. */
   readonly findLateScript?: FindLateModule<ModuleScript> | undefined;
-  /** Only a program for Deno or Bun has this. */
+  /** Set only for Deno and Bun programs. */
   readonly otherRuntime?: RuntimeModules | undefined;
   /** The directory in which the program sees its modules, if that is not `PROGRAM_DIRECTORY`. */
   readonly directory?: string | undefined;
-  /** Is called when code asks for a module by a path or a computed name, and it cannot be compiled. */
+  /** Called when a module requested by path or computed name cannot be compiled. */
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
 }
 
@@ -115,7 +117,10 @@ export class ModuleLoader {
   readonly #instances = new Map<ModuleScript, Instance>();
   /** The modules that are waiting for a top-level `await`, their own or that of an import. */
   readonly #pending = new Map<ModuleScript, Promise<unknown>>();
-  /** The generators of the ES modules that have not begun to run. One that is being linked is left out meanwhile. */
+  /**
+   * Generators of the ES modules that have not started. A module is removed temporarily while it is being
+   * linked.
+   */
   readonly #waiting = new Map<ModuleScript, Generator>();
   #isLinking = false;
 
@@ -159,7 +164,7 @@ export class ModuleLoader {
       loaded: false,
     };
     this.#instances.set(script, instance);
-    // In a cycle, an importer tests this before the module has run.
+    // Set this early, because in an import cycle it is checked before the module runs.
     if (hasEsSyntax(module)) Object.defineProperty(instance.exports, "__esModule", { value: true });
     const body = this.#createBody(script, instance);
     const generator: Generator | null =
@@ -260,7 +265,7 @@ export class ModuleLoader {
   }
 
   async #importDynamically(from: CompiledModule, given: string): Promise<unknown> {
-    // The importer runs to its end first.
+    // Yield, so that the importer finishes first.
     await undefined;
     if (this.#isBuiltin(given)) return toNamespace(this.#host.getBuiltin(given));
     // An alias that the build has not seen may still lead to one of its modules.
@@ -273,7 +278,10 @@ export class ModuleLoader {
     return hasEsSyntax(script.module) ? exports : toNamespace(exports);
   }
 
-  /** Evaluates nothing. While `from` is being linked, a module that it imports later is still empty. */
+  /**
+   * Returns an import's exports without evaluating it. While `from` is being linked, its later imports are
+   * still empty.
+   */
   #getImport(from: CompiledModule, specifier: string): unknown {
     if (this.#isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
     const packages = this.#getPackagesFor(from, specifier, "imports");
@@ -336,12 +344,14 @@ function hasEsSyntax({ format }: CompiledModule): boolean {
   return format === "module" || format === "transpiled";
 }
 
-/** Presents the exports of a CommonJS module as Node does to an ES module: by name, and whole as the default. */
+/**
+ * Wraps CommonJS exports as Node does for `import`: as named exports, with the whole object as the default.
+ */
 function toNamespace(exports: unknown): object {
   return toEsExports(Object(exports), { default: exports });
 }
 
-/** Adds live bindings for the members of `source` to `target`, and marks it as compiled code expects of an ES module. */
+/** Adds live bindings for the members of `source` to `target`, and sets `__esModule` for compiled code. */
 export function toEsExports(source: object, target: object = {}): object {
   Object.defineProperty(target, "__esModule", { value: true });
   for (const name of Object.keys(source)) {

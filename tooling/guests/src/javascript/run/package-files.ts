@@ -1,8 +1,8 @@
 /**
- * Shows a process the files of its own packages, such as a dependency's `.wasm`.
+ * Gives a process access to the files in its packages, such as a dependency's `.wasm`.
  *
- * A file is copied to the node's disk when the program first names it. So every function of `fs` works on it,
- * and a write changes only that node's copy.
+ * A file is copied to the node's disk on first access. So all `fs` functions work on it, and writes affect
+ * only that node's copy.
  */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -14,7 +14,7 @@ export class PackageFiles {
   readonly #folders: JavaScriptProgram["packageFolders"];
   readonly #files: ProcessFiles;
   readonly #disk: SyncFileSystem;
-  /** A file that the program has deleted must not come back. */
+  /** Each path is copied only once, so that a deleted file does not reappear. */
   readonly #visitedPaths = new Set<string>();
 
   constructor(folders: JavaScriptProgram["packageFolders"], files: ProcessFiles, disk: SyncFileSystem) {
@@ -23,7 +23,9 @@ export class PackageFiles {
     this.#disk = disk;
   }
 
-  /** Copies the file or the empty folder at `path`, if a package has one, after the folders that lead to it. */
+  /**
+   * If `path` is in a package, copies it and its parent folders. Folders are copied without their contents.
+   */
   copy(path: string): void {
     // In `__dirname + "/../x"`, the folder that `..` leaves must exist too.
     for (const { index } of path.matchAll(/(?<=.)\/\.\.(?=\/|$)/g)) {
@@ -38,7 +40,8 @@ export class PackageFiles {
     this.#visitedPaths.add(absolutePath);
     this.#copyResolved(posix.dirname(absolutePath));
     if (this.#disk.exists(absolutePath)) return;
-    // A real package is on the disk before the node starts, so a power loss cannot take it away.
+    // Make the copy durable, because a real package is installed before the node starts and survives a power
+    // loss.
     this.#files.install(() => this.#copyEntry(realPath, absolutePath));
   }
 
@@ -46,7 +49,7 @@ export class PackageFiles {
     const stats = statSync(realPath, { throwIfNoEntry: false });
     if (stats?.isDirectory()) this.#disk.mkdir(absolutePath, { recursive: true });
     if (stats?.isFile() !== true) return;
-    // A crash must not leave half a file, which the node's next start would take for its package's.
+    // Copy atomically, or a restart after a crash could mistake a partial file for the original.
     const partialPath = `${absolutePath}.partial`;
     this.#disk.writeFile(partialPath, readFileSync(realPath), { flush: true });
     this.#disk.rename(partialPath, absolutePath);
@@ -60,8 +63,9 @@ export class PackageFiles {
   }
 
   /**
-   * Runs `action`, which only reads `path`. A package's files are the same for a real process. Other files are not, so a
-   * process may go on to change one that it finds.
+   * Runs `action`, which only reads `path`. Reading a package file does not widen the I/O reach, because a
+   * real process sees the same file. Other reads do: a real process might find a file there and then modify
+   * it.
    */
   read<T>(path: string, action: () => T): T {
     const isInPackage = this.#findRealPath(this.#files.resolve(path)) !== null;

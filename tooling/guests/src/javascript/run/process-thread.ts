@@ -40,7 +40,8 @@ class RemoteSystem implements ProcessSystem {
     this.node = node;
     this.random = Random.fromSeed(seed);
     this.#channel = channel;
-    // The target only lends its type. The disk must outlive this thread, so every call goes to the simulator's.
+    // The proxy target only supplies the type. Calls go to the simulator's thread, because the disk must
+    // outlive this one.
     this.files = new Proxy(new ProcessFiles(new MemoryDisk(() => 0)), {
       get:
         (_, method) =>
@@ -62,7 +63,7 @@ class RemoteSystem implements ProcessSystem {
     return [Number(wholeMs), Number(remainder)];
   }
 
-  /** Only the first reading is worth a switch of threads. */
+  /** Forwards only the first reading, to avoid needless thread switches. */
   noteWallReading(): void {
     if (!this.#hasReadWallClock) this.#call({ kind: "noteWallReading" });
     this.#hasReadWallClock = true;

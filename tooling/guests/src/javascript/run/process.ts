@@ -19,7 +19,7 @@ export interface ProcessParts {
   readonly streams: StandardStreams;
   readonly unsupported: Unsupported;
   readonly packageFolders: JavaScriptProgram["packageFolders"];
-  /** Only a server has these. */
+  /** Set only for a server. */
   readonly machineFiles: MachineFiles | undefined;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The time at which the process started, on the run's clock. */
@@ -30,7 +30,7 @@ const EXECUTABLE = "/usr/bin/node";
 const MIN_PID = 1_000;
 const MAX_PID = 4_194_304;
 
-/** The real figures differ from run to run. */
+/** Fixed values, because the real ones vary between runs. */
 const MEMORY_USAGE = { rss: 2 ** 26, heapTotal: 2 ** 25, heapUsed: 2 ** 24, external: 0, arrayBuffers: 0 };
 
 /** @param argv - the program's path and its arguments */
@@ -99,7 +99,7 @@ export function createPerformance({ system, startedAt, unsupported }: ProcessPar
   return performance;
 }
 
-/** @param readClockMs - is the clock of `console.time` */
+/** @param readClockMs - the clock for `console.time` */
 export function createConsole(
   streams: { readonly stdout: NodeJS.WritableStream; readonly stderr: NodeJS.WritableStream },
   readClockMs: () => number,

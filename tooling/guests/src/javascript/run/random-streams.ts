@@ -1,6 +1,7 @@
 /**
- * A server draws all its random numbers from its node's one stream, as it does in the shared realm. So a seed gives it
- * the same numbers in both forms: a debugger, which has only that realm, sees them, and a stored run can be repeated.
+ * Whether the process runs a server. A server draws all random numbers from one stream, as it does in the
+ * shared realm, so a seed gives the same numbers either way. Debugging (always in the shared realm) and
+ * replaying stored runs rely on that.
  */
 import type { Random } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "./process.ts";
@@ -9,7 +10,7 @@ export function isServer({ machineFiles }: ProcessParts): boolean {
   return machineFiles !== undefined;
 }
 
-/** A plain program has a stream for each purpose. */
+/** Returns a separate stream per purpose for a plain program, and the node's single stream for a server. */
 export function getRandomStream(parts: ProcessParts, purpose: string): Random {
   const { random } = parts.system;
   return isServer(parts) ? random : random.split(purpose);

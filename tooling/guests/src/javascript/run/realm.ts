@@ -18,8 +18,8 @@ import { acceptThreadValues } from "./shared-types.ts";
 import { REASONS } from "./unsupported.ts";
 
 /**
- * Node's globals that depend on neither time nor chance. The binary types are among them, so that a `Buffer` is
- * an instance of the program's `Uint8Array`. `undici` cannot even be imported without `Blob`, `File` and `MessagePort`.
+ * Node globals that use no time or randomness. Binary types are shared so that a `Buffer` is an instance of
+ * the program's `Uint8Array`. Importing `undici` requires `Blob`, `File` and `MessagePort`.
  */
 const SHARED_GLOBALS = [
   "AbortController",
@@ -46,7 +46,7 @@ const SHARED_GLOBALS = [
   "btoa",
 ];
 
-/** The program's errors show at most this many frames, of which those of Node and the simulator are dropped. */
+/** Stack frames captured per error, before Node and simulator frames are filtered out. */
 const STACK_TRACE_LIMIT = 30;
 
 const GET_GLOBAL = new vm.Script("globalThis");
@@ -67,7 +67,7 @@ export class Realm {
     return script.runInContext(this.#context);
   }
 
-  /** Adds Node's globals, and replaces the language's own sources of time and chance. */
+  /** Adds Node's globals, and replaces the built-in sources of time and randomness. */
   install(parts: ProcessParts, timers: Timers, nodeGlobals: object): void {
     const { system, loop, streams, unsupported } = parts;
     const { global } = this;
@@ -116,7 +116,10 @@ export class Realm {
     this.#channel?.receiver.close();
   }
 
-  /** The thread's own `structuredClone` would return objects for which the program's `instanceof` is false. */
+  /**
+   * Clones into this realm. Objects from the thread's `structuredClone` would fail the program's `instanceof`
+   * checks.
+   */
   #clone(value: unknown): unknown {
     if (this.#channel === null) {
       const { port1, port2 } = new MessageChannel();
@@ -127,7 +130,7 @@ export class Realm {
   }
 }
 
-/** Node loads some of its globals on first use, and most programs need few of them. */
+/** Defines a global that loads on first use, as some of Node's do. Most programs need only a few. */
 function defineLazily(target: object, name: string, load: () => unknown): void {
   const set = (value: unknown): unknown => {
     Object.defineProperty(target, name, { value, writable: true, configurable: true });
@@ -143,7 +146,10 @@ interface WebAssemblyApi {
   instantiate(source: unknown, imports: unknown): Promise<object>;
 }
 
-/** V8 would compile in the background, and so finish at a virtual time that depends on the machine. */
+/**
+ * Compiles synchronously, because V8's background compilation would finish at a machine-dependent virtual
+ * time.
+ */
 function compileWebAssemblyInline(api: WebAssemblyApi, loop: EventLoop): void {
   const waitForNextTurn = () => new Promise<void>((resolve) => loop.defer(resolve));
   api.compile = async (bytes) => {

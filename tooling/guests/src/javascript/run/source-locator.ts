@@ -1,19 +1,20 @@
 /**
- * Finds the author's line behind a message, from the stack.
+ * Finds the line of user code that sent a message, from the stack trace.
  *
- * The innermost frame is seldom the one to show: nearly every program writes through its own `send` and `reply`,
- * or through a library. And a reply that a handler returns is written when the handler's frame is gone.
+ * The innermost frame is rarely the right one, because nearly every program writes through `send` and `reply`
+ * helpers or a library. And when a handler returns its reply, its frame is gone by the time of the write.
  *
- * A helper may have any name. It gives itself away by serving several types of message, beginning with `init_ok`.
+ * Helpers can have any name, so we detect them as call sites that send several message types, starting with
+ * `init_ok`.
  */
 import type { SourceLocation } from "@gossip-glomers/history";
 import { readStack } from "../../read-stack.ts";
 import { type CompiledModule, findOrigin, type Origin } from "./program.ts";
 
-/** Enough to get from a write through Node's console and streams, and a library, to the author's code. */
+/** Enough frames to reach user code through Node's console, its streams and a library. */
 const MAX_FRAMES = 24;
 
-/** The usual names of functions that only pass a message on, such as `send`, `replyTo` or `retryRPC`. */
+/** Common names of functions that only forward a message, such as `send`, `replyTo` or `retryRPC`. */
 const FORWARDER_NAME =
   /^[_#]?(sync|async|retry)?_?(send|reply|respond|rpc|write|print|output|log|serialize|encode)_?(message|msg|reply|response|rpc|request|body|json|line|error|raw|to|sync|async|out|stdout)?$/i;
 
@@ -22,20 +23,20 @@ const HANDLER_PATTERNS = [
   /\.(?:on|handle)\(\s*["'`]([\w-]+)["'`]\s*,/g,
   /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>))/gm,
   /\.(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g,
-  // A `case` that calls a function of its name leaves the work to that one.
+  // Skip a `case "read":` that calls `read()`, because that function is the real handler.
   /\bcase\s*["'`]([\w-]+)["'`]\s*:(?!\s*.{0,200}\b\1\()/g,
 ];
 
 /** Matches a handler on our library: `node.on(gossip, …` and `node.on(broadcast.read, …`. */
 const DEFINITION_HANDLER = /\.on\(\s*(?:\w+\.)*(\w+)\s*,/g;
 
-/** Matches `gossip = message("gossip")`, also as it is compiled, and `gossip = { type: "gossip"`. */
+/** Matches `gossip = message("gossip")`, its compiled form, and `gossip = { type: "gossip"`. */
 const DEFINITION = /\b(\w+)\s*=\s*(?:[\w.]+\((?:void 0,)?|\{\s*type:)\s*["']([\w-]+)["']/g;
 
 /** Match `function sum` and `const sum = () =>`. */
 const FUNCTION_PATTERNS = [/\bfunction\s+(\w+)/g, /\b(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g];
 
-/** Match the other ways to give a type a handler. These do not show where the handler begins. */
+/** Match other ways to bind a handler to a message type, which do not show where the handler begins. */
 const BINDING_PATTERNS = [
   // `["read", sum]` or `type === "read"`, but not the type of a new message
   /["'](?<!\btype:\s*.)([\w-]+)["'](?!(?::\s*)?.{0,200}\b\1\()/g,
@@ -44,7 +45,10 @@ const BINDING_PATTERNS = [
   /\b(?:handle|on)(?=[A-Z_])_?(\w+)/g,
 ];
 
-/** The library that `glomers new` copies beside a node. Its `cas` sends a message for its caller. */
+/**
+ * The library that `glomers new` copies into a project. Treated as a dependency, because functions such as
+ * `cas` send on their caller's behalf.
+ */
 const TEMPLATE_LIBRARY = /(^|\/)maelstrom\.(mjs|ts)$/;
 
 /** Matches a type by which a dispatcher chooses a handler, as opposed to the type of a new message. */
@@ -53,7 +57,10 @@ const DISPATCHED_TYPE = /(?:\bcase|==|\.(?:on|handle)\()\s*["'`][\w-]+["'`]/g;
 /** Matches the object through which compiled code reaches an import, as in `_wiremjs.on.share`. */
 const IMPORT_PREFIX = /^(_\w+)\.(?:default\.)?/;
 
-/** The first module is the program itself, whatever its name. If that is a bundle, the library is a part of it. */
+/**
+ * Marks the template library as a dependency, including inside a bundle. The entry module is never mistaken
+ * for it, whatever its name.
+ */
 export function markTemplateLibrary(modules: readonly CompiledModule[]): CompiledModule[] {
   return modules.map((module, index) => {
     if (module.origins === undefined) {
@@ -75,12 +82,15 @@ interface Frame extends Origin {
 /** Maps a name to the one place that matches it, or to null if there are several. */
 type UniqueLocations = ReadonlyMap<string, SourceLocation | null>;
 
-/** The calls through which one process has sent messages. A run must not depend on earlier runs of its program. */
+/**
+ * The call sites through which a process has sent messages. Kept per process, so that runs do not depend on
+ * earlier runs.
+ */
 export class CallHistory {
-  /** The one type of message that each call has served, or null if there were several. */
+  /** The message type sent through each call site, or null if there were several. */
   readonly #types = new Map<string, string | null>();
 
-  /** Notes that these calls serve a type, and returns those that have served another one. */
+  /** Records that these frames are sending `type`, and returns those that have also sent another type. */
   selectShared(frames: readonly Frame[], type: string): ReadonlySet<Frame> {
     const shared = new Set<Frame>();
     for (const frame of frames) {
@@ -97,7 +107,7 @@ export class CallHistory {
 
 export class SourceLocator {
   readonly #modulesByPath: Map<string, CompiledModule>;
-  /** The lines of the author's modules, without the types that they dispatch on. */
+  /** The lines of user modules, with `DISPATCHED_TYPE` matches removed. */
   readonly #lines: ReadonlyMap<CompiledModule, readonly string[]>;
   readonly #handlers: UniqueLocations;
   readonly #linesByError = new WeakMap<object, readonly SourceLocation[]>();
@@ -115,7 +125,10 @@ export class SourceLocator {
     this.#handlers = indexHandlers(ownModules);
   }
 
-  /** Makes the frames of a module count. Its handlers are not indexed, or a run would depend on earlier ones. */
+  /**
+   * Includes a late module's frames in stack traces. Its handlers are not indexed, or a run would depend on
+   * earlier runs.
+   */
   addLateModule(module: CompiledModule): void {
     this.#modulesByPath.set(module.path, module);
   }
@@ -135,7 +148,7 @@ export class SourceLocator {
     const requestType = type?.endsWith("_ok") ? type.slice(0, -"_ok".length) : undefined;
     const speller = frames.find((frame) => this.#spells(frame, type));
     const caller = speller ?? findCaller(frames, shared, requestType);
-    // The text is asked only for a handler that has returned its reply, and so has left the stack.
+    // Use the handler index only if the handler returned its reply, and so is no longer on the stack.
     const handler = requestType === undefined ? undefined : this.#handlers.get(requestType);
     const isOnlyLibrary = frames.every(({ file }) => file === frames[0]?.file && file !== handler?.file);
     if (handler && (caller === undefined || (speller === undefined && isOnlyLibrary))) return handler;
@@ -145,7 +158,10 @@ export class SourceLocator {
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
 
-  /** Names the innermost line on the stack and, if that is a dependency's, the author's: " at a.js:3, from b.js:1". */
+  /**
+   * Describes the innermost frame, plus the user's frame if that is in a dependency: " at a.js:3, from
+   * b.js:1".
+   */
   describeCaller(): string {
     const frames = this.#captureFrames();
     const [innermost] = frames;
@@ -155,7 +171,7 @@ export class SourceLocator {
     return ` at ${formatLine(innermost)}${origin}`;
   }
 
-  /** Formats the program's frames of a stack. Those of Node and the simulator differ between machines. */
+  /** Formats only the program's stack frames, because Node and simulator frames differ between machines. */
   formatFrames(sites: readonly NodeJS.CallSite[] = captureCallSites()): string[] {
     return this.#selectFrames(sites).map((frame) => {
       const position = `${formatLine(frame)}:${frame.site.getColumnNumber()}`;
@@ -169,21 +185,26 @@ export class SourceLocator {
     return this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
   }
 
-  /** Lists the author's lines on the stack. Unlike call sites, they keep none of the program's objects alive. */
+  /**
+   * Lists the user's lines on the stack. Unlike call sites, they keep none of the program's objects alive.
+   */
   listOwnLines(): readonly SourceLocation[] {
     return this.#captureFrames()
       .filter(({ isDependency }) => !isDependency)
       .map(toLocation);
   }
 
-  /** A call such as `await kv.update(…)` sends from deep within its library, and again after each reply. */
+  /**
+   * Searches the full async stack for user code, because `await kv.update(…)` sends from deep inside a
+   * library, and again after each reply.
+   */
   #findDistantCaller(): SourceLocation | undefined {
     const frames = this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
     const caller = frames.find(({ isDependency }) => !isDependency);
     return caller && toLocation(caller);
   }
 
-  /** Returns the line on which the handler of a type begins, if only one function can be that. */
+  /** Returns the first line of a message type's handler, if it is unambiguous. */
   locateHandler(type: string): SourceLocation | undefined {
     return this.#handlers.get(type) ?? undefined;
   }
@@ -194,13 +215,16 @@ export class SourceLocator {
     this.#linesByError.set(error, ownFrames.map(toLocation));
   }
 
-  /** Lists the author's lines on the stack of a thrown value, innermost first. */
+  /** Lists the user's lines in a thrown value's stack trace, innermost first. */
   locateError(thrown: unknown): readonly SourceLocation[] {
     // V8 formats a stack only when it is first read.
     return readStack(thrown) === "" ? [] : (this.#linesByError.get(Object(thrown)) ?? []);
   }
 
-  /** A helper, whatever its name, gets the type from its caller. Only `replyError` has its own. */
+  /**
+   * Whether the frame's line contains the message type as a literal. Helpers get the type from their caller,
+   * except for the "error" in `replyError`.
+   */
   #spells({ module, site, isDependency }: Frame, type: string | null): boolean {
     if (isDependency || type === null || type === "error") return false;
     const line = this.#lines.get(module)?.[(site.getLineNumber() ?? 0) - 1];
@@ -224,7 +248,7 @@ export class SourceLocator {
   }
 }
 
-/** Returns the first of the author's frames beyond the libraries, forwarders and shared calls on top of the stack. */
+/** Returns the innermost user frame after skipping libraries, forwarders and shared call sites. */
 function findCaller(
   frames: readonly Frame[],
   shared?: ReadonlySet<Frame>,
@@ -233,14 +257,14 @@ function findCaller(
   let caller: Frame | undefined;
   for (const frame of frames) {
     const name = frame.site.getFunctionName()?.split(".").at(-1) ?? "";
-    // The handler of `send` or `write` only has the name of a forwarder.
+    // The handler for a `send` or `write` request is named like a forwarder, but is not one.
     const isHandler = name === requestType && shared?.has(frame) !== true;
     if (frame.isDependency || (FORWARDER_NAME.test(name) && !isHandler)) {
       if (!frame.isDependency) caller = undefined;
       continue;
     }
     if (shared?.has(frame) === true) {
-      // Beneath a handler, this is the dispatcher.
+      // A shared call site that called the handler is the dispatcher, so stop here.
       if (caller !== undefined) break;
       continue;
     }
@@ -251,7 +275,7 @@ function findCaller(
   return caller;
 }
 
-/** V8 names a function after the target of its assignment, in the compiled code. */
+/** Returns a function's name without the import prefix that V8 infers from compiled code. */
 function getWrittenName({ module, site }: Frame): string {
   const name = site.getFunctionName() ?? "";
   const [prefix, variable] = IMPORT_PREFIX.exec(name) ?? [];
@@ -286,7 +310,10 @@ function captureCallSites(maxFrames: number = MAX_FRAMES): readonly NodeJS.CallS
   }
 }
 
-/** A function with a type's name may never run, so it counts only if nothing else could handle that type. */
+/**
+ * Maps message types to handlers. A function named after a type may never run, so it counts only if there is
+ * no other candidate.
+ */
 function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
   const handlers = new Map<string, SourceLocation | null>();
   for (const [name, location] of findMatches(modules, HANDLER_PATTERNS)) {
@@ -301,14 +328,14 @@ function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
   const types = mapDefinitions(modules);
   for (const [name, location] of findMatches(modules, [DEFINITION_HANDLER])) {
     const type = types.get(name) ?? name;
-    // In a dispatcher's own `events.on(type, …`, the variable names no type.
+    // Skip a dispatcher's own `events.on(type, …`, where the variable is not a message definition.
     if (!types.has(name) && handlers.has(type)) continue;
     handlers.set(type, handlers.has(type) ? null : location);
   }
   return handlers;
 }
 
-/** Maps the variable of each message that is defined for our library to its type. */
+/** Maps variables that hold our library's message definitions to their message types. */
 function mapDefinitions(modules: readonly CompiledModule[]): ReadonlyMap<string, string> {
   const matches = modules.flatMap(({ code }) => [...code.matchAll(DEFINITION)]);
   return new Map(matches.map(([, name = "", type = ""]) => [name, type]));

@@ -7,7 +7,7 @@ import { isReceivedMessage } from "@gossip-glomers/protocol";
 import type { ProcessSystem } from "./process-system.ts";
 import { CallHistory, type SourceLocator } from "./source-locator.ts";
 
-/** A program may serialize messages that it never writes. Beyond this many, their lines are forgotten. */
+/** Caps the remembered senders, because a program may serialize messages that it never writes. */
 const MAX_SERIALIZED_MESSAGES = 10_000;
 
 export class StandardStreams {
@@ -46,7 +46,10 @@ export class StandardStreams {
     while (this.stdin.readableLength > 0 && this.#waitingReads.length > 0) this.#waitingReads.shift()?.();
   }
 
-  /** Moves input into `target`, and returns the number of bytes. If there is none, it blocks or else returns 0. */
+  /**
+   * Reads input into `target`, and returns the byte count. With no input, blocks if the process can, or else
+   * returns 0.
+   */
   read(target: Uint8Array): number {
     const text =
       this.stdin.readableLength === 0 && target.length > 0 ? this.#system.waitForInput?.() : undefined;
@@ -102,7 +105,7 @@ export class StandardStreams {
   }
 
   #takeSender(line: string): SourceLocation | undefined {
-    // Even a lookup in an empty map would hash the whole line.
+    // Return early, because even a lookup in an empty map would hash the whole line.
     if (this.#locator === null) return undefined;
     const sender = this.#senders.get(line);
     if (this.#senders.delete(line) || line === "") return sender;

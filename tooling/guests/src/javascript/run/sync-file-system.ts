@@ -37,7 +37,7 @@ interface FileSystemParts {
 
 const READ_CHUNK_BYTES = 65_536;
 
-/** Each method is the `fs` function whose name has `Sync` appended. */
+/** Each method implements the matching `fs.*Sync` function. */
 export class SyncFileSystem {
   readonly #parts: FileSystemParts;
   readonly #files: ProcessFiles;
@@ -61,7 +61,7 @@ export class SyncFileSystem {
     if (descriptor !== 0) return this.#files.read(descriptor, bytes, position);
     const count = this.#parts.streams.read(bytes);
     if (count > 0 || bytes.length === 0) return count;
-    // A program that could catch an error here would take it for EAGAIN, and try again for ever.
+    // Abort the run, because a program might treat an error as EAGAIN and retry forever.
     return this.#parts.unsupported.abort(
       "a blocking read of stdin",
       "a program can block only if its source shows it, as in fs.readSync(0, …)",
@@ -128,7 +128,10 @@ export class SyncFileSystem {
     return toStats(this.#files.fstat(descriptor));
   }
 
-  /** A program's own modules are not on the disk, but it may compare their real paths to find its entry point. */
+  /**
+   * Does not require the path to exist. Programs compare real paths to detect their entry point, but their
+   * modules are not on the disk.
+   */
   realpath(path: Path): string {
     return this.#files.resolve(toText(path));
   }
@@ -206,7 +209,7 @@ export class SyncFileSystem {
     this.fsync(descriptor);
   }
 
-  /** The disk has no permissions. */
+  /** Only checks that the file exists, because the disk has no permissions. */
   chmod(path: Path): void {
     this.access(path);
   }

@@ -58,7 +58,7 @@ export class ThreadedGuest implements Guest {
     this.#system = system;
     this.#channel = new LockstepChannel(ownEnd);
     this.#thread = new Worker(threadUrl, { workerData, transferList: [channel.port] });
-    // If the thread dies, this one waits for it forever, which the limit on a step then reports.
+    // If the worker dies, this thread blocks until the step timeout reports it.
     this.#thread.on("error", () => {});
   }
 

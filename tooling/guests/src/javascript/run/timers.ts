@@ -75,7 +75,7 @@ class Timer {
     return this;
   }
 
-  /** A timer gets a number only when it is asked for one, so that other timers are not kept in a table. */
+  /** Assigns a numeric id on demand, so that other timers need no table entry. */
   [Symbol.toPrimitive](): number {
     this.#id ??= ++this.#ids.last;
     this.#ids.timers.set(this.#id, this);

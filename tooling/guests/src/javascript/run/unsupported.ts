@@ -1,7 +1,7 @@
 /**
- * Stand-ins for the APIs that cannot work in virtual time. Importing one is harmless, because libraries often
- * import more than they use. Calling it throws an error, because they also probe for what they can do without. If
- * nobody catches that error, it ends the run.
+ * Stubs for APIs that cannot work in virtual time. Importing a stub is harmless, because libraries often
+ * import more than they use. Calling it throws a catchable error, because libraries also probe for optional
+ * features. If uncaught, the error ends the run.
  */
 import type { ProcessSystem } from "./process-system.ts";
 import { requireReal } from "./real-modules.ts";
@@ -44,7 +44,7 @@ export class Unsupported {
     return this.#system.abortUnsupported(problem, BIN_ADVICE);
   }
 
-  /** Records a use that fails. If the run then fails too, the node is not blamed. */
+  /** Records the use of an unsupported API, so that the node is not blamed if the run fails. */
   report(api: string): void {
     this.#system.reportUnsupported(`uses ${api}${this.#describeCaller()}`, BIN_ADVICE);
   }
@@ -54,7 +54,7 @@ export class Unsupported {
     throw new UnsupportedError(api, this.#describeCaller(), reason);
   }
 
-  /** The result can also be constructed and extended, as a class. */
+  /** Returns a stub that throws when called. It can also be constructed and extended, like a class. */
   createFunction(api: string, reason: Reason): () => never {
     const refuse = (): never => this.refuse(api, reason);
     return function unsupported(): never {
@@ -66,12 +66,12 @@ export class Unsupported {
     return async () => this.refuse(api, reason);
   }
 
-  /** Returns an object of which no property can be read. */
+  /** Returns an object that throws on any property read. */
   createObject(name: string, reason: Reason): object {
     return new Proxy({}, { get: (_, key) => this.refuse(`${name}.${String(key)}`, reason) });
   }
 
-  /** Returns `supported`, with a stand-in for every other function that the real module exports. */
+  /** Returns `supported`, with a stub for every other function that the real module exports. */
   completeModule(name: string, reason: Reason, supported: object = {}): object {
     const exports = {};
     const descriptors = Object.getOwnPropertyDescriptors(requireReal(name));

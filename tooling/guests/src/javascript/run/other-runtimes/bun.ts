@@ -1,4 +1,7 @@
-/** The global `Bun`, and Bun's additions to `console`: the standard streams, and what Node has too. */
+/**
+ * Shims for `Bun` and its `console` extensions, covering the standard streams and features with a Node
+ * equivalent.
+ */
 import { inspect, types } from "node:util";
 import type { Timers } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "../process.ts";

@@ -1,4 +1,4 @@
-/** The global `Deno`: the standard streams, and what `process` has too. */
+/** A shim for `Deno`, covering the standard streams and features with a `process` equivalent. */
 import { inspect, types } from "node:util";
 import type { ProcessParts } from "../process.ts";
 import { REASONS } from "../unsupported.ts";
@@ -31,7 +31,7 @@ function createStdin(parts: ProcessParts): object {
     read: (target: Uint8Array) => awaitInput(parts, () => streams.read(target)),
     readSync(target: Uint8Array): number {
       const byteCount = streams.read(target);
-      // Only a program in which the build has seen this call has a thread that can block.
+      // The read could not block. A program gets a blocking thread only if the build detected this call.
       if (byteCount === 0 && target.length > 0) unsupported.abort("Deno.stdin.readSync", REASONS.missing);
       return byteCount;
     },

@@ -1,6 +1,6 @@
 /**
- * Deno and Bun have the latest JavaScript, while virtual time has that of the running Node. A call of a method that
- * this Node lacks would throw a `TypeError`, and the node would be blamed for it. So such a call ends the run instead.
+ * Aborts the run when a program calls a built-in method that Deno and Bun have but the running Node lacks.
+ * Otherwise the program would be blamed for the `TypeError`.
  */
 import { REASONS, type Unsupported } from "../unsupported.ts";
 
@@ -41,7 +41,7 @@ const NEWER_METHODS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Covers only the methods that the author's code calls. A library tests for one first, and has a fallback.
+ * Guards only the methods that user code calls. Libraries test for them first, and have fallbacks.
  *
  * @param calledMethods - the result of `listCalledMethods`
  */
@@ -59,7 +59,10 @@ export function guardNewerMethods(
   }
 }
 
-/** Nearly every node for these runtimes makes its RPCs with this method, and would otherwise get no virtual time. */
+/**
+ * Polyfills `Promise.withResolvers`. Nearly all Deno and Bun nodes use it for RPCs, and could not otherwise
+ * run in virtual time.
+ */
 export function addPromiseWithResolvers(global: typeof globalThis): void {
   if ("withResolvers" in global.Promise) return;
   function withResolvers(this: PromiseConstructor): object {
@@ -76,7 +79,10 @@ function defineMethod(owner: object, name: string, value: () => unknown): void {
   Object.defineProperty(owner, name, { value, writable: true, configurable: true });
 }
 
-/** Leaves out a method that the code assigns or tests for, as in `Object.groupBy ??= …` or `typeof set.union`. */
+/**
+ * Lists the newer methods that the code calls, except those it polyfills or tests for
+ * (`Object.groupBy ??= …`, `typeof set.union`).
+ */
 export function listCalledMethods(authorsCode: string): ReadonlySet<string> {
   const isCalled = (method: string): boolean => new RegExp(`\\.${method}\\s*\\(`).test(authorsCode);
   const isOptional = (owner: string, method: string): boolean =>

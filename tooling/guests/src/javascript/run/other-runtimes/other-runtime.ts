@@ -1,6 +1,6 @@
 /**
- * Turns the global scope of a Node process into that of Deno or Bun, as far as a node needs it. Whatever else the
- * program uses of its runtime counts as unsupported, so that it is judged as a process, and never by our stand-ins.
+ * Shims the Deno and Bun globals that a node typically needs. Any other runtime API is reported as
+ * unsupported, so that the program is tested as a real process instead of against incomplete shims.
  */
 import { posix } from "node:path";
 import type { AbsentApis } from "../absent-apis.ts";
@@ -53,7 +53,7 @@ export interface RuntimeModules {
   readonly builtins: ReadonlyMap<string, unknown>;
   /** Returns the `import.meta` of a module. */
   extendMeta(meta: { readonly filename: string; readonly dirname: string }): object;
-  /** Is told that the author's code asks for a module which the build lacks. The runtime may well find it. */
+  /** Called when user code requests a module that the build lacks, but the real runtime might find. */
   noteMissing(specifier: string): void;
 }
 
@@ -75,7 +75,7 @@ export function prepareOtherRuntime(
     const { unsupported } = parts;
     const process: NodeJS.Process = Object(globals.process);
     const api = name === "Deno" ? createDeno(parts, process) : createBun(parts, process, timers);
-    // The global would lead a feature test away from its fallback for Node.
+    // Define the global only if needed, so that feature tests still choose their Node fallback.
     if (usesApi) Reflect.set(global, name, api);
     if (name === "Bun") extendConsole(globals.console, parts);
     absentApis.watch(global, OTHER_SCOPE, "", unsupported);
@@ -97,7 +97,7 @@ export function prepareOtherRuntime(
         };
       },
       noteMissing(specifier) {
-        // A program for any runtime may be probing for an optional package.
+        // Abort only for runtime-specific programs. A portable one may be probing for an optional package.
         if (usesApi) unsupported.abort(`the module "${specifier}"`, REASONS.missing);
       },
     };

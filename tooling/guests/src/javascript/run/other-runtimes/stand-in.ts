@@ -1,4 +1,4 @@
-/** The parts that the stand-ins for Deno and Bun share. */
+/** Code shared by the Deno and Bun shims. */
 import type { ProcessParts } from "../process.ts";
 import { REASONS } from "../unsupported.ts";
 
@@ -9,8 +9,8 @@ const MAX_CHUNK_BYTES = 65_536;
 const PROBED_KEYS: ReadonlySet<string> = new Set(["then", "toJSON"]);
 
 /**
- * Ends the run at the first use of a member that `members` lacks. An error would not do: a program may catch it, and
- * go on in a way that it never would on its own runtime.
+ * Creates a shim that aborts the run on access to a missing member. A plain error could be caught, and the
+ * program would then behave differently than on its real runtime.
  *
  * @param name - such as `Deno.stdin`
  */
