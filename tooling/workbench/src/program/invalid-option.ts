@@ -10,7 +10,9 @@ export function createInvalidOptionError(
   return new OptionError(`Failed to validate "${flag} ${value}": ${reason}`, { cause });
 }
 
-/** An error in the program's code is no mistake in the option, which the user may not even have typed. */
+/**
+ * Reports compile and load errors directly, without blaming `--module`, which the user may not have typed.
+ */
 export function createModuleError(file: string, error: InvalidValue, directory: string): OptionError {
   if (error instanceof CompileError) return new OptionError(error.describe(directory), { cause: error });
   if (error instanceof LoadError) return new OptionError(error.message, { cause: error });

@@ -28,7 +28,8 @@ if (isServer) await startServer();
 else runProgram();
 
 async function prepareTypeScript(): Promise<void> {
-  // Virtual time builds every module that a literal names, and this one has the compilers.
+  // Use a computed URL, because virtual time builds every literal import, and this module contains the
+  // compilers.
   const url = new URL("./register-typescript.js", import.meta.url);
   const { registerTypeScript }: typeof TypeScriptSupport = await import(url.href);
   const importHooks = new URL("./typescript-hooks.js", import.meta.url);

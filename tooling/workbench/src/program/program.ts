@@ -15,11 +15,11 @@ import type { ResolvedSubject, TestSubject } from "./resolved-subject.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectRuntime } from "./runtimes/detect.ts";
 
-/** A program that can be loaded for either clock. Only the first call of each method does any work. */
+/** A program that can be loaded for real or virtual time. Both methods cache their result. */
 export interface Program<Loaded extends TestSubject = ResolvedSubject> {
   readonly subject: Subject;
   /**
-   * Loads the program for the clock that its subject names.
+   * Loads the program for real time (`--bin`) or virtual time (`--module`).
    *
    * @param controls - show and interrupt a long compilation
    * @throws {OptionError} if it does not compile, or cannot be started
@@ -34,7 +34,7 @@ export interface Program<Loaded extends TestSubject = ResolvedSubject> {
 }
 
 export interface LoadedProcess {
-  /** The program as `--bin` names it. Its `build` only serves the command that repeats a run. */
+  /** The program in `--bin` form. Its `build` is used only in the command that repeats a run. */
   readonly subject: Subject;
   readonly resolved: ResolvedSubject;
 }

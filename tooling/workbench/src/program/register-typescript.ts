@@ -1,2 +1,2 @@
-/** An entry point of its own, so that the launcher has it only in real time. */
+/** A separate entry point, so that the launcher loads it only in real time. */
 export { registerTypeScript } from "@gossip-glomers/guests/register-typescript";

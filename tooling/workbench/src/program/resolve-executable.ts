@@ -51,7 +51,10 @@ function adviseOnMissingFile(file: string, directory: string): string | null {
   return adviseOnCargoBuild(file, directory) ?? adviseOnCommandLine(file, directory);
 }
 
-/** A CI job may count on an earlier `challenges` to have built `target/release/NAME`, as older releases did. */
+/**
+ * Advises on a missing `target/release/NAME`. Older releases built it during `challenges`, and CI jobs may
+ * rely on that.
+ */
 function adviseOnCargoBuild(file: string, directory: string): string | null {
   const profileFolder = dirname(resolve(directory, file));
   const profile = basename(profileFolder);
@@ -64,7 +67,7 @@ function adviseOnCargoBuild(file: string, directory: string): string | null {
   return `glomers builds Rust only in its own cache, so run ${command}${place === "" ? "" : ` in ${place}`}`;
 }
 
-/** `--bin python3 -- echo.py` would work in a shell, but a single word is a path. */
+/** Advises on `--bin python3 -- echo.py`, which fails because a single word is treated as a path. */
 function adviseOnCommandLine(file: string, directory: string): string | null {
   if (file.includes("/") || findOnPath(file, directory) === null) return null;
   return `to start the ${file} on your PATH, quote it together with its arguments: --bin "${file} FILE"`;

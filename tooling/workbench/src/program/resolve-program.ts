@@ -35,12 +35,12 @@ export async function resolveProgram(
   const takeSnapshot = async () =>
     store === null || isSolution ? null : snapshotInputs(chosen.subject, store, context);
 
-  // Which files are inputs depends on the installed packages, so loading the program would be too late for this.
+  // Restore the library before the snapshot, because the installed packages affect which files are inputs.
   restoreLibrary(resolve(directory, chosen.subject.file));
   const beforeBuild = await takeSnapshot();
   const subject = await buildProgram(chosen, context);
 
-  // A solution that cannot be started fails its own parts, when it is loaded.
+  // Do not validate a bundled solution yet, so that a broken one fails only its own parts.
   const path = isSolution ? resolve(directory, subject.file) : await resolveSubjectPath(subject, directory);
   const program = createProgram(subject, context);
   const language = subject.kind === "module" ? detectLanguage(path) : null;
@@ -49,7 +49,8 @@ export async function resolveProgram(
 
   let inputs = beforeBuild;
   if (beforeBuild !== null && (subject.build !== undefined || isBuiltByLoading)) {
-    // A build may add inputs, such as a lockfile. After an edit during it, nobody knows which version was built.
+    // Snapshot again, because a build may add inputs such as a lockfile. If a file was edited meanwhile, drop
+    // the digest, since we cannot tell which version was built.
     const wasEdited = !isUnedited(beforeBuild);
     inputs = await takeSnapshot();
     if (inputs !== null && wasEdited) inputs = { ...inputs, digest: null };
@@ -57,7 +58,9 @@ export async function resolveProgram(
   return { ...chosen, ...program, path, language, inputs };
 }
 
-/** `load` fails in the same way for its next caller, who may move to real time. */
+/**
+ * Safe to ignore here, because `load` throws the same error to its next caller, which may move to real time.
+ */
 function ignoreRealTimeNeed(error: unknown): void {
   if (!needsRealTime(error)) throw error;
 }

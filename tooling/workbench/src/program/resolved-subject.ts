@@ -6,7 +6,10 @@ import type { ResolvedGuest } from "./runtimes/runtime.ts";
 /** The code that a command line names: an executable at its absolute path, or a guest with its workers. */
 export type ResolvedSubject = ({ readonly kind: "bin" } & Executable) | ResolvedGuest;
 
-/** A server that `simulate` or `demo` has as a function. That cannot be sent to a worker, so it runs in this thread. */
+/**
+ * A server function from `simulate` or `demo`. It runs in this thread, because functions cannot be sent to a
+ * worker.
+ */
 export interface FunctionSubject {
   readonly kind: "function";
   readonly server: Server;

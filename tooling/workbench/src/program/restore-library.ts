@@ -1,6 +1,6 @@
 /**
- * Completes a clone of a project from `glomers new --library`. The project commits our packages in `vendor`, and Git
- * ignores their copies in `node_modules`, where Node.js, editors and our own loaders look for them.
+ * Restores `node_modules` in a fresh clone of a `glomers new --library` project. Git tracks our packages in
+ * `vendor`, but Node.js, editors and our loaders look for them in `node_modules`.
  */
 import {
   cpSync,
@@ -19,8 +19,8 @@ import { LIBRARY_PACKAGES } from "../new/project.ts";
 const SCOPE = "@gossip-glomers";
 
 /**
- * Makes the copies that `npm install` would make of the packages that are missing. It never replaces a package, and
- * never hides one that a parent folder has installed.
+ * Copies missing packages from `vendor`, as `npm install` would. Never replaces a package, or shadows one in
+ * a parent folder.
  *
  * @param program - the absolute path of a file or a folder in the project
  */
@@ -31,7 +31,8 @@ export function restoreLibrary(program: string): void {
     try {
       if (isVendored(project, name) && !isInstalled(project, name)) copyPackage(project, name);
     } catch {
-      // The folder may be read-only, or another command was faster. An import that fails will name the package.
+      // The folder may be read-only, or another command won the race. If the package is still missing, its
+      // import reports that.
     }
   }
 }
@@ -48,10 +49,10 @@ function isInstalled(project: string, name: string): boolean {
 
 function copyPackage(project: string, name: string): void {
   const scope = join(project, "node_modules", SCOPE);
-  // A link leads to the packages of some other project.
+  // Do not write through a link into another project's packages.
   if (isLink(scope) || isLink(dirname(scope))) return;
   mkdirSync(scope, { recursive: true });
-  // The package appears whole or not at all, even if this command is interrupted.
+  // Copy and then rename, so that an interruption cannot leave a partial package.
   const staging = mkdtempSync(join(scope, ".copy-"));
   try {
     cpSync(join(project, "vendor", name), join(staging, name), { recursive: true });

@@ -8,10 +8,10 @@ import { isExecFormatError } from "@gossip-glomers/simulator/node";
 import type { Table } from "./cargo/crate.ts";
 import type { Build } from "./find/discovery/candidate.ts";
 
-/** A compiler prints its first error, which matters most, at the start. */
+/** Keep only the start of the output, because the first error matters most. */
 const MAX_BUILD_OUTPUT_LENGTH = 20_000;
 
-/** Cargo's lines of progress would push its errors off the screen. */
+/** Removed, so that Cargo's progress lines do not push its errors off the screen. */
 const CARGO_PROGRESS = /^ +(Compiling|Download(ed|ing)|Updating|Locking|Adding|Blocking) .*\n/gm;
 
 export interface BuildControls {
@@ -51,7 +51,7 @@ function startBuild(
   build: Build | null,
   { directory, env, signal }: BuildControls,
 ): ChildProcessByStdio<null, Readable, Readable> {
-  // In a group of its own, the build can be stopped together with the compilers that it has started.
+  // Use a separate process group, so that we can stop the build and its compilers together.
   const options: SpawnOptionsWithStdioTuple<"ignore", "pipe", "pipe"> = {
     env,
     detached: signal !== undefined,

@@ -15,12 +15,13 @@ export async function runServer(
   variables: readonly string[],
 ): Promise<void> {
   const env = Object.fromEntries(variables.map((name) => [name, process.env[name] ?? ""]));
-  // The module may parse the command line as it loads. Were it named there, it would take itself for the main one.
+  // The module may parse `argv` as it loads. Leave out its own path, or it would think that it is the main
+  // module.
   process.argv = [...process.argv.slice(0, 2), ...args];
   const exports: unknown = await import(pathToFileURL(path).href);
   const getServer = await configureServer(exports, args, env);
   const server = getServer(exports);
-  // The arguments have configured the server, and `runNode` would reject them as its own.
+  // Clear the server's arguments, which `runNode` would reject.
   process.argv = [process.execPath, path];
   runNode((node) => server(node), { name: basename(path), version: "", description: "" });
 }

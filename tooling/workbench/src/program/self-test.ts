@@ -1,4 +1,4 @@
-/** Makes the run of a guest's self-test, in a worker like any other run, so that one which hangs is stopped. */
+/** Runs a guest's self-test in a worker, so that it can be stopped if it hangs. */
 import { parseTestArguments } from "@gossip-glomers/engine";
 import {
   GuestPool,

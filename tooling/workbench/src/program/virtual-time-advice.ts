@@ -12,8 +12,8 @@ export const REAL_TIME_NOTE =
   "The test ran in virtual time, where code runs instantly, so latencies may be higher in real time (--bin).";
 
 /**
- * Returns a line that offers the current command with `--module` in place of `--bin`. Returns null if the subject is no executable,
- * or if its source in Go, JavaScript, TypeScript, Python or Rust is not at hand.
+ * Suggests the current command with `--module` instead of `--bin`. Returns null unless the subject is an
+ * executable whose Go, JavaScript, TypeScript, Python or Rust source can be found.
  */
 export async function offerVirtualTime(
   subject: Subject,

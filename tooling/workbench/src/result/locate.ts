@@ -6,7 +6,7 @@ import { displayPath, listAncestors } from "../files.ts";
 
 const JVM_SOURCE = /\.(java|kt|scala)$/;
 
-/** Where Maven, Gradle and IDEs keep the folders of packages. */
+/** The source roots used by Maven, Gradle and IDEs. */
 const JVM_SOURCE_ROOTS = ["src", "src/main/java", "src/main/kotlin", "src/main/scala", "app/src/main/java"];
 
 /**
@@ -32,7 +32,7 @@ export function createLocationResolver(program: string, directory: string): Reso
   };
 }
 
-/** A node wrote the name, so it may be too long or otherwise no path at all. */
+/** Catches errors, because the name comes from a node and may be too long or otherwise invalid. */
 function isFile(path: string): boolean {
   try {
     return statSync(path).isFile();

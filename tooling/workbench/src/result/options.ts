@@ -1,4 +1,4 @@
-/** The options that ask `test`, `challenges` and `sweep` for a result that programs can read. */
+/** The options for machine-readable results from `test`, `challenges` and `sweep`. */
 import { flag, type OptionEntry } from "@gossip-glomers/engine/data";
 
 const GROUP = "For CI, editors and coding agents:";

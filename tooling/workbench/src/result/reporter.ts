@@ -22,7 +22,7 @@ import { exitCode } from "../cli/exit-code.ts";
 import { createLocationResolver } from "./locate.ts";
 import type { ResultRequest } from "./options.ts";
 
-/** These options make no run that ends, or none at all. */
+/** With these options there is no final result to report. */
 const INCOMPATIBLE_FLAGS: readonly string[] = ["--watch", "--list", "--hint", "--save"];
 
 type Surroundings = Pick<Context, "output" | "directory" | "env">;
@@ -41,7 +41,7 @@ export class ResultReporter {
     this.#surroundings = surroundings;
   }
 
-  /** @throws {OptionError} before a long run whose result could not be delivered */
+  /** @throws {OptionError} if the result could not be written, so that we fail before a long run */
   validate(): void {
     const { isJson, junitFile, argv } = this.#request;
     const flag = INCOMPATIBLE_FLAGS.find((candidate) =>
@@ -50,7 +50,7 @@ export class ResultReporter {
     if (flag !== undefined && (isJson || junitFile !== null)) {
       throw new OptionError(`Expected ${flag} or ${isJson ? "--json" : "--junit"}, not both`);
     }
-    // This also removes the previous result, which must not survive a process that is killed.
+    // This also clears the previous result, so that a killed process cannot leave a stale one.
     const problem = this.#writeJunit("");
     if (problem !== null) throw new OptionError(problem);
   }
@@ -97,7 +97,7 @@ export class ResultReporter {
     if (this.#annotates) {
       const toRepositoryPath = (file: string): string =>
         relative(env.GITHUB_WORKSPACE ?? directory, resolve(directory, file));
-      // The runner reads workflow commands from both streams, and stdout may be parsed.
+      // Write to stderr, because scripts may parse stdout. The runner reads both.
       for (const line of renderAnnotations(result, toRepositoryPath)) output.printWorkflowCommand(line);
     }
     if (isJson) output.print(renderResultJson(result));

@@ -22,7 +22,9 @@ interface Listing {
   readonly isComplete: boolean;
 }
 
-/** Reads each file once, because a repository's programs share most of them. Use a new one after a build. */
+/**
+ * Caches file reads, because the programs in a repository share most files. Create a new cache after a build.
+ */
 export class DiskCache {
   readonly tsconfigs: TsconfigCache = new Map();
   readonly #listings = new Map<string, Listing>();
@@ -48,7 +50,7 @@ export class DiskCache {
     });
   }
 
-  /** Returns absolute paths, the nearest first. A `.gitignore` that hides every node does not count. */
+  /** Returns absolute paths, nearest first. Disregards a `.gitignore` that hides every node. */
   listUnignored(folder: string): ReadonlySet<string> {
     const list = () => new Set(listCodeFiles(folder).map((path) => join(folder, path)));
     return getOrAdd(this.#unignored, folder, list);
@@ -58,7 +60,9 @@ export class DiskCache {
     return getOrAdd(this.#names, folder, () => new Set(listEntries(folder).map(({ name }) => name)));
   }
 
-  /** Returns the absolute path, or null if even its first step does not exist, as with most mentions. */
+  /**
+   * Returns the absolute path, or null if its first segment does not exist, which rules out most mentions.
+   */
   resolveMention(folder: string, path: string): string | null {
     const slash = path.indexOf("/");
     const first = slash === -1 ? path : path.slice(0, slash);
@@ -106,7 +110,7 @@ function resolveLinks(path: string): string {
 export function hashFile(path: string): string {
   try {
     const { size, mtimeMs, mode } = statSync(path);
-    // The files in /proc have no size, and reading one may block.
+    // Do not read zero-size files, because those in /proc may block.
     const isRead = size > 0 && size <= MAX_HASHED_BYTES;
     const hash = createHash("sha256").update(`${size} ${mode & 0o100} `);
     if (size > MAX_HASHED_BYTES) hash.update(String(mtimeMs));

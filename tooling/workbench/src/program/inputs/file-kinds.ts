@@ -15,10 +15,10 @@ export const TOOL_FOLDERS =
   /\/(\.git|node_modules|\.?venv|\.gradle|\.?zig-cache|\.stack-work|__pycache__)(\/|$)/;
 export const KERNEL_FOLDERS = /^\/(proc|sys|dev)(\/|$)/;
 
-/** Other people's libraries are large, and know nothing of this project's files. */
+/** Vendored libraries are not searched, because they are large and never refer to the project's files. */
 export const VENDORED = /(^|\/)(vendor|third[_-]party|deps)\//;
 
-/** These name every program of a repository, and matter only to a build. */
+/** Task files mention every program in a repository, so they are searched only if the program has a build. */
 export const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
 
 export function isCompiled(path: string): boolean {

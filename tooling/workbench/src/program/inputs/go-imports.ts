@@ -1,4 +1,7 @@
-/** Follows a Go program's imports to other modules on the disk. A `go.work` names many that it never imports. */
+/**
+ * Follows a Go program's imports into other local modules. `go.work` is not enough, because it also lists
+ * unused modules.
+ */
 import { dirname, join, relative } from "node:path";
 import { findFolderWith } from "@gossip-glomers/guests/node";
 import { isWithin } from "../files/project-files.ts";
@@ -6,9 +9,9 @@ import { readSource } from "../files/source-tree.ts";
 import type { DiskCache } from "./disk-cache.ts";
 
 /**
- * Returns the folders of the packages outside a module that it imports, directly or not.
+ * Returns the folders of the outside packages that a module imports, directly or transitively.
  *
- * @param files - the absolute paths of all files that it may import
+ * @param files - the absolute paths of all files that the module could import
  */
 export function listImportedPackages(
   root: string,

@@ -17,10 +17,10 @@ import { selectOwnInputs } from "./select-inputs.ts";
 const MIN_POLL_INTERVAL_MS = 25;
 const MAX_POLL_INTERVAL_MS = 1_000;
 
-/** A large folder is polled less often, so that waiting takes little of a core. */
+/** Pause for this multiple of the scan time, so that polling a large folder uses little CPU. */
 const PAUSE_PER_SCAN_TIME = 30;
 
-/** The watched files at one time. Each field is only good for a comparison. */
+/** A snapshot of the watched files. The fields are opaque, and only meant to be compared. */
 export interface WatchedState {
   readonly code: string;
   readonly data: string;
@@ -42,7 +42,7 @@ export class InputWatcher {
   }
 
   read(): WatchedState {
-    // The stamps are older than the list, so the next poll sees a file that was added in between.
+    // Take the stamps before listing, so that the next poll detects a file added in between.
     const stamps = stampFiles(this.#sentinels);
     if (stamps !== this.#sentinelStamps) this.#listAgain();
     this.#sentinelStamps = stamps;
@@ -71,9 +71,9 @@ export class InputWatcher {
     const versions: string[] = [];
     for (const scope of this.#scopes) {
       const own = selectOwnInputs(listInputs(scope, disk), scope, disk);
-      // A build may generate a source anew in each round, so its time says nothing.
+      // Compare content rather than times, because a build may regenerate a source in every round.
       const comparesContent = runsCommand(scope.subject, scope.directory);
-      // A neighbour may be imported by a name that the code computes.
+      // Watch neighbouring nodes too, because a dynamic import may load them.
       for (const file of [...own.code, ...own.neighbours]) {
         sentinels.add(file);
         versions.push(comparesContent ? `${file} ${disk.hashFile(file)}` : stampFile(file));
@@ -93,7 +93,10 @@ function stampFiles(paths: readonly string[]): string {
   return paths.map(stampFile).join("\n");
 }
 
-/** Returns the path with its size and modification time. That of a folder changes when an entry comes or goes. */
+/**
+ * Returns the path with its size and modification time. A folder's time changes when an entry is added or
+ * removed.
+ */
 function stampFile(path: string): string {
   const stats = statIfPresent(path);
   return `${path} ${stats?.size} ${stats?.mtimeMs}`;

@@ -23,8 +23,8 @@ const DECLARATIONS = /\.d\.[cm]?ts$/;
 const IMPORT_META = -2;
 
 /**
- * Returns absolute paths, without those of installed packages. Returns null if the file may load others too, as it
- * does with a computed import or with an alias from a `tsconfig.json`.
+ * Returns the absolute paths of a file's imports, excluding installed packages. Returns null if the list may
+ * be incomplete, as with a computed import or a `tsconfig.json` alias.
  */
 export function resolveImports(file: string, disk: DiskCache): readonly string[] | null {
   const folder = dirname(disk.resolveLinks(file));
@@ -45,7 +45,7 @@ export function resolveAliases(file: string, entry: string, disk: DiskCache): re
   return aliases.flatMap(({ path }) => (TOOL_FOLDERS.test(path) ? [] : (resolvePath(path, disk) ?? [])));
 }
 
-/** An undefined specifier stands for an import that cannot be read from the text. */
+/** Lists import specifiers, with undefined for any that cannot be determined statically. */
 function listSpecifiers(text: string): readonly (string | undefined)[] {
   initSync();
   try {
@@ -68,7 +68,8 @@ function resolveSpecifier(specifier: string, folder: string, disk: DiskCache): r
   if (link === undefined) return OUR_LIBRARIES.test(name) ? [] : null;
   const target = disk.resolveLinks(link);
   if (!TOOL_FOLDERS.test(target)) return resolvePackage(target, `.${subpath}`, disk);
-  // pnpm installs a `file:` dependency as hard links, so an edit of the original changes it.
+  // Give up if there is a `file:` dependency. pnpm hard-links those, so editing the original changes the
+  // installed copy.
   const manifests = ancestors.map((ancestor) => disk.readText(join(ancestor, "package.json")));
   return manifests.some((text) => text.includes('"file:')) ? null : [];
 }
@@ -76,14 +77,14 @@ function resolveSpecifier(specifier: string, folder: string, disk: DiskCache): r
 function resolvePath(path: string, disk: DiskCache): readonly string[] | null {
   const stats = statIfPresent(path);
   if (stats?.isFile()) return [path];
-  // In `./raft.log`, the last part may be no extension.
+  // Also try appending `.js`, because the `.log` in `./raft.log` may not be an extension.
   const matches = [...findModuleFiles(path, disk), ...findModuleFiles(`${path}.js`, disk)];
   const files = matches.filter((file) => statIfPresent(file)?.isFile());
   if (files.length > 0) return files;
   return stats?.isDirectory() ? resolvePackage(path, ".", disk) : null;
 }
 
-/** An import may omit the extension, or say `.js` for `.ts`. */
+/** Finds files with the same stem, because an import may omit the extension or use `.js` for `.ts`. */
 export function findModuleFiles(path: string, disk: DiskCache): readonly string[] {
   const folder = dirname(path);
   const stem = getStem(path);

@@ -2,9 +2,9 @@
  * Lists the files on which a program's behaviour may depend, without running any tool. `--changed`, `--list`,
  * `--watch` and the comparison of 5c with 5b all start from this list.
  *
- * A file too many costs a run, and a file too few keeps a stale pass. So the list begins with the program's whole
- * project, and grows by whatever its command and its code name, be that ignored, hidden or outside. Only notes,
- * the products of its build and the entries of other nodes are left out.
+ * An extra file only costs a rerun, but a missing file keeps a stale pass. So we start with the whole
+ * project, and add every path that the command or code mentions, even if it is ignored, hidden or outside the
+ * project. We exclude only notes, build output and other nodes' entry files.
  *
  * Only code that the program may load is searched for names. A project's tests and scripts name other packages,
  * whose tests name more, so a search of all code would reach the whole repository.
@@ -47,9 +47,9 @@ export interface Inputs {
   readonly namedFiles: readonly string[];
   /** Each `tsconfig.json` that applies to the code, and the files that it extends. */
   readonly compilerFiles: readonly string[];
-  /** Those of the command and of each file with code. */
+  /** The mentions in the command and in each code file. */
   readonly mentions: readonly Mentions[];
-  /** The folders that count as a whole. */
+  /** The folders whose entire contents are inputs. */
   readonly folders: readonly string[];
   /** The entries of the project's other nodes. `files` has only those that this program may import. */
   readonly otherEntries: readonly string[];
@@ -61,7 +61,10 @@ export function listInputs(scope: InputScope, disk: DiskCache): Inputs {
   return new InputSearch(scope, disk, listStartLanguages(scope), true).run();
 }
 
-/** Searches all code, as release a22059f72 did. Its passes count only as long as this returns what it did then. */
+/**
+ * Searches all code, as release a22059f72 did. Do not change the result, or passes stored by that release
+ * become outdated.
+ */
 export function listInputsOfAllCode(scope: InputScope, disk: DiskCache): Inputs {
   return new InputSearch(scope, disk, LANGUAGES, false).run();
 }
@@ -78,9 +81,12 @@ class InputSearch {
   readonly #disk: DiskCache;
   readonly #loadable: LoadableCode;
   readonly #readsTsconfig: boolean;
-  /** A build remakes its products from the sources. Without one, such files are the program, even if ignored. */
+  /**
+   * With a build, generated files are not inputs. Without one, they are the program itself, even if Git
+   * ignores them.
+   */
   readonly #hasBuild: boolean;
-  /** The entries that nothing has named so far. */
+  /** Other nodes' entry files that nothing has referenced yet. */
   readonly #otherEntries = new Map<string, ImportSigns | null>();
   readonly #files = new Set<string>();
   /** The files whose mentions are followed. */
@@ -143,7 +149,7 @@ class InputSearch {
   }
 
   #addSetting(path: string): void {
-    // Cargo's folder in the user's home also holds every crate that it has downloaded.
+    // Add only the config file, because `~/.cargo` also contains every downloaded crate.
     if (basename(path) === ".cargo") this.#addFile(join(path, "config.toml"), false);
     else if (basename(path) === ".mvn") this.#addFolder(path);
     else this.#addUnnamed(path, /\/(go\.(mod|work)|Cargo\.toml|tsconfig\.json)$/.test(path));
@@ -175,7 +181,8 @@ class InputSearch {
   }
 
   #addFile(path: string, isFollowed: boolean): void {
-    // A part's entry is hashed as its command, so that an edit of one line leaves the other parts alone.
+    // Skip `glomers.json`, so that editing one entry does not affect other parts. Each entry is hashed as
+    // that part's command.
     if (basename(path) === CONFIG_FILE || this.#otherEntries.has(path)) return;
     if ((this.#hasBuild || this.#scope.subject.kind === "module") && isCompiled(path)) return;
     this.#files.add(path);

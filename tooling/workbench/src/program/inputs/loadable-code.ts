@@ -18,7 +18,10 @@ import { type InputScope, isInProject } from "./scope.ts";
 export const LANGUAGES = ["go", "javascript", "python", "ruby", "other"] as const;
 export type Language = (typeof LANGUAGES)[number];
 
-/** The files that are loadable together: those of a language, or the Python modules or manifests with one name. */
+/**
+ * A set of files that become loadable together: a whole language, or all Python modules or manifests with the
+ * same name.
+ */
 type Group = Language | `module ${string}` | "pyproject.toml";
 
 const PYTHON_IMPORT = /\b(?:from|import)\b(?:\([^)]*\)|\\\r?\n|.)*/g;
@@ -58,7 +61,10 @@ export class LoadableCode {
     this.#loadableGroups = new Set(languages);
   }
 
-  /** Whether the code that was read so far may load a file. If not, `follow` returns the file once that changes. */
+  /**
+   * Whether the code read so far may load this file. If not, remembers it, and `follow` returns it once it
+   * becomes loadable.
+   */
   offer(file: string): boolean {
     const groups: Group[] = [getLanguage(file)];
     if (file.endsWith(".py")) groups.push(`module ${getPythonModuleName(file)}`);
@@ -68,7 +74,10 @@ export class LoadableCode {
     return false;
   }
 
-  /** Returns the files that one file imports by their paths, and the offered ones that it makes loadable. */
+  /**
+   * Returns the files that `file` imports by path, and the files from earlier `offer` calls that it makes
+   * loadable.
+   */
   follow(file: string): { readonly imported: readonly string[]; readonly offered: readonly string[] } {
     const imported = this.#resolveImports(file);
     const groups = imported === null ? this.#listGroupsLoadedBy(file) : [];
@@ -81,13 +90,14 @@ export class LoadableCode {
   #resolveImports(file: string): readonly string[] | null {
     if (!isSource(file) || getLanguage(file) !== "javascript" || this.#loadableGroups.has("javascript"))
       return null;
-    // A tool that runs TypeScript as a process also reads the files that `tsconfig.json` names.
+    // Imports are not enough here, because a TypeScript runner also reads the files that `tsconfig.json`
+    // names.
     if (this.#scope.subject.kind === "bin" && /\.[cm]?tsx?$/.test(file)) return null;
     return resolveImports(file, this.#disk);
   }
 
   #listGroupsLoadedBy(file: string): readonly Group[] {
-    // An executable outside the project is an interpreter, whose script the command names.
+    // Ignore an executable outside the project: it is an interpreter, and the command names its script.
     if (!isSource(file)) return hasExecuteBit(file) && isInProject(file, this.#scope) ? LANGUAGES : [];
     const language = getLanguage(file);
     if (language === "other") return LANGUAGES;

@@ -1,4 +1,7 @@
-/** Finds what a text may refer to, in any language. A false match costs only a run. */
+/**
+ * Finds the paths and words that source text may refer to, in any language. A false positive only costs a
+ * rerun.
+ */
 
 export interface Mentions {
   /** Whether the text has an identifier, such as the name of a variable or of an imported module. */
@@ -9,7 +12,7 @@ export interface Mentions {
 }
 
 const BARE_PATH = /[\p{L}\d_@./-]+/gu;
-/** The bare paths that have a dot or a slash. Most words of a source have neither, and are never copied. */
+/** Matches only unquoted paths with a dot or slash, which avoids copying most words in a source file. */
 const DOTTED_PATH = /(?<![\p{L}\d_@./-])[\p{L}\d_@-]*[./][\p{L}\d_@./-]*/gu;
 const QUOTED_PATH = /["'`][\p{L}\d_@./ -]+(?=["'`])/gu;
 const PARENT_PATH = /["'/]\.\.\/?["']|sys\.path|LOAD_PATH/;

@@ -1,7 +1,8 @@
 /**
  * The ways in which earlier releases hashed a program's code. A stored pass is checked by the method that made it.
  *
- * This file is frozen: if it selected other files, those passes would count as outdated. It runs only for such a pass.
+ * Do not change this file's behaviour: selecting different files would mark those passes as outdated. It runs
+ * only for passes from those releases.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
@@ -22,7 +23,7 @@ interface DigestMethod {
   readonly listsScriptFolder: boolean;
 }
 
-/** By the name that a pass stores, the newest first. */
+/** Keyed by the method name stored with a pass, newest first. */
 const METHODS: Readonly<Record<string, DigestMethod>> = {
   "code-files": { listFiles: listCodeFiles, selectSearched: selectLiveFiles, listsScriptFolder: true },
   gitignore: { listFiles: listProjectFiles, selectSearched: selectLiveFiles, listsScriptFolder: true },
@@ -47,14 +48,20 @@ export async function computeOlderDigests(scope: InputScope): Promise<ReadonlyMa
   return digests;
 }
 
-/** A Go program can depend on other modules on the disk. A script may be in a folder that `.gitignore` hides. */
+/**
+ * Lists extra folders to hash: a Go program's local modules, or a script's folder, which `.gitignore` may
+ * hide.
+ */
 async function listDependencies({ subject, directory, path }: InputScope): Promise<readonly string[]> {
   const named = resolve(directory, subject.file);
   if (runsCommand(subject, directory) || !existsSync(named)) return [];
   return subject.kind === "module" && isGoProgram(named) ? listGoWatchPaths(named) : [dirname(path)];
 }
 
-/** An executable without a build stands for itself. The list leaves out the entries of other programs. */
+/**
+ * Lists the files to hash, excluding other programs' entry files. A prebuilt executable is its own only
+ * input.
+ */
 function listProgramFiles(
   { subject, directory, path, root }: InputScope,
   dependencies: readonly string[],
@@ -113,7 +120,7 @@ function digestFiles(paths: readonly string[]): string {
   return hash.digest("hex");
 }
 
-/** An editor may be replacing the file just now. */
+/** Treats an unreadable file as empty, because an editor may be replacing it. */
 function readIfPresent(path: string): Uint8Array {
   try {
     return readFileSync(path);

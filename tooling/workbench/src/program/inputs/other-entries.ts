@@ -1,4 +1,6 @@
-/** Tells which other nodes of a project are no part of a program, so that an edit of one leaves its passes valid. */
+/**
+ * Finds the project's other nodes that a program does not use, so that editing them keeps its passes valid.
+ */
 import { basename, dirname, join, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { isWithin } from "../files/project-files.ts";
@@ -8,7 +10,10 @@ import { getStem, isFolderModule } from "./file-kinds.ts";
 import type { Mentions } from "./mentions.ts";
 import type { InputScope } from "./scope.ts";
 
-/** If the program is none of the project's nodes, or has a build of its owner's, it may be made from any of them. */
+/**
+ * Returns none if the program is not a discovered node or has a custom build, because it may then be built
+ * from any node.
+ */
 export function listOtherEntries({ subject, root, path }: InputScope, disk: DiskCache): readonly string[] {
   const nodes = disk.listNodes(root);
   const own = nodes.find(({ entry, launch: { start, build } }) => {
@@ -24,11 +29,14 @@ export function listOtherEntries({ subject, root, path }: InputScope, disk: Disk
   const words = new Set(
     [...splitShellWords(subject.file).slice(1), ...settings].flatMap((word) => word.split(/[=.:]/)),
   );
-  // A second `main` in a Go package breaks its build.
+  // Entries in the same Go package remain inputs, because a second `main` breaks the build.
   return entries.filter((entry) => dirname(entry) !== path && !words.has(getStem(entry)));
 }
 
-/** An import names the file and, unless that is beside or above the importer, its folder. */
+/**
+ * The words that an import of a file must contain: the file's name and, unless the importer is inside it, the
+ * folder's name.
+ */
 export interface ImportSigns {
   readonly folder: string;
   readonly fileWords: readonly string[];

@@ -1,7 +1,7 @@
 /**
- * Chooses the user's files of which the process run gets a copy. The disk is far too large for that, so the copy has
- * what the program may depend on: first what its code names, and then as much of its project as is cheap to copy.
- * Installed packages are left out, because a runtime loads them from where they are.
+ * Chooses which of the user's files to copy for the process run. Takes the files that the code names first,
+ * and then as much of the project as is cheap to copy. Skips installed packages, which the runtime loads in
+ * place.
  */
 import { dirname, isAbsolute, join } from "node:path";
 import { listAncestors } from "../../files.ts";
@@ -19,17 +19,22 @@ export interface CopyLimits {
   readonly maxBytes: number;
 }
 
-/** Each pass waits while its copy is made and removed, which takes seconds for a thousand files on a slow disk. */
+/**
+ * Small, because every pass waits for the copy to be made and removed. A thousand files take seconds on a
+ * slow disk.
+ */
 export const QUICK_COPY: CopyLimits = { maxEntries: 200, maxBytes: 10 * 2 ** 20 };
 
-/** Only a failure is worth this wait. A project with Maelstrom unpacked in it still fits. */
+/** Slow, so used only after a failure. Large enough for a project that contains an unpacked Maelstrom. */
 export const FULL_COPY: CopyLimits = { maxEntries: 5_000, maxBytes: 500 * 2 ** 20 };
 
 /** All paths are absolute. */
 export interface CopyRequest {
   /** The code that the process loads from the copy. */
   readonly sources: readonly string[];
-  /** Whether a relative path leads the process into its project. Otherwise it finds only the user's home. */
+  /**
+   * Whether the process can reach its project through relative paths. Otherwise it sees only the user's home.
+   */
   readonly seesProject: boolean;
   /** The user's home, and the folders like it. */
   readonly homes: readonly string[];
@@ -58,7 +63,7 @@ export function planCopy(
       onFolder: (path) => folders.push(path),
     });
     const files = names.map((name) => join(scope.directory, name));
-    // A program may load modules that it does not name, such as all those of a folder.
+    // Copy all code first, because a program may load modules without naming them, such as a whole folder.
     const code = files.filter((path) => isSource(path));
     for (const path of [...code, ...inputs.files.filter(isOwnFile), ...files, ...folders]) copy.add(path);
   }
@@ -78,7 +83,9 @@ function isOwnFile(path: string): boolean {
   return !TOOL_FOLDERS.test(path);
 }
 
-/** Adds each path from one of the folders that the code spells out, whole or in pieces, as in `home / "a" / "b.json"`. */
+/**
+ * Adds the paths under `starts` that the code mentions, whole or in segments, as in `home / "a" / "b.json"`.
+ */
 function addSpelledPaths(
   copy: BoundedCopy,
   starts: readonly string[],
@@ -109,7 +116,7 @@ class BoundedCopy {
     this.#limits = limits;
   }
 
-  /** Adds a file, or a folder without its content. A link stands for its target. Returns false if there is no room. */
+  /** Adds a file, or a folder without its contents. Follows links. Returns false if a limit is reached. */
   add(path: string): boolean {
     if (this.files.has(path) || this.folders.has(path)) return true;
     if (this.largeFiles.has(path)) return false;

@@ -11,8 +11,8 @@ import { type InputScope, isInProject } from "./scope.ts";
 
 export interface Reference {
   /**
-   * A `project` counts as a whole, a `version` is a manifest that stands for an installed package, and a `tsconfig`
-   * says how the file is compiled.
+   * `project` is a whole folder of inputs, `version` is an installed package's manifest, and `tsconfig` is a
+   * compiler config.
    */
   readonly kind: "named" | "project" | "version" | "tsconfig";
   readonly path: string;
@@ -25,7 +25,7 @@ export function* findReferences(file: string, scope: InputScope, disk: DiskCache
   const { paths, reachesUp } = disk.readMentions(file);
   if (reachesUp && subject.kind === "bin") yield { kind: "project", path: findRepository(root) ?? root };
 
-  // An import is relative to the file that a link leads to.
+  // Resolve links first, because imports are relative to the real file.
   const ancestors = listAncestors(dirname(disk.resolveLinks(file)));
   const bases = ancestors.filter((folder, index) => index === 0 || isWithin(folder, root));
   if (subject.kind === "bin") bases.push(directory);
@@ -69,7 +69,10 @@ function mayBeRead(path: string, mention: string, file: string, scope: InputScop
   return !isSystemPath || (extname(path) !== "" && !NOTES.test(path));
 }
 
-/** A workspace links its own packages into `node_modules`. */
+/**
+ * Yields a package's manifest and its real folder, since a workspace links its own packages into
+ * `node_modules`.
+ */
 function* findPackage(specifier: string, folders: readonly string[], disk: DiskCache): Iterable<Reference> {
   const name = /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;
   for (const folder of folders) {

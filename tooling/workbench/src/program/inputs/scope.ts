@@ -12,7 +12,7 @@ import { detectLanguage, detectRuntime, findLanguage, toProcess } from "../runti
 
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
-  /** A guest in Python or Rust reads the real disk, so it stands here as its process. */
+  /** Python and Rust guests read the real disk, so they appear here in their `--bin` form. */
   readonly subject: Subject;
   /** The working directory, which may hold several projects. */
   readonly directory: string;
@@ -43,17 +43,18 @@ export async function findInputScope(given: Subject, store: string, directory: s
 }
 
 function findProjectRoot({ kind }: Subject, path: string, codeRoot: string, directory: string): string {
-  // A project from `glomers new` is self-contained, and often lies in our clone. For a package, its module decides.
+  // Use the template's folder, because a `glomers new` project is self-contained and often sits inside our
+  // clone. Go packages use their module instead.
   const template = detectLanguage(path).isPackage ? null : identifyTemplate("/", path.slice(1));
   if (template !== null) return resolve("/", template.folder);
-  // Only a guest is confined to its package.
+  // Unlike a guest, a process can read outside its package.
   if (kind === "bin" && isWithin(path, directory)) return directory;
   return statSync(codeRoot).isDirectory() ? codeRoot : directory;
 }
 
 /**
- * A script may import its neighbours, and a guest is built from its whole Go module or npm package. A compiled
- * executable stands alone, because an edit of its sources has no effect until the next build.
+ * Returns where the program's code is: a script's folder, or a guest's Go module or npm package. For a
+ * compiled executable it is the file itself, because source edits have no effect until the next build.
  */
 export async function findCodeRoot(subject: Subject, path: string, directory: string): Promise<string> {
   if (runsCommand(subject, directory)) return directory;
@@ -63,12 +64,18 @@ export async function findCodeRoot(subject: Subject, path: string, directory: st
   return runtime?.findCodeRoot?.(path) ?? findProgramFolder(path);
 }
 
-/** A build or a command line runs in the working directory, where it may read and write any file. */
+/**
+ * Whether the subject has a build or a command line. Both run in the working directory, and may read or write
+ * any file there.
+ */
 export function runsCommand(subject: Subject, directory: string): boolean {
   return subject.build !== undefined || isCommandLine(subject, directory);
 }
 
-/** Elsewhere, only manifests and named files lead further, or the search would wander over the whole disk. */
+/**
+ * Outside the project, the search follows only manifests and named files, so that it does not crawl the whole
+ * disk.
+ */
 export function isInProject(path: string, { root, directory }: InputScope): boolean {
   return isWithin(path, root) || isWithin(path, directory);
 }

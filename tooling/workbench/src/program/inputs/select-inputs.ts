@@ -1,6 +1,6 @@
 /**
- * Tells a program's own code and data from the rest of its inputs. The list of inputs errs on the side of a file too
- * many. But an edit of the program next door should not mark a pass as outdated.
+ * Selects a program's own code and data from its inputs. The full list deliberately includes too much, but
+ * editing a neighbouring program should not mark a pass as outdated.
  */
 import { dirname } from "node:path";
 import { isGoProgram } from "@gossip-glomers/guests/node";
@@ -28,7 +28,10 @@ export interface OwnInputs {
   readonly code: readonly string[];
   /** The sources of other nodes in the same folders. */
   readonly neighbours: readonly string[];
-  /** The other files that Git does not ignore. A build or a command line writes such files, so it has only those that it names. */
+  /**
+   * Lists the other files that Git does not ignore. A build or command line may write such files, so then
+   * only the files that it names count.
+   */
   listData(): readonly string[];
   /** The folders in which a new file would count too. A compiled executable has none. */
   readonly folders: readonly string[];
@@ -39,21 +42,22 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
   const isCommand = runsCommand(subject, directory);
   const isGo = subject.kind === "module" && statIfPresent(path) !== undefined && isGoProgram(path);
   const outsideFolders = inputs.folders.filter((folder) => !isWithin(folder, root));
-  // A guest's build follows its imports out of the project. For a process, such references are only our guess.
+  // Include outside folders only for a guest, whose build follows those imports. For a process, they are just
+  // our guess.
   let dependencies = subject.kind === "module" ? outsideFolders : [];
   if (isGo) dependencies = [...listImportedPackages(root, inputs.files, disk)];
 
   function isOwnCode(file: string): boolean {
     if (!isSource(file) && !isManifest(file)) return false;
     if (!isWithin(file, root)) return isGo ? dependencies.includes(dirname(file)) : subject.kind === "module";
-    // A command may have generated an ignored source, with the time of day in it.
+    // Skip ignored sources if a command runs, because it may generate them with a timestamp.
     return isWithin(file, codeRoot) && (!isCommand || disk.listUnignored(root).has(file));
   }
   const sources = [...new Set([...inputs.files, ...inputs.otherEntries])].filter(isOwnCode);
   const neighbours = selectNeighbours(sources, inputs, path, disk);
   const code = new Set(sources.filter((file) => !neighbours.includes(file)));
 
-  // With a build, the files that a command line names are its products.
+  // With a build, files on the command line are build output, not inputs.
   const commandFiles =
     isCommand && subject.build === undefined ? listNamedFiles(subject.file, directory) : [];
   const named = createSourceTree("/", commandFiles);
@@ -79,7 +83,7 @@ function selectNeighbours(
   disk: DiskCache,
 ): readonly string[] {
   const goPackages = new Set(inputs.otherEntries.filter(isGoFile).map((entry) => dirname(entry)));
-  // Go programs that share a folder are single files.
+  // Keep the program's own folder, where each Go program is a single file.
   goPackages.delete(isGoFile(path) ? dirname(path) : path);
   const otherEntries = new Set(inputs.otherEntries);
   const files = new Set(inputs.files);
@@ -92,7 +96,10 @@ function selectNeighbours(
   });
 }
 
-/** The search for inputs takes any mention of a node's name for an import, but many nodes handle `echo`. */
+/**
+ * Looks for a real import line. The input search accepts any mention of a node's name, which is too loose for
+ * a name like `echo`.
+ */
 function hasImportOf(importer: string, entry: string, disk: DiskCache): boolean {
   if (isFolderModule(entry)) return true;
   const stem = getStem(entry);

@@ -12,18 +12,21 @@ import { type Inputs, listInputs, listInputsOfAllCode } from "./list-inputs.ts";
 import { findInputScope, type InputScope } from "./scope.ts";
 import { selectOwnInputs } from "./select-inputs.ts";
 
-/** A shell changes these by itself. */
+/** Excluded from the digest, because the shell changes them automatically. */
 const SHELL_VARIABLES: ReadonlySet<string> = new Set(["_", "PWD", "OLDPWD", "SHLVL"]);
 
 /** A runtime or a compiler reads these, although no code names them. */
 const TOOL_VARIABLES =
   /^(GO(FLAGS|MAXPROCS|EXPERIMENT)|RUSTFLAGS|C(XX)?FLAGS|NODE_OPTIONS|PYTHON(PATH|UNBUFFERED)|RUBY(LIB|OPT)|CLASSPATH)$/;
 
-/** Identifies one version of a program, also after a move of its folder. */
+/** Identifies a version of a program, even after its folder is moved. */
 export interface Digests {
   /** Covers everything, and decides whether `--changed` skips a part. Null if not all inputs are known. */
   readonly digest: string | null;
-  /** The `digest` of `scope.subject`. A pass of a program in Python or Rust as a process also counts for it as a guest. */
+  /**
+   * The `digest` of `scope.subject`. It lets a Python or Rust program's real-time pass also count in virtual
+   * time.
+   */
   readonly processDigest: string | null;
   /** Covers the program's own code. With `namedDigest`, it decides whether `--list` marks a pass as outdated. */
   readonly codeDigest: string;
@@ -77,7 +80,7 @@ function digestInputs(
   context: Place,
   disk: DiskCache,
 ): Digests {
-  // Without their folders in the digest, a copy of the code is recognised.
+  // Hash base names only, so that a copy of the code has the same digest.
   const code = selectOwnInputs(inputs, scope, disk).code.map(
     (path) => `${basename(path)} ${disk.hashFile(path)}`,
   );
@@ -121,7 +124,7 @@ function hashJson(value: unknown): string {
   return createHash("sha256").update(JSON.stringify(value)).digest("hex");
 }
 
-/** Whether each file is still as it was. A new file, such as a build's lockfile, is no edit. */
+/** Whether the snapshot's files are unchanged. Ignores new files, such as a lockfile from the build. */
 export function isUnedited({ hashes }: InputSnapshot): boolean {
   return [...hashes].every(([path, hash]) => hashFile(path) === hash);
 }

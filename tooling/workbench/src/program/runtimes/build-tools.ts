@@ -1,6 +1,6 @@
 /**
- * Tells whether a bundler or a loader may stand between a JavaScript program and Node. It knows no such tool by name,
- * so any place in which a project could name one counts.
+ * Guesses whether a bundler or loader may transform a JavaScript program before Node runs it. We keep no list
+ * of such tools, so anything that could invoke one counts.
  */
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -19,7 +19,7 @@ const TOOL_FILES = /^(.*\.config\.[cm]?[jt]s|(.*build|bundle)\.[cm]?[jt]s|script
 const HARMLESS_TOOL =
   /^(tsc|typescript|glomers|maelstrom|vitest|jest|eslint|oxlint|prettier|biome|rimraf|@(types|biomejs|eslint|typescript(-eslint)?)\/.*|typescript-eslint|chmod|rm|cp|mkdir|echo|exit)$/;
 
-/** A package that the program imports is a library, unless it makes Node follow aliases. */
+/** Imported packages count as plain libraries, unless their name suggests a path alias loader. */
 const ALIAS_LOADER = /alias|paths/;
 
 /** Runs another script, or Node without a flag that changes how it loads a file. */
@@ -47,9 +47,10 @@ export function namesToolBesideTsc(entry: string, specifiers: readonly string[])
 }
 
 /**
- * Whether `tsc` builds a program for which no package.json names another tool, and no file may name one either.
+ * Whether `tsc` builds the program, and no project file could invoke another tool. Assumes that package.json
+ * names none.
  *
- * @param build - the command that the user has given us
+ * @param build - the user's build command
  */
 export function isBuiltOnlyByTsc(
   entry: string,
@@ -89,13 +90,13 @@ function listOwnFolders(entry: string, directory: string): readonly string[] {
   return [directory, ...ownFolders];
 }
 
-/** Leaves out the program itself, and the folder on the way to it. */
+/** Lists a folder's entries, except the program itself or the subfolder that contains it. */
 function listNames(folder: string, entry: string): readonly string[] {
   return readdirSync(folder).filter((name) => !join(entry, "/").startsWith(join(folder, name, "/")));
 }
 
 function hasToolFile(folder: string, names: readonly string[]): boolean {
   if (names.some((name) => BUILD_FILES.test(name) || TOOL_FILES.test(name))) return true;
-  // Maelstrom takes only an executable, so a script often starts the program with a loader.
+  // Count executables too: Maelstrom requires one, so users often write a script that adds a loader.
   return createSourceTree(folder, names).executables.length > 0;
 }

@@ -10,16 +10,16 @@ import { hasExecuteBit, readSource } from "../files/source-tree.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
 import type { Confirmation, LocatedGuest } from "./runtime.ts";
 
-/** The words before the path of a program that does not start itself. */
+/** The commands that run a script which is not directly executable. */
 export const COMMANDS = { Deno: ["deno", "run", "-A"], Bun: ["bun"] } as const;
 
-/** These keep a runtime from installing packages, and from writing a lockfile into the owner's folder. */
+/** These stop a runtime from installing packages, or writing a lockfile to the user's folder. */
 const READ_ONLY_FLAGS = {
   Deno: ["--no-lock", "--node-modules-dir=manual", "--cached-only"],
   Bun: ["--no-install"],
 } as const;
 
-/** The flags that Deno refuses beside those. */
+/** Deno flags that conflict with `READ_ONLY_FLAGS`. */
 const INSTALL_FLAG = /^(-r$|--((no-)?lock|frozen|node-modules-dir|cached-only|reload)\b)/;
 
 /** Captures the flags of a shebang for Deno. */
@@ -28,23 +28,24 @@ const DENO_SHEBANG = /^#!\S*\/env +-S +deno(?: +run)?((?: +-[^\s"']+)*) *$/m;
 /** Enough of a file for its first line. */
 export const SHEBANG_BYTES = 256;
 
-/** An error that names a source file, or is that of a shebang. */
+/** Matches an error that names a source file, or comes from a shebang. */
 const BLAMES_PROGRAM = /\.[cm]?[jt]s\b|\benv: /;
 
 /** Bun reads these in its working directory. A later one overrides an earlier one. */
 const ENV_FILES = [".env", ".env.development", ".env.local"];
 
-/** Returns null for a program for Node. */
+/** Returns null for a Node.js program. */
 export async function findIntendedRuntime(path: string): Promise<OtherRuntime | null> {
   return identifyOtherRuntime(await readJavaScriptFiles(path), listAncestors(dirname(path)));
 }
 
-/** Also returns null if the intended runtime is not installed, and the program can do without it. */
+/** Like `findIntendedRuntime`, but also returns null if the runtime is optional and not installed. */
 export async function findOtherRuntime(path: string, directory: string): Promise<OtherRuntime | null> {
   const texts = await readJavaScriptFiles(path);
   const runtime = identifyOtherRuntime(texts, listAncestors(dirname(path)));
   if (runtime === null || !(runtime.isRequired || isInstalled(runtime, directory))) return null;
-  // Without a variable that its process has, a correct node might fail in virtual time.
+  // Pass on the environment variables that the code mentions, or a correct node might fail only in virtual
+  // time.
   const words = new Set(texts.flatMap((text) => text.match(/\w+/g) ?? []));
   const readsEnvFiles = runtime.name === "Bun" && !startsItself(path);
   const env = { ...(readsEnvFiles && readEnvFiles(directory)), ...process.env };
@@ -57,11 +58,14 @@ export async function findOtherRuntime(path: string, directory: string): Promise
 
 function readEnvFiles(directory: string): NodeJS.Dict<string> {
   const text = ENV_FILES.map((name) => readSource({ root: directory }, name)).join("\n");
-  // Node has this since 20.12.
+  // `parseEnv` requires Node 20.12.
   return util.parseEnv?.(text) ?? {};
 }
 
-/** Returns null if Node is to run the process: a program that only prefers a missing runtime can do without it. */
+/**
+ * Returns the runtime for a real process, or null for Node. Falls back to Node if the runtime is missing and
+ * the program uses none of its APIs.
+ */
 export async function findProcessRuntime(path: string, directory: string): Promise<OtherRuntime | null> {
   const runtime = await findIntendedRuntime(path);
   return runtime !== null && (runtime.usesApi || isInstalled(runtime, directory)) ? runtime : null;
@@ -83,7 +87,10 @@ export function planOtherProcess(
   return { ...subject, kind: "bin", file: joinWords([...COMMANDS[runtime.name], file]) };
 }
 
-/** Returns a module as the commands with which Deno and Bun start it, and such a command as its module. */
+/**
+ * Lists equivalent subjects: the Deno and Bun command lines for a module, or the module for such a command
+ * line.
+ */
 export function listAliases(subject: Subject, directory: string): readonly Subject[] {
   const { kind, file } = subject;
   const commands = Object.values(COMMANDS);
@@ -121,7 +128,8 @@ export function planOtherConfirmation(
   return {
     subject: planOtherProcess(guest, runtime, directory),
     executable: { ...command, env: runtime.name === "Bun" ? addPackageFolders(env, directory) : env },
-    // Bun reads its settings in the working directory. The code stays where it is, beside its packages.
+    // Copy the project, because Bun reads settings from the working directory. The code runs in place, next
+    // to its packages.
     copy: {},
     mayBeOurFault({ hasStarted, errors }) {
       // The process lacks the modules that Deno has downloaded into the user's home.
@@ -129,13 +137,16 @@ export function planOtherConfirmation(
       if (hasStarted) return false;
       // A project may use the runtime only to install or format its code, which a bundler then builds for Node.
       if (!runtime.isRequired) return true;
-      // A version manager may not find the runtime from the process's own folders.
+      // A version manager may fail to find the runtime from the scratch folders.
       return !BLAMES_PROGRAM.test(errors);
     },
   };
 }
 
-/** Bun resolves a preload of `bunfig.toml` in the working directory, whose copy has no packages. */
+/**
+ * Adds the real `node_modules` folders to NODE_PATH. Bun resolves `bunfig.toml` preloads in the working
+ * directory, and our copy has no packages.
+ */
 function addPackageFolders(env: NodeJS.ProcessEnv, directory: string): NodeJS.ProcessEnv {
   const folders = listAncestors(directory).map((folder) => join(folder, "node_modules"));
   const given = env.NODE_PATH ?? process.env.NODE_PATH;
@@ -150,7 +161,10 @@ function isInstalled(runtime: OtherRuntime, directory: string): boolean {
   return findExecutable(runtime, directory) !== null;
 }
 
-/** A shebang has the flags with which Maelstrom starts the program, such as Deno's permissions. */
+/**
+ * Whether the file is directly executable. Its shebang then supplies flags, such as Deno's permissions, as it
+ * would under Maelstrom.
+ */
 function startsItself(path: string): boolean {
   return readHead(path, 2) === "#!" && hasExecuteBit(path);
 }

@@ -1,4 +1,4 @@
-/** The one place that asks in which language a program is. */
+/** All language detection for guests goes through this module. */
 import { resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { isGoProgram, isJavaScriptProgram, isPythonProgram } from "@gossip-glomers/guests/node";
@@ -14,7 +14,7 @@ import { SERVER } from "./server.ts";
 export const LANGUAGES: readonly Language[] = [PYTHON, RUST, GO, JAVASCRIPT];
 
 /**
- * Judges by names and shebangs, and takes anything unknown for JavaScript.
+ * Detects the language from file names and shebangs. Defaults to JavaScript.
  *
  * @param path - absolute. It need not exist yet.
  */
@@ -23,7 +23,7 @@ export function detectLanguage(path: string): Language {
 }
 
 /**
- * Only its exports tell a server from a JavaScript program, so this may parse the file.
+ * May parse the file, because only the exports distinguish a server module from a JavaScript program.
  *
  * @param entry - the absolute path of a file, or of a Go package
  * @throws {InvalidValue} if it is in none of the languages, or is JavaScript with a syntax error
@@ -47,7 +47,10 @@ export function findLanguage(
   return kind === "module" ? detectLanguage(resolve(directory, file)) : null;
 }
 
-/** Returns a guest that is a real process as `--bin` names it, and any other subject as it is. It builds nothing. */
+/**
+ * Converts a guest that runs as a real process to its `--bin` form, without building. Other subjects are
+ * unchanged.
+ */
 export function toProcess(subject: Subject, directory: string): Subject {
   return findLanguage(subject, directory)?.process?.plan(subject, directory) ?? subject;
 }

@@ -39,7 +39,8 @@ export const GO: Runtime = {
   mayShareState: false,
   build,
   buildProcess,
-  // The process needs a second build, and only files and sockets differ much from their stand-ins.
+  // Confirm a pass only after I/O: a process needs a second build, and only files and sockets behave very
+  // differently in virtual time.
   processRun: "after I/O",
   planConfirmation,
   findCodeRoot,
@@ -91,7 +92,7 @@ function findCodeRoot(path: string): string {
 
 function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
   if (statSync(path).isFile()) return null;
-  // Without its build, the command would test an old executable after the next edit.
+  // Include the build, or the command would test a stale executable after the next edit.
   const command =
     subject.file === "."
       ? "go build -o node ."
@@ -106,8 +107,8 @@ async function findSource(bin: Subject, directory: string): Promise<string | nul
 }
 
 /**
- * Looks where `go build` and `go install` are usually run. An executable lists the paths of its sources, which
- * proves that a package is the right one.
+ * Finds an executable's source package in the usual places for `go build` and `go install`. Verifies the
+ * match against the source paths embedded in the executable.
  */
 function findPackage(program: string, directory: string): string | null {
   const executable = readFileSync(program);

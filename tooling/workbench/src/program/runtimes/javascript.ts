@@ -36,11 +36,17 @@ import type {
 } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
-/** Virtual time loads what a bundler would, such as an import without an extension. Every version of Node refuses that. */
+/**
+ * Errors for imports that bundlers and virtual time accept but Node never does, such as one without an
+ * extension.
+ */
 const UNBUNDLED_ERROR =
   /\b(MODULE_NOT_FOUND|ERR_(MODULE_NOT_FOUND|UNSUPPORTED_DIR_IMPORT|IMPORT_\w+_MISSING))\b/;
 
-/** It also loads what only some versions of Node do, such as TypeScript, or an ES module through `require`. */
+/**
+ * Errors for features that virtual time accepts but only some Node versions do, such as TypeScript or
+ * `require` of an ES module.
+ */
 const VERSION_ERROR =
   /\bERR_(REQUIRE_|IMPORT_(?!\w+_MISSING)|UNKNOWN_(FILE|BUILTIN)|UNSUPPORTED_(TYPESCRIPT|NODE_MODULES|ESM))/;
 const SYNTAX_ERROR = /^SyntaxError: (?!.*JSON)/m;
@@ -73,16 +79,17 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   planConfirmation,
   findStartProblem,
   isForeign: ({ otherRuntime }) => otherRuntime !== undefined,
-  // A stack for each message is a sixth of a run. A process with a thread of its own always takes its stacks.
+  // Capturing a stack trace per message takes a sixth of the run time. Nodes that run in their own thread
+  // always capture them.
   chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
 };
 
-/** A folder stands for its package's main module, or else for its bin or the node that `glomers new` has written. */
+/** Resolves a folder to its package's main module, its bin, or the node from `glomers new`, in that order. */
 async function findEntry(path: string): Promise<string> {
   if (!statSync(path).isDirectory()) return path;
   const manifestPath = join(path, "package.json");
   const manifest: unknown = existsSync(manifestPath) ? JSON.parse(readFileSync(manifestPath, "utf8")) : null;
-  // The resolver is slow to load, and without a manifest it could find only index.js.
+  // Skip the slow-loading resolver if there is no manifest or index.js for it to find.
   const mayHaveMain = manifest !== null || existsSync(join(path, "index.js"));
   const main = mayHaveMain ? await findMainModule(path) : null;
   if (main?.exists === true) return main.path;
@@ -148,7 +155,7 @@ export function mayBeOurFault(
   return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(errors));
 }
 
-/** Unless a bundler or a loader transforms them, the source files are the very program that Node runs. */
+/** Whether a bundler or loader may transform the sources before Node runs them. */
 function mayBeTransformed(guest: LocatedGuest, program: JavaScriptProgram, directory: string): boolean {
   if (hasTypeScript(program) || guest.subject.build !== undefined || hasLoader(guest)) return true;
   return mayHaveBuildTool(guest.path, directory);

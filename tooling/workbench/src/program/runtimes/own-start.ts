@@ -1,6 +1,6 @@
 /**
- * Virtual time and the process run compile TypeScript with our own compiler, which accepts more than the user's tools
- * may. This finds out whether the program would start in the way that its author seems to start it.
+ * Checks whether a TypeScript program would start with the user's own tools. Virtual time and the process run
+ * use our compiler, which may accept more.
  */
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import { findAliasedImport, findCompilerOutput, type JavaScriptProgram } from "@gossip-glomers/guests/node";
@@ -11,7 +11,7 @@ import { isBuiltOnlyByTsc, namesToolBesideTsc } from "./build-tools.ts";
 import { findIntendedRuntime, SHEBANG_BYTES } from "./deno-and-bun.ts";
 import type { LocatedGuest, StartProblem, TryStart } from "./runtime.ts";
 
-/** Names Node, and no flag. */
+/** Matches a Node shebang without flags. */
 export const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
 
 const LOADER_FLAG = /(^|\s)(-r|--(import|require|(experimental-)?loader))\b/;
@@ -31,7 +31,7 @@ export async function findStartProblem(
   if (namesToolBesideTsc(path, specifiers)) return null;
 
   const output = findCompilerOutput(path);
-  // With a build, a shebang is meant for the file that the build writes.
+  // With a build, the shebang applies to the build output, so do not run the source.
   const hasBuild = subject.build !== undefined || output === "in a folder";
   if (!hasBuild && startsItselfWithNode(path) && stripsTypes(process.versions.node)) {
     const { args, env = {} } = subject;

@@ -1,4 +1,4 @@
-/** A Python program has the same interpreter and the same files in both clocks: those of its process. */
+/** The Python runtime. A program uses the same interpreter and files in real and virtual time. */
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, relative, resolve } from "node:path";
@@ -15,7 +15,7 @@ import { isCommandLine, listNamedFiles } from "../command-line.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
 import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 
-/** Virtual time has the whole disk, and the process run only a copy of some files. */
+/** A missing file may be our fault, because the process run sees only a partial copy of the disk. */
 const MISSING_FILE = /\b(File|Module)NotFoundError\b|No such file or directory|No module named/;
 
 export const PYTHON: Runtime<PythonProgram> = {
@@ -55,7 +55,10 @@ function planProcess({ subject, path }: LocatedGuest, directory: string): Subjec
   return { ...subject, kind: "bin", file: formatPythonProcess(path, directory) };
 }
 
-/** A shim or a launcher, such as uv, would not find its Python from the process's own home. The build has asked it. */
+/**
+ * Uses the interpreter that the build resolved. A shim or launcher, such as uv, would not find Python from
+ * the scratch home.
+ */
 async function planConfirmation(
   guest: LocatedGuest,
   program: PythonProgram,
@@ -78,7 +81,7 @@ async function planConfirmation(
       ...(program.workingDirectory === program.directory && { cwd: directory }),
     },
     copy: { sources: [...sources.keys()], script },
-    // A script that examines its surroundings as it starts can tell a copy from the original in any way.
+    // Our copy may cause any startup crash, because a script can inspect its surroundings in arbitrary ways.
     mayBeOurFault: ({ hasStarted, isProven, errors }) =>
       (!hasStarted && isProven) || MISSING_FILE.test(errors),
   };

@@ -1,6 +1,6 @@
 /**
- * Everything in which the kinds of guest differ. Each kind has one record in this folder, and `detect.ts` picks it.
- * All paths are absolute, and `directory` is the working directory.
+ * The interfaces for language-specific behaviour. Each kind of guest has one `Runtime` in this folder, which
+ * `detect.ts` selects. All paths are absolute, and `directory` is the working directory.
  */
 import type {
   CreateEnvironment,
@@ -24,25 +24,31 @@ import type { BuildControls } from "../run-build.ts";
 /** The part of a runtime that follows from a program's path. JavaScript's two runtimes share it. */
 export interface Language {
   /**
-   * Where the build of a guest takes place. A `quick` one needs no notice, and a `slow` one gets one. One in the
-   * `project` may also write inputs, such as a lockfile, and so counts as the program's build command.
+   * How a guest is built. Only `quick` builds show no notice. A `project` build may also write inputs, such
+   * as a lockfile, so it is treated as the program's build command.
    */
   readonly compilation: "quick" | "slow" | "project";
-  /** Whether a watch can keep its process and its worker. It cannot once the user's modules are loaded into them. */
+  /**
+   * Whether watch mode can reuse its process and worker between rounds. False if they load the user's
+   * modules.
+   */
   readonly keepsWorker: boolean;
-  /** Whether a program is a package within a module, which a folder can name, and not an entry file. */
+  /** Whether a program is a package folder within a module, rather than an entry file. */
   readonly isPackage: boolean;
-  /** Whether a node from `glomers new` that does not load fails its parts (exit code 1), and is no bad argument. */
+  /**
+   * Whether a `glomers new` node that does not load counts as a test failure (exit code 1), rather than a bad
+   * argument.
+   */
   readonly failsPartsOfBrokenTemplate: boolean;
-  /** Whether a pass is followed by the offer of a sweep, which looks for races and deadlocks. */
+  /** Whether to suggest a sweep for races and deadlocks after a pass. */
   readonly offersSweep: boolean;
-  /** Whether nodes print to a console, whose text their author expects in the terminal. Reports then say where it is. */
+  /** Whether users expect a node's console output in the terminal. Reports then say where to find it. */
   readonly hasConsole?: true;
 
   /**
-   * Returns the file or package that a path stands for. Without this method, that is the path itself.
+   * Resolves a path to an entry file or package. Defaults to the path itself.
    *
-   * @throws {InvalidValue} unless it stands for exactly one program
+   * @throws {InvalidValue} unless the path identifies exactly one program
    */
   findEntry?(path: string, directory: string): Promise<string>;
   /** Returns the folder of the package that a path builds, or null if it builds only some of its files. */
@@ -57,9 +63,12 @@ export interface Language {
   readonly process?: GuestProcess;
 }
 
-/** A guest that is a real process has the inputs and the stored passes of the same program under `--bin`. */
+/**
+ * For guests that run as real processes. They share inputs and stored passes with the same program under
+ * `--bin`.
+ */
 export interface GuestProcess {
-  /** Returns the guest as `--bin` names it, or null if it is no single program. It builds nothing. */
+  /** Returns the guest's `--bin` form without building it, or null if it is not a single program. */
   plan(subject: Subject, directory: string): Subject | null;
   /** Returns the folder in which the planned build may read any file, if that is not just the working directory. */
   findWorkspace?(path: string, directory: string): string | null;
@@ -78,11 +87,14 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   readonly isPreemptible: boolean;
   /** Whether a run reports data races. */
   readonly detectsRaces: boolean;
-  /** Whether a listing notes a missing or late reply also for a handler that has not ended. */
+  /** Whether code listings flag a missing or late reply even when the handler has not finished. */
   readonly notesUnfinishedHandlers: boolean;
   /** Whether a node can begin real I/O unnoticed, so that only a repeat with `stopsAtRealIo` finds it. */
   readonly mayHideRealIo: boolean;
-  /** When a process must confirm a pass. Absent if virtual time has no stand-ins for the nodes' runtime. */
+  /**
+   * When a real process must confirm a pass. Absent if virtual time does not emulate any of the nodes'
+   * runtime.
+   */
   readonly processRun?: ProcessRunNeed | undefined;
   /** Whether the nodes can reach each other's memory. */
   readonly mayShareState: boolean;
@@ -94,7 +106,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   build(guest: LocatedGuest, options: BuildOptions): Promise<Built>;
   /**
-   * Builds the same program for real time. The result's `build` only serves the command that repeats a run.
+   * Builds the same program for real time. The result's `build` is used only in the command that repeats a
+   * run.
    *
    * @throws {OptionError} if it does not compile for this machine
    */
@@ -106,7 +119,7 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    * @throws {OptionError} if the process cannot be started
    */
   planConfirmation?(guest: LocatedGuest, program: Built, directory: string): Promise<Confirmation | null>;
-  /** Present if we may start a program that its author's own tools would not. */
+  /** Checks whether the user's own tools would fail to start a program that we can start. */
   findStartProblem?(
     guest: LocatedGuest,
     program: Built,
@@ -115,38 +128,40 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   ): Promise<StartProblem | null>;
   /** Returns the folder from which the guest is built. Without this method, that is the folder of its npm package. */
   findCodeRoot?(path: string): string;
-  /** Whether the program is for another runtime than the one on which virtual time runs it. By default it is not. */
+  /**
+   * Whether the program targets a different runtime than virtual time uses, such as Deno. Defaults to false.
+   */
   isForeign?(program: Built): boolean;
   chooseSourceLines(program: Built): SourceLines;
-  /** Says what virtual time cannot test in this build, though it usually can. It continues `not tested:`. */
+  /** Describes a usual check that this build cannot support. The text follows `not tested:`. */
   describeUntested?(program: Built): string | null;
   /** Returns an idle worker of another program that can run this one too. */
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
-  /** Present if a program may have to run in another form than the one that was built. */
+  /** Overrides loading, for programs that may need to run in a different form than was built. */
   load?(program: Built, loader: Loader): Promise<ResolvedGuest>;
-  /** Present if the guest can also run in this thread. Some debuggers stop at no breakpoint in a worker. */
+  /** Loads the guest in this thread, because some debuggers ignore breakpoints in workers. */
   loadInThisThread?(program: Built, omitsSourceLines: boolean): Promise<CreateEnvironment>;
 }
 
 /**
  * Which runs record the line that sent each message.
  *
- * - `always`: that costs far less than a repeat would.
- * - `in single runs`: a run among many goes without. A single one has them from the start, so that they are on the
- *   page of a pass, and in the trace of a run that an interruption or a limit has ended.
- * - `on repeat`: every run begins without, and is repeated if its report can cite them.
+ * - `always`: recording is far cheaper than repeating a run.
+ * - `in single runs`: batch runs skip it. A single run records from the start, so that the lines appear in a
+ *   passing run's HTML report, and in a trace that an interruption or limit cut short.
+ * - `on repeat`: runs skip it, and are repeated with it if their report can cite source lines.
  */
 export type SourceLines = "always" | "in single runs" | "on repeat";
 
-/** A value of `--module`, with the entry that it stands for. */
+/** A `--module` value with its resolved entry. */
 export interface LocatedGuest {
   readonly subject: Subject;
   readonly path: string;
 }
 
-/** The process that confirms a pass. Preparing it leaves no file in the owner's folder. */
+/** The process that confirms a pass. Preparing it leaves no files in the user's folder. */
 export interface Confirmation {
-  /** The program as `--bin` names it, for the command that repeats the run. */
+  /** The program in `--bin` form, for the command that repeats the run. */
   readonly subject: Subject;
   readonly executable: Omit<Executable, "scratch">;
   /** Set if the process gets a copy of the user's files. Otherwise its folders are empty. */
@@ -161,7 +176,7 @@ export interface Confirmation {
 
 export interface ProcessFailure {
   readonly hasStarted: boolean;
-  /** Whether no delay can have caused it, as with an exit. */
+  /** Whether slowness is ruled out as the cause, for example because the process exited. */
   readonly isProven: boolean;
   /** The nodes' logs, and the texts of their error replies. */
   readonly errors: string;
@@ -170,7 +185,7 @@ export interface ProcessFailure {
 /** Starts one node, and returns its log if it exits with an error. Null if it starts, or must not be tried. */
 export type TryStart = (executable: Executable) => Promise<readonly string[] | null>;
 
-/** Why a program would not start as its author seems to start it. Each `file` is as reports show it. */
+/** Why the user's own tools would probably fail to start a program. Each `file` is a display path. */
 export type StartProblem =
   | { readonly kind: "refusal"; readonly file: string; readonly error: string }
   | { readonly kind: "alias"; readonly file: string; readonly specifier: string };
@@ -192,13 +207,16 @@ export interface Loader {
   warn(text: string): void;
 }
 
-/** A guest that is ready to run, with its workers and its record. */
+/** A guest that is ready to run. */
 export interface ResolvedGuest {
   readonly kind: "guest";
   readonly pool: GuestPool;
   readonly runtime: Runtime;
-  /** Present if virtual time only approximates the program. A command that can move to real time then does. */
+  /** Set if virtual time only approximates the program. Commands then move to real time if they can. */
   readonly realTimeNeed?: RealTimeNeed;
-  /** Loads such an approximation, for a run that has met a lack and cannot move. It returns null if there is none. */
+  /**
+   * Loads an approximation for a run that hit an unsupported feature and cannot move to real time. Returns
+   * null if there is none.
+   */
   readonly loadFallback?: ((lack: RealTimeNeed) => Promise<ResolvedGuest | null>) | undefined;
 }

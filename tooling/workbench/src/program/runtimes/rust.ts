@@ -1,4 +1,7 @@
-/** A Rust program is a binary of a Cargo project. It is a real process in both clocks, and `program/cargo` plans its builds. */
+/**
+ * The Rust runtime. A Cargo binary runs as a real process in both real and virtual time. `program/cargo`
+ * plans its builds.
+ */
 import { basename, dirname, resolve } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
 import { BUDGETS, loadRustBuild, type RustProgram } from "@gossip-glomers/guests/node";
@@ -11,7 +14,7 @@ import { isCommandLine } from "../command-line.ts";
 import { formatBuild } from "../find/discovery/candidate.ts";
 import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 
-/** Virtual time has the whole disk, and the process run only a copy of some files. */
+/** A missing file may be our fault, because the process run sees only a partial copy of the disk. */
 const MISSING_FILE = /\bkind: NotFound\b|\(os error 2\)/;
 
 export const RUST: Runtime<RustProgram> = {

@@ -5,14 +5,14 @@ import type { Subject } from "@gossip-glomers/engine";
 import { findOnPath } from "../command-line.ts";
 import { joinWords } from "../find/discovery/candidate.ts";
 
-/** The bundle has the launcher beside this code. Tests run the sources, and use the bundle's launcher too. */
+/** The bundled launcher. Tests run this file from source, so they need the path into `dist`. */
 export const LAUNCHER = fileURLToPath(
   new URL(import.meta.url.endsWith(".ts") ? "../../../dist/launcher.js" : "./launcher.js", import.meta.url),
 );
 
 /** @param words - the arguments of `node` */
 export function startWithNode(subject: Subject, words: readonly string[], directory: string): Subject {
-  // Virtual time stands in for the Node that runs this command, which need not be the one on the PATH.
+  // Use the running Node, which virtual time emulates. The one on the PATH may differ.
   const node = isRunningNodeOnPath(directory) ? "node" : process.execPath;
   return { ...subject, kind: "bin", file: joinWords([node, ...words]) };
 }

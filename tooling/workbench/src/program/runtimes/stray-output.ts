@@ -1,6 +1,7 @@
 /**
- * Finds text that a server would print to stdout as a program. Under `--module`, its console is always its log. In the
- * owner's own program, that depends on the order of the imports and on the version of the library, so this starts it.
+ * Detects text that a server would print to stdout as a standalone program. Under `--module`, console output
+ * always goes to the log. In the user's own program, it depends on import order and library version, so we
+ * start that program to find out.
  */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
@@ -18,7 +19,7 @@ import { startTrial } from "./trial-start.ts";
 /** A program whose first import is this one needs no trial. */
 const EARLY_REDIRECT = /^import\s*["'][^"']*\/console-to-stderr["']/;
 
-/** Stands for whatever the handlers print. */
+/** Printed by an injected `console.log`, to see where handlers' output would go. */
 const MARKER = "glomers: a line from a running node";
 
 const MAX_QUOTED_CHARS = 60;
@@ -48,7 +49,7 @@ export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): 
 async function listStrayLines(bin: string, { guest, options, workerOptions }: Loader): Promise<string[]> {
   const { args, env = {} } = guest.subject;
   const built = await buildJavaScriptGuest(bin, args, options, null).catch((error: unknown) => {
-    // The program is not under test.
+    // Ignore build errors, because only the server is under test.
     if (error instanceof InvalidValue) return null;
     throw error;
   });

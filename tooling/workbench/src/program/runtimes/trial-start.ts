@@ -1,4 +1,4 @@
-/** Starts one node of a guest, to see how it begins. Nothing is judged, so the node may be for any workload. */
+/** Runs one node briefly to check that a guest starts. Nothing is judged, so this works for any workload. */
 import { parseTestArguments } from "@gossip-glomers/engine";
 import type { GuestPool } from "@gossip-glomers/guests/node";
 import type { NodeFault, TraceEvent } from "@gossip-glomers/history";
