@@ -191,6 +191,16 @@ test.each(["typecheck", "test", "test:slow", "test:real"])(
   },
 );
 
+test.each(["test", "test:slow", "test:real"])(
+  "editing a guide or one of the workbench's nightly tests does not rerun its %s",
+  (task) => {
+    const files = [...collectHashedFiles(findTask(`@gossip-glomers/workbench#${task}`))];
+    expect(
+      files.filter((file) => /^docs\/guides\/|^tooling\/workbench\/.*\.nightly\.test\.ts$/.test(file)),
+    ).toEqual([]);
+  },
+);
+
 test.each(["test:slow", "test:real"])("bumping a pinned language reruns %s", (name) => {
   for (const task of tasks.filter(({ task }) => task === name)) {
     expect(collectHashedFiles(task).has(".github/actions/toolchains/action.yml"), task.taskId).toBe(true);
