@@ -1,10 +1,12 @@
-/** Records how long each file of the slow tests takes. `.ci/test-all` prints the slowest of all packages. */
+/** Records how long each slow or nightly test file takes. `.ci/test-all` prints the longest of the slow tier. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Reporter, TestModule } from "vitest/node";
 
-/** In the package's folder. It is an output of the task, so a pass from the cache has it too. */
-export const DURATIONS_FILE = ".turbo/slow-durations.json";
+/** Returns a path relative to the package. Turborepo caches the slow tier's file, so a cached run has it too. */
+export function getDurationsFile(tier: "slow" | "nightly"): string {
+  return `.turbo/${tier}-durations.json`;
+}
 
 export interface FileDuration {
   /** Relative to the package. */
@@ -13,11 +15,17 @@ export interface FileDuration {
 }
 
 export class DurationsReporter implements Reporter {
+  readonly #file: string;
+
+  constructor(file: string) {
+    this.#file = file;
+  }
+
   onTestRunEnd(modules: readonly TestModule[]): void {
     const durations = modules.map(
       (module): FileDuration => ({ file: module.relativeModuleId, durationMs: module.diagnostic().duration }),
     );
-    mkdirSync(dirname(DURATIONS_FILE), { recursive: true });
-    writeFileSync(DURATIONS_FILE, JSON.stringify(durations));
+    mkdirSync(dirname(this.#file), { recursive: true });
+    writeFileSync(this.#file, JSON.stringify(durations));
   }
 }

@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { defaultExclude, type ViteUserConfig } from "vitest/config";
 import type { Reporter } from "vitest/node";
-import { DurationsReporter } from "./durations-reporter.ts";
+import { DurationsReporter, getDurationsFile } from "./durations-reporter.ts";
 import { SummaryReporter } from "./summary-reporter.ts";
 import { HANG_TIMEOUT_MS } from "./timeouts.ts";
 
@@ -69,6 +69,8 @@ export function selectTier(mode: string): TierSettings {
   // These tiers share the processors with compilers, so a run in real time could miss a timeout.
   const runsUnderLoad = mode === "quick" || mode === "slow";
   const env: Record<string, string> = runsUnderLoad ? { GLOMERS_TEST_FORBID_REAL_TIME: "1" } : {};
-  if (mode !== "slow" || !isUnderTurbo) return { include, exclude, env };
-  return { include, exclude, env, reporters: [new SummaryReporter(), new DurationsReporter()] };
+  const recordsDurations = mode === "slow" || mode === "nightly";
+  if (!recordsDurations || !isUnderTurbo) return { include, exclude, env };
+  const reporters = [new SummaryReporter(), new DurationsReporter(getDurationsFile(mode))];
+  return { include, exclude, env, reporters };
 }

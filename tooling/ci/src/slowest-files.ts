@@ -1,7 +1,7 @@
 /** Prints the slowest files of the slow tests, from the durations that each package has recorded in its latest run. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { DURATIONS_FILE, type FileDuration } from "@gossip-glomers/config/durations";
+import { type FileDuration, getDurationsFile } from "@gossip-glomers/config/durations";
 import { getPackagesSync } from "@manypkg/get-packages";
 
 const PRINTED_FILE_COUNT = 10;
@@ -9,7 +9,7 @@ const PRINTED_FILE_COUNT = 10;
 const root = resolve(import.meta.dirname, "../../..");
 
 function readDurations(folder: string): FileDuration[] {
-  const path = join(root, folder, DURATIONS_FILE);
+  const path = join(root, folder, getDurationsFile("slow"));
   if (!existsSync(path)) return [];
   const durations: readonly FileDuration[] = JSON.parse(readFileSync(path, "utf8"));
   return durations.map(({ file, durationMs }) => ({ file: join(folder, file), durationMs }));
