@@ -92,9 +92,16 @@ const NO_EDIT: (typeof EDITS)[number] = { name: "no edit", apply() {} };
 
 type Row = readonly [node: string, edit: string];
 
+/** These edits are slow and do not depend on the node's bug, so only the Python nodes and two others get them. */
+const LARGE_EDITS: readonly string[] = ["a huge file", "many files"];
+const NODES_WITH_LARGE_EDITS: readonly string[] = ["a broadcast without retries", "a counter that merges"];
+
 export const ALL_ROWS: readonly Row[] = Object.entries(NODES).flatMap(([node, { style }]) => {
   const edits = [NO_EDIT, ...EDITS].filter(({ onlyFor = style }) => onlyFor === style);
-  return edits.map((edit): Row => [node, edit.name]);
+  const getsLargeEdits = style === "python" || NODES_WITH_LARGE_EDITS.includes(node);
+  return edits
+    .filter(({ name }) => getsLargeEdits || !LARGE_EDITS.includes(name))
+    .map((edit): Row => [node, edit.name]);
 });
 
 export function testEditedNodes(rows: readonly Row[]): void {
