@@ -137,7 +137,8 @@ function nameProblem(outcome: RunOutcome): string | null {
   return status === "unknown" && hasEndedInStorm(outcome) ? "storm" : PROBLEMS_BY_STATUS[status];
 }
 
-function hasEndedInStorm(outcome: RunOutcome): boolean {
+/** Whether the run was stopped before its verdict, and its report shows a message storm instead. */
+export function hasEndedInStorm(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed") return false;
   return outcome.judged.interrupted !== null && outcome.judged.findings.some(isStormFinding);
 }

@@ -8,9 +8,9 @@
  * A run is pruned when it reaches a state that was visited before, since its successors are already covered.
  */
 
-import type { RunOutcome, TestOptions } from "@gossip-glomers/engine";
+import { hasEndedInStorm, type RunOutcome, type TestOptions } from "@gossip-glomers/engine";
 import { seconds } from "@gossip-glomers/simulator";
-import { failureCause, isStoppedByStorm } from "../run/cause.ts";
+import { failureCause } from "../run/cause.ts";
 import type { ExploreLimits, ExploreProgress, ExploreResult } from "../run/guest-jobs.ts";
 import type { RunControls } from "../run/run-test.ts";
 import { getScript } from "../shrink/changes.ts";
@@ -70,5 +70,5 @@ async function runSchedule<Run>(schedule: Schedule, target: ExploreTarget<Run>):
 
 function hasFailed({ outcome }: FinishedRun, choices: readonly number[]): boolean {
   // Delayed and lost messages count as faults, which excuse operations that never succeed.
-  return failureCause(outcome, choices.length > 0) !== null || isStoppedByStorm(outcome);
+  return failureCause(outcome, choices.length > 0) !== null || hasEndedInStorm(outcome);
 }

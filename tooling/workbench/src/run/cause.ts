@@ -3,8 +3,8 @@
  * with the same cause as the same bug.
  */
 
-import { type Finding, getTraits, isReasonForVerdict, isStormFinding } from "@gossip-glomers/diagnostics";
-import type { RunOutcome } from "@gossip-glomers/engine";
+import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
+import { hasEndedInStorm, type RunOutcome } from "@gossip-glomers/engine";
 import { hasFaults } from "@gossip-glomers/history";
 
 /** With fewer successful operations than this, a lack of evidence may be due to chance. */
@@ -19,7 +19,7 @@ const MIN_SUCCESSES = 50;
 export function failureCause(outcome: RunOutcome, hadFaults = hasRunFaults(outcome)): string | null {
   if (outcome.kind === "crashed") return "crash";
   // The errors of a run that a storm has cut short may only reflect that it is incomplete.
-  if (isStoppedByStorm(outcome)) return null;
+  if (hasEndedInStorm(outcome)) return null;
   const errors = errorFindings(outcome);
   const [first] = errors;
   const signs = errors.map((error) => getTraits(error).unavailability);
@@ -53,16 +53,10 @@ export function sweepFailureCause(outcome: RunOutcome): string | null {
   return failureCause(outcome, hasRunFaults(outcome) || countSucceeded(outcome) < MIN_SUCCESSES);
 }
 
-/** Whether the run has no verdict, and its report shows a message storm instead. */
-export function isStoppedByStorm(outcome: RunOutcome): boolean {
-  if (outcome.kind === "crashed") return false;
-  return outcome.judged.interrupted !== null && outcome.judged.findings.some(isStormFinding);
-}
-
 /** Whether the run's report leads with a type of operation that never succeeded. */
 export function isNoSuccess(outcome: RunOutcome): boolean {
   const [first] = errorFindings(outcome);
-  return first !== undefined && getTraits(first).unavailability === "failures" && !isStoppedByStorm(outcome);
+  return first !== undefined && getTraits(first).unavailability === "failures" && !hasEndedInStorm(outcome);
 }
 
 /** Returns the headline of the first warning of each kind, except those that correct nodes also get. */

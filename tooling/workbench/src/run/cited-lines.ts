@@ -3,9 +3,8 @@
  * Finding a message's source line takes a stack trace, so a full repeat is slower than the run itself.
  */
 import { addStepSource, type Finding, findLabelledMessage } from "@gossip-glomers/diagnostics";
-import { hasFailed, type RunOutcome, type RunResult } from "@gossip-glomers/engine";
+import { hasEndedInStorm, hasFailed, type RunOutcome, type RunResult } from "@gossip-glomers/engine";
 import type { Run, TraceEvent } from "@gossip-glomers/history";
-import { isStoppedByStorm } from "./cause.ts";
 
 /** A report may show every message of a small run, and repeating this many events takes almost no time. */
 const MAX_SMALL_RUN_EVENTS = 2_000;
@@ -14,7 +13,7 @@ const MAX_SMALL_RUN_EVENTS = 2_000;
 export function needsAllLines(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed" || outcome.events.length <= MAX_SMALL_RUN_EVENTS) return true;
   const { status, run } = outcome.judged;
-  if (hasFailed(status) || isStoppedByStorm(outcome) || run.nodeFaults.length > 0) return true;
+  if (hasFailed(status) || hasEndedInStorm(outcome) || run.nodeFaults.length > 0) return true;
   return [...run.logs.values()].some((logs) => logs.some(({ thrown }) => thrown !== undefined));
 }
 

@@ -7,6 +7,7 @@ import {
   buildTestCommand,
   type CreateEnvironment,
   getStatus,
+  hasEndedInStorm,
   hasFailed,
   inVirtualTime,
   type RunOutcome,
@@ -29,7 +30,6 @@ import { watchRun } from "../process/watchdog.ts";
 import { type Executable, toHostOptions } from "../program/executable.ts";
 import type { FunctionSubject, TestSubject } from "../program/resolved-subject.ts";
 import type { ResolvedGuest, SourceLines } from "../program/runtimes/runtime.ts";
-import { isStoppedByStorm } from "./cause.ts";
 import { copySourceLines, countCitedEvents, needsAllLines } from "./cited-lines.ts";
 import type { BaseRunConfig, Execution } from "./execution.ts";
 import { LoadMonitor } from "./machine-load.ts";
@@ -117,7 +117,7 @@ export async function withSourceLines(run: CompletedRun, controls: RunControls):
 function mayCiteLines(outcome: RunOutcome): boolean {
   // Any other crash is reported without its messages, and may be a limit that the repeat would use up again.
   if (outcome.kind === "crashed") return outcome.hasSetupFailed === true;
-  if (hasFailed(getStatus(outcome)) || isStoppedByStorm(outcome)) return true;
+  if (hasFailed(getStatus(outcome)) || hasEndedInStorm(outcome)) return true;
   return outcome.judged.findings.some(({ story }) => story.steps.length > 0);
 }
 
