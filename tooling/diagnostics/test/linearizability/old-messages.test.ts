@@ -73,5 +73,5 @@ test("a node is not said to miss its own write if a peer's write may have replac
   run.timeOut(peerWrite);
   const [finding] = run.diagnose((built) => checkLinearizableByKey(built));
   expect(finding?.severity).toBe("error");
-  expect(finding?.story.because).not.toContain("same copy");
+  expect(finding?.story.because).toBe("After write(2), the state is 2.");
 });

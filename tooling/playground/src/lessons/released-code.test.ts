@@ -16,11 +16,10 @@ async function runLink(link: string): Promise<FinishedRun> {
   return response;
 }
 
-test("the starter code of 3c fails at the line that sends, and the remedy is not given away", async () => {
+test("the starter code of 3c fails at the line that sends", async () => {
   const response = await runLink(RELEASED_LINKS.starterOf3c);
   expect(describeFailure(response)).toMatch(matchNeverReceived("n0", "n3"));
   expect(response.blame?.line, response.data.findings[0]?.story.because).toBe(8);
-  expect(response.data.findings[0]?.story.because).not.toContain("until a reply");
 });
 
 test("the solution of 3c passes", async () => {

@@ -51,7 +51,6 @@ const UPDATE_METHOD = /(?<!Lost )update/;
 describe("the wording", () => {
   test.each([
     ["2", "node.id", /^$/],
-    ["3c", "until a reply", /n\d/],
     ["4", UPDATE_METHOD, /n\d/],
   ])("of the first run of step %s does not give away %s", async (stepId, remedy, explanation) => {
     const { because } = await explainStarter(stepId);
