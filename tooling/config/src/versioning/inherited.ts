@@ -51,7 +51,7 @@ function inherit(
     const ownType = findGreatestBump(releases.filter(({ name }) => name === heir.packageJson.name));
     if (BUMPS.indexOf(type) <= BUMPS.indexOf(ownType)) continue;
     if (type === "patch" && summarizesPatches) patches.push(...changed);
-    else inherited.push(createChangeset(id, heir, type, `From ${formatNames(changed)}: ${summary}`));
+    else inherited.push(createChangeset(id, heir, type, prefixWithSources(summary, changed)));
   }
   if (patches.length > 0) {
     inherited.push(createChangeset(PATCHES_ID, heir, "patch", `Update ${formatNames(patches)}.`));
@@ -71,6 +71,12 @@ function createChangeset(id: string, heir: Package, type: Release["type"], summa
     releases: [{ name: heir.packageJson.name, type }],
     summary,
   };
+}
+
+/** Names the packages that changed, unless one is the workbench, which is the same CLI as `glomers`. */
+function prefixWithSources(summary: string, changed: readonly Release[]): string {
+  if (changed.some(({ name }) => name === "@gossip-glomers/workbench")) return summary;
+  return `From ${formatNames(changed)}: ${summary}`;
 }
 
 function formatNames(releases: readonly Release[]): string {
