@@ -9,7 +9,7 @@ export type PageData = {
   readonly nodes: readonly string[];
   /** For example "broadcast on 5 nodes, 10 s at 10 operations/s, with partitions". */
   readonly settings: string;
-  /** Null for a run of Maelstrom's, which has no seed. */
+  /** Null for a Maelstrom run, which has no seed. */
   readonly seed: number | null;
   readonly valid: Validity;
   /** Set if a part of a challenge did not pass because of this run. */
@@ -29,16 +29,19 @@ export type PageData = {
   readonly replay: CommandHint | null;
   /** The command that runs the faulty node under a debugger, or null if there is none. */
   readonly debug: CommandHint | null;
-  /** The program's source, and what its handlers executed. Only a whole program in virtual time has it. */
+  /** The program's source and executed lines. Only available for a whole program run in virtual time. */
   readonly code?: RunCode;
-  /** A smaller run with the failure of the first finding. */
+  /** A smaller run that reproduces the first finding. */
   readonly shrunk?: ShrunkPage;
 };
 
 export type PartVerdict = {
   /** For example "Challenge 3c failed". It replaces the verdict on the run, which may be valid. */
   readonly label: string;
-  /** Whether the first finding is the reason. Otherwise the findings are mere warnings, and `success` has it. */
+  /**
+   * Whether the first finding explains why the part failed. If not, the findings are only warnings, and
+   * `success` holds the reason.
+   */
   readonly leadsWithFinding: boolean;
 };
 
@@ -46,7 +49,6 @@ export type ShrunkPage = {
   /** For example "Shrunk run (a simpler reproduction) on 2 nodes". */
   readonly caption: string;
   readonly data: PageData;
-  /** The lines of its trace. */
   readonly trace: string;
 };
 

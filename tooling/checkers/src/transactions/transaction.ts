@@ -32,7 +32,7 @@ export interface Call {
 }
 
 export interface Transaction extends Call {
-  /** The steps according to the completion. Elle believes it even about writes (MAELSTROM.md 10.8). */
+  /** The steps as reported by the completion. Elle trusts these even for writes (MAELSTROM.md 10.8). */
   readonly steps: readonly MicroOperation[];
   /** The steps of the invocation. This is the same array as `steps` unless the completion misreports them. */
   readonly requestedSteps: readonly MicroOperation[];
@@ -100,7 +100,7 @@ export function findAlteredStep({ status, steps, requestedSteps }: Transaction):
 }
 
 function answersStep(returned: MicroOperation, requested: MicroOperation): boolean {
-  // A key that comes back as "1" instead of 1 has an anomaly of its own, `mixed-keys`.
+  // Compare keys as strings, because "1" in place of 1 is reported separately, as `mixed-keys`.
   if (returned.kind !== requested.kind || String(returned.key) !== String(requested.key)) return false;
   // A reply fills in the values that the request leaves open.
   return requested.value === null || isSameDatum(returned.value, requested.value);
@@ -179,8 +179,7 @@ function pairOperations<T extends Mutable<Call>>(
 }
 
 /**
- * This ignores `operation.f`, because some of Jepsen's tests give a read-only transaction the function
- * `read`.
+ * Parses the steps. Ignores `operation.f`, because some Jepsen tests use `read` for read-only transactions.
  */
 function readSteps(operation: Operation, writeFunction: WriteFunction): readonly MicroOperation[] {
   const steps = itemsOf(operation.value) ?? rejectTransaction(operation, writeFunction);

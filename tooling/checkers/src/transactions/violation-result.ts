@@ -1,4 +1,4 @@
-/** Writes a violation that Elle does not find in the form of Elle's results (MAELSTROM.md 15.2). */
+/** Formats a violation that Elle misses, using Elle's result format (MAELSTROM.md 15.2). */
 import { type Datum, type DatumRecord, EdnList, keyword } from "@gossip-glomers/history";
 import type { CycleName } from "../anomaly-names.ts";
 import { operationRecord } from "../datum/operation-record.ts";

@@ -12,12 +12,12 @@ export interface UniqueIdsAnalysis {
   readonly acknowledged: readonly Operation[];
   /** For each id that was generated more than once, the operations that returned it. */
   readonly duplicates: readonly (readonly Operation[])[];
-  /** Two operations whose ids have no order, or null. */
+  /** Two operations whose ids cannot be compared, or null. */
   readonly incomparable: readonly [Operation, Operation] | null;
 }
 
 interface IdRange {
-  /** The lowest and the highest id, or null if the ids have no order. */
+  /** The lowest and the highest id, or null if the ids cannot be compared. */
   readonly range: readonly [Datum, Datum] | null;
   readonly incomparable: UniqueIdsAnalysis["incomparable"];
 }
@@ -51,8 +51,8 @@ function countMostFrequent(duplicates: readonly (readonly Operation[])[]): Reado
 }
 
 /**
- * Null ids are skipped, because Jepsen's folds take nil for "none yet". Without other ids, both ends are
- * null.
+ * Finds the lowest and highest id. Skips null ids, which Jepsen treats as "none yet". If no other ids exist,
+ * both ends are null.
  */
 function findRange(acknowledged: readonly Operation[]): IdRange {
   let lowest: Datum = null;
@@ -62,7 +62,7 @@ function findRange(acknowledged: readonly Operation[]): IdRange {
     if (id === null) continue;
     lowest ??= id;
     highest ??= id;
-    // The first id must not be compared with itself, because even equal maps have no order.
+    // Avoid comparing the first id with itself, because even equal maps are incomparable.
     const toLowest = id === lowest ? 0 : compareData(id, lowest);
     const toHighest = id === highest ? 0 : compareData(id, highest);
     if (toLowest === null || toHighest === null) {

@@ -1,4 +1,4 @@
-/** Returns the text that an element of the document contains as gzip in base64. */
+/** Decodes the gzipped, base64-encoded text in an element. */
 export function readCompressedElement(id: string): Promise<string> {
   const binary = atob(document.getElementById(id)?.textContent ?? "");
   const gzipped = Uint8Array.from(binary, (character) => character.charCodeAt(0));

@@ -7,7 +7,7 @@ async function refresh(): Promise<void> {
   const table = document.querySelector("tbody");
   const response = await fetch("/rows").catch(() => null);
   const rows = response?.ok === true ? await response.text() : shownRows;
-  // Replacing unchanged rows would take the focus from a link. The server has escaped all text in them.
+  // Skip unchanged rows, so that a focused link keeps its focus. The server has already escaped the text.
   if (table !== null && rows !== shownRows) table.innerHTML = rows;
   shownRows = rows;
   setTimeout(refresh, POLL_INTERVAL_MS);

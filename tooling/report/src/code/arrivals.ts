@@ -1,4 +1,4 @@
-/** Places the replies that did not arrive while their request's line ran, so that each stands above the lines that use it. */
+/** Positions asynchronous replies in a listing, so that each appears above the lines that use it. */
 import type { ExecutedLine } from "@gossip-glomers/history";
 import type { Excerpt } from "./fold-loops.ts";
 import { listStatements } from "./lines.ts";
@@ -7,13 +7,13 @@ interface PlacedArrival {
   readonly id: number;
   /** The line that sent the request. */
   readonly sender: ExecutedLine;
-  /** The number of listed lines above it. */
+  /** The number of listed lines above the arrival. */
   readonly index: number;
 }
 
 /**
- * Returns the arrivals in the order of time. If the request belongs to a pass that is not listed, its reply counts only
- * if the story cites it, and its callback is listed.
+ * Returns the arrivals in time order. A reply to a request from an unlisted loop iteration is included only
+ * if the story cites the reply and its callback is listed.
  */
 export function placeArrivals(
   { execution, lines, ambiguousLines }: Excerpt,
@@ -32,7 +32,7 @@ export function placeArrivals(
     const last = lines[lastIndex];
     if (last === undefined) continue;
     const followsSend = last !== sender && (last.order ?? 0) > arrival.sentOrder;
-    // The sender's own notes have a reply that no line has overtaken.
+    // If no listed line ran between the request and the reply, the sending line already shows the reply.
     if (isSenderShown && !followsSend) continue;
     const next = statements.find(({ order = 0 }) => order > arrival.order);
     const startsCallback = next !== undefined && listed.has(next) && next.thread !== sender.thread;
@@ -46,7 +46,7 @@ export function placeArrivals(
   return placed;
 }
 
-/** A line such as `reply := <-replies` begins before the arrival, but its values come from that. */
+/** Detects a line like `reply := <-replies`, which starts before the reply arrives but uses its data. */
 function mayHaveReceived({ waited, values, messages }: ExecutedLine): boolean {
   return waited !== undefined && values.length > 0 && messages.length === 0;
 }

@@ -1,11 +1,11 @@
-/** Finds the data and control dependences between the lines of one execution, whose loops are folded. */
+/** Finds data and control dependences between the lines of one execution, after folding its loops. */
 import { type ExecutedLine, type Execution, getOrAdd, type RunCode } from "@gossip-glomers/history";
 import { type Excerpt, type Focus, foldLoops } from "./fold-loops.ts";
 import { isTurn, toOutcomeKey } from "./lines.ts";
 import { Outline } from "./outline.ts";
 import { restoreHeads } from "./restore-heads.ts";
 
-/** Folds each execution once, so that all of its listed lines come from the same passes. */
+/** Folds each execution once, so that all its listed lines come from the same loop iterations. */
 export class FoldCache {
   readonly focus: Focus;
   readonly outline: Outline;
@@ -17,8 +17,8 @@ export class FoldCache {
   }
 
   /**
-   * @param needed - a line to include, even if that means choosing a loop pass that is not about the failure. It is
-   * ignored if the execution is already folded, because lines from the chosen pass may already be listed.
+   * @param needed - a line to include, even if its loop iteration is unrelated to the failure. Ignored if the
+   * execution is already folded, because lines from the chosen iteration may already be listed.
    */
   fold(execution: Execution, needed?: ExecutedLine): FoldedExecution {
     return getOrAdd(this.#folded, execution, () => {
@@ -46,10 +46,10 @@ export class FoldedExecution implements Excerpt {
     this.#outline = outline;
   }
 
-  /** Returns some lines and all that they depend on, the nearest first. */
+  /** Returns the given lines and everything they depend on, nearest first. */
   slice(criteria: readonly ExecutedLine[]): ReadonlySet<ExecutedLine> {
     const slice = new Set(criteria);
-    // The calls that led to the criteria return only after them, so their results do not count.
+    // Ignore the results of calls that are still on the stack, since they return after the given lines.
     const running = criteria.flatMap((line) => [...this.withContext(line)]);
     const runningScopes = new Set(running.map((line) => this.#outline.locate(line).scope));
     for (const line of slice) {
@@ -81,8 +81,8 @@ export class FoldedExecution implements Excerpt {
   }
 
   /**
-   * Returns a line with those that it needs to be read correctly: the calls that led to it, the conditions and loops
-   * around them, and the `return` or `continue` that a condition has led to.
+   * Returns a line with the context needed to read it: the calls that led to it, the enclosing conditions and
+   * loops, and, for a condition, the `return` or `continue` that it triggered.
    */
   withContext(line: ExecutedLine): ReadonlySet<ExecutedLine> {
     const context = new Set([line]);
@@ -100,7 +100,7 @@ export class FoldedExecution implements Excerpt {
   #listParents(line: ExecutedLine): ExecutedLine[] {
     const { blocks } = this.#outline.locate(line);
     const earlier = this.lines.slice(0, this.lines.indexOf(line));
-    // The second half of a resumed line follows its first.
+    // A resumed line depends on its first half, which ran before it was suspended.
     const numbers = line.isResumed ? [line.line, ...blocks] : blocks;
     const heads = numbers.flatMap(
       (number) =>
@@ -122,7 +122,7 @@ export class FoldedExecution implements Excerpt {
     return isPlainCall ? [] : this.#listCalled(line);
   }
 
-  /** A handler may share its name with a message type, so ignore mentions of the function in which the execution began. */
+  /** Ignores calls to the entry function, because a handler may share its name with a message type. */
   #calls(caller: ExecutedLine, callee: ExecutedLine): boolean {
     if (!this.#outline.calls(caller, callee)) return false;
     return this.#outline.locate(callee).scope !== this.#outline.locate(this.lines[0] ?? caller).scope;

@@ -1,4 +1,4 @@
-/** Words the executions of a run, for the terminal and the page. */
+/** Formats a run's executions as text, for the terminal and the page. */
 import { formatDuration } from "@gossip-glomers/diagnostics";
 import {
   bodyField,
@@ -17,7 +17,7 @@ import {
 import { formatSeconds, formatSource } from "../format.ts";
 import { readStatement } from "./statement.ts";
 
-/** Returns the lines of a source file, or none if it is not the author's. */
+/** Returns the lines of a source file, or an empty list if it is not the user's code. */
 export function listSourceLines({ sources }: RunCode, file: string): readonly string[] {
   return sources.find((source) => source.file === file)?.text.split(/\r?\n/) ?? [];
 }
@@ -27,8 +27,8 @@ export function quoteSource(code: RunCode, location: SourceLocation): string {
 }
 
 /**
- * Returns how deeply each line is nested, relative to the others of its file. Only the order of their indentations
- * counts, because tabs and wide indentations would take the room of the code.
+ * Returns each line's nesting depth relative to the other given lines of its file. Uses the rank of the
+ * indentation rather than its width, so that tabs and wide indents do not waste space.
  */
 export function measureDepths(code: RunCode, lines: readonly SourceLocation[]): number[] {
   const measure = ({ file, line }: SourceLocation): number =>
@@ -50,7 +50,7 @@ export function usesMessageId(code: RunCode, line: SourceLocation): boolean {
   return /\bmsg_?id\b/i.test(source) && !/reply/i.test(source);
 }
 
-/** The recorded value of an object without any of the program's data, such as the library's node. */
+/** The recorded value of an object that holds no user data, such as the library's node. */
 export const NO_DATA = "{…}";
 
 export const INCOMPLETE_NOTE = "Later lines may be missing: a thread was paused while other work came in.";
@@ -82,7 +82,7 @@ export function listMessageNotes(ids: readonly number[], node: string, run: Run 
   return notes;
 }
 
-/** Lists a line's values, without those that its code spells out, or that the reader has just seen. */
+/** Lists a line's values, except those that appear literally in its source or in `seen`. */
 export function listValueNotes(line: ExecutedLine, code: RunCode, seen: readonly string[] = []): string[] {
   const notes: string[] = [];
   const source = quoteSource(code, line)
@@ -99,7 +99,7 @@ export function listValueNotes(line: ExecutedLine, code: RunCode, seen: readonly
   return notes;
 }
 
-/** Notes how long the visits of one line have waited, if at all. */
+/** Describes the total time spent waiting on one line, if any. */
 export function listWaitNotes(visits: readonly ExecutedLine[]): string[] {
   const waits = visits.flatMap(({ waited }) => waited ?? []);
   if (waits.length === 0) return [];

@@ -32,7 +32,7 @@ export interface Search {
   readonly replyState: ReadonlySet<string>;
 }
 
-/** Searches breadth first, and returns the executions that ran any new line, the latest first. */
+/** Follows a value breadth-first. Returns the executions that ran a line not seen before, latest first. */
 export function extendPath(
   starts: readonly Execution[],
   search: Search,
@@ -64,7 +64,7 @@ export function listCallees(caller: Execution, search: Search): Execution[] {
   return senders.filter((sender) => sender !== caller && mayCarry(sender, search));
 }
 
-/** A background thread whose call has timed out goes on in a new execution, which handles the error. */
+/** Finds where background threads resumed after a call timed out, which is recorded as a new execution. */
 function listContinuations({ node, lines }: Execution, { executions }: Search): Execution[] {
   const lastLines = new Map(lines.map((line) => [line.thread, line]));
   const calls = [...lastLines.values()].filter(
@@ -81,7 +81,7 @@ function listContinuations({ node, lines }: Execution, { executions }: Search): 
   });
 }
 
-/** Returns the handler of an execution's message on the replying node, or else one that may pass the value on. */
+/** Returns one handler of the sender's messages, preferably on the node that sent the wrong reply. */
 function listReceivers(sender: Execution, search: Search): Execution[] {
   const sent = listMessages(sender).filter((id) => !isAcknowledgement(id, search.run));
   const receivers = sent.flatMap((id) => search.links.listReceivers(id));
@@ -90,7 +90,7 @@ function listReceivers(sender: Execution, search: Search): Execution[] {
   return (direct.length > 0 ? direct : carriers).slice(0, 1);
 }
 
-/** Returns the next run of each timer, and of each handler of the replying node's query, that reads what an execution stored. */
+/** Returns the next run of each timer, or handler of a query from `goal`, that reads what `writer` stored. */
 function listForwarders(writer: Execution, { executions, run, goal }: Search): Execution[] {
   const stored = listState([writer], "writes");
   const readsStored = ({ reads = [] }: ExecutedLine): boolean => reads.some((name) => stored.has(name));
@@ -112,7 +112,7 @@ function listForwarders(writer: Execution, { executions, run, goal }: Search): E
   const calls = writer.lines.filter((line) => callsServer(line, run));
   const hasSent = calls.length > 0 && calls.every(isDelivered);
   const isStranded = readers.length === 0 && writer.node !== goal && !hasSent;
-  // A background loop that ran only once did so during the setup.
+  // Also check the setup, where a background loop that ran only once is recorded.
   const startups = local.filter((other) => isSetup(other, run) && isReader(other) && mayRepeat(other));
   if (isStranded && startups.length > 0) return startups;
   const forwarders: Execution[] = [];
@@ -143,7 +143,7 @@ function listMessages({ lines }: Execution): number[] {
   return lines.flatMap(({ messages }) => messages);
 }
 
-/** Whether an execution's message mentions the subject. A timer may be about any subject. */
+/** Whether an execution's message mentions the failing key or value. Always true for a timer. */
 export function mayCarry({ message, wasGivenValue }: Execution, { subject, run }: Search): boolean {
   const body = run.messages.get(message ?? -1)?.body;
   const wanted = (subject.key ?? subject.value)?.replaceAll('"', "");

@@ -14,7 +14,7 @@ import { findFaultyStep } from "./marks.ts";
 export interface Failure {
   readonly steps: readonly StoryStep[];
   readonly subject: Subject;
-  /** Whether the failure is a fact at the lines that its steps name, as a race or a crash is. */
+  /** Whether the steps name the exact lines that failed, as for a data race or a crash. */
   readonly isAtNamedLines?: boolean;
   /** The step whose line of code gets a mark. */
   readonly faultyStep?: StoryStep | undefined;
@@ -29,7 +29,7 @@ export function toFailure(finding: Finding, run: Run): Failure {
   return { steps, subject, isAtNamedLines, faultyStep: findFaultyStep(finding.story) };
 }
 
-/** If no single step is wrong, as in a cycle of transactions, the last reply stands for the failure. */
+/** Returns the wrong step, or the last reply if no single step is wrong, as in a transaction cycle. */
 export function findWrongStep({ steps }: Failure): StoryStep | undefined {
   return steps.find(({ isWrong }) => isWrong) ?? steps.findLast(({ role }) => role === "answer");
 }
@@ -37,7 +37,7 @@ export function findWrongStep({ steps }: Failure): StoryStep | undefined {
 /** Returns the ids of the messages that a step is about. */
 export function listStepMessages({ message, operation, role }: StoryStep, run: Run | null): number[] {
   const event = operation === undefined ? undefined : run?.operationEvents.get(operation);
-  // An operation may have several requests, of which only the last can lack its reply.
+  // Use the operation's last request, which is the only one that can be unanswered.
   const unanswered = run && event && role === "silence" ? findLastExchange(run, event.op).request : undefined;
   const request = unanswered?.id ?? event?.request;
   return [message, request].filter((id) => id !== undefined);

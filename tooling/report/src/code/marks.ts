@@ -1,4 +1,4 @@
-/** Readers take a mark for the bug, so a line gets one only if something went wrong on it. */
+/** Chooses the line to mark. Users take a mark for the bug, so only lines that went wrong get one. */
 import type { Phrase, Story, StoryStep } from "@gossip-glomers/diagnostics";
 
 /** Returns the root cause if its line threw, raced, blocked, overwrote a value, or sent a lost message only once. */

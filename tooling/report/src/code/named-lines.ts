@@ -1,12 +1,12 @@
-/** A race or a crash names its lines, so the reader need not search an execution for them. */
+/** Trims a listing to the lines that a data race or a crash points to. */
 
 import type { Excerpt } from "./fold-loops.ts";
 import { hasFact, isNamed } from "./lines.ts";
 
-/** These show how the values of a named line came about. */
+/** Lines of context that show where a named line's values came from. */
 const PRECEDING_LINES = 3;
 
-/** Keeps each named line, the lines just before it, and earlier lines with a fact. Without one, all is kept. */
+/** Keeps named lines, the lines just before them, and earlier facts. Keeps all if no line is named. */
 export function keepNamedLines(excerpts: readonly Excerpt[]): readonly Excerpt[] {
   const naming = excerpts.filter(({ lines }) => lines.some(isNamed));
   if (naming.length === 0) return excerpts;

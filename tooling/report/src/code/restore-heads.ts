@@ -5,7 +5,7 @@ import type { Excerpt } from "./fold-loops.ts";
 import { listStatements } from "./lines.ts";
 import type { Outline } from "./outline.ts";
 
-/** A line that only another pass ran, such as a `continue`, brings that pass's condition and loop head along. */
+/** For a line from another iteration, such as a `continue`, adds that iteration's condition and loop head. */
 export function restoreHeads({ execution, lines }: Excerpt, outline: Outline): ExecutedLine[] {
   const statements = listStatements(execution);
   const positions = new Map(statements.map((line, index) => [line, index]));
@@ -57,7 +57,7 @@ export function restoreHeads({ execution, lines }: Excerpt, outline: Outline): E
   return addMissingConditions(listRestored(), execution.lines, outline);
 }
 
-/** An optimized Rust build may record no line for an `if`. If its body ran, so did the condition. */
+/** Adds `if` lines whose bodies ran, because an optimized Rust build may not record the condition. */
 function addMissingConditions(
   lines: readonly ExecutedLine[],
   recorded: readonly ExecutedLine[],

@@ -1,6 +1,6 @@
-/** Shortens the paths of source files, which would otherwise take the room of the code in every row. */
+/** Shortens source paths, to leave more room for code in each row. */
 
-/** Returns the shortest end of a path that no other file has: `main.go`, or `server/main.go` beside `client/main.go`. */
+/** Returns the shortest unique suffix: `main.go`, or `server/main.go` if `client/main.go` exists. */
 export function shortenPath(path: string, files: readonly string[]): string {
   const others = files.filter((file) => file !== path);
   const segments = path.split("/");

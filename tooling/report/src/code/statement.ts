@@ -27,7 +27,7 @@ interface ParsedFile {
 }
 
 const TRAILING_OPERATOR = /^([-+*/%=.&|^]|&&|\|\||=>)$/;
-/** Without a space before them, these end a label, a type, or Rust's `call()?`. */
+/** These need a preceding space to be operators. Otherwise they end a label, a type, or Rust's `call()?`. */
 const SPACED_TRAILING_OPERATOR = /^([?:<>]|in|instanceof|as)$/;
 const LEADING_OPERATOR = /^([-+*/%=.&|^?:<>]|&&|\|\||as)$/;
 const BLOCK_KEYWORD = {
@@ -49,7 +49,7 @@ export function readStatement({ sources }: RunCode, { file, line }: SourceLocati
   for (const token of tokens) {
     for (let later = Math.max(token.line, line + 1); later <= token.lastLine; later++) laterLines.add(later);
   }
-  // A single line keeps its comment.
+  // Quote a single line verbatim, including its comment.
   const text = laterLines.size === 0 ? (parsed.lines[line - 1] ?? "") : joinTokens(tokens);
   return { text: text.trim(), laterLines: [...laterLines] };
 }
@@ -85,7 +85,7 @@ function collectTokens(file: ParsedFile, start: number): readonly Token[] {
     }
     open.push(index);
     if (token.text !== "{" || !endsLine || !opensBlock(file, enclosing ?? start, index)) continue;
-    // As in `go func() { … }(peer)`.
+    // Continue past a function that is called immediately, as in `go func() { … }(peer)`.
     const after = tokens[token.closer + 1];
     const isCalled = after?.text === "(" && !after.hasSpaceBefore;
     if (enclosing === undefined && !isCalled) break;
@@ -140,7 +140,7 @@ function opensBlock({ language, tokens }: ParsedFile, start: number, brace: numb
   }
 }
 
-/** If only punctuation follows a body, the statement ends at its opening brace, as it does in the source. */
+/** Cuts a statement at the opening brace of an omitted body, if only punctuation follows that body. */
 function dropLastBody(tokens: readonly Token[]): readonly Token[] {
   const last = tokens.findLastIndex(({ text }) => !/^[()\]},;]$/.test(text));
   return tokens[last]?.text === OMITTED_BODY ? tokens.slice(0, last) : tokens;

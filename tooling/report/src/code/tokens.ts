@@ -17,10 +17,10 @@ export interface Token {
 const C_COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//;
 const QUOTED = /"(?:\\[\s\S]|[^"\\\n])*"|'(?:\\[\s\S]|[^'\\\n])*'/;
 const TEMPLATE = /`(?:\\[\s\S]|[^`\\])*`/;
-/** A slash after an operand is a division. */
+/** The lookbehind excludes a slash after an operand, which is a division. */
 const REGEX_LITERAL = /\/(?<=(?:[(,=:[!&|?>]|return)\s*\/)(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\[\n])+\//;
 const TRIPLE_QUOTED = /"""(?:\\[\s\S]|[^\\])*?"""|'''(?:\\[\s\S]|[^\\])*?'''/;
-/** A single quote that does not enclose one character starts a lifetime. */
+/** Single quotes must enclose exactly one character, so that lifetimes do not match. */
 const RUST_QUOTED = /b?r(?<hashes>#*)"[\s\S]*?"\k<hashes>|"(?:\\[\s\S]|[^"\\])*"|'(?:\\.[^'\n]*|[^'\\])'/;
 const WORD_OR_SYMBOL = /[\w$]+|\+\+|--|[=-]>|&&|\|\||\.{2,3}|\S/;
 

@@ -15,9 +15,9 @@ export interface ValuePath {
   readonly carriers: readonly Execution[];
   /** The executions that produced the wrong reply, unless the value is known to have gone wrong before. */
   readonly repliers: readonly Execution[];
-  /** The carrier that brought the value to the replying node. */
+  /** The execution in which the replying node received the value. */
   readonly receiver?: Execution | undefined;
-  /** Whether the value is known to have reached the replying node, which clears all senders. */
+  /** Whether the value is known to have reached the replying node, which rules out the senders. */
   readonly hasArrived: boolean;
 }
 
@@ -66,7 +66,7 @@ function followFromCause(
   witnesses: readonly Execution[],
   search: Search,
 ): ValuePath {
-  // A lost message contained the value, so its sender had received that correctly.
+  // If a lost message contained the value, its sender received the value correctly, so skip that part.
   const receivers = witnesses.filter(({ node }) => node === cause.node && cause.role !== "lost");
   const others = extendPath([...blamed, ...receivers], search, cause.to !== search.goal);
   return { carriers: [...new Set([...blamed, ...others])], repliers: [], hasArrived: false };
@@ -99,7 +99,7 @@ function precedes(execution: Execution, others: readonly Execution[]): boolean {
   return others.every((other) => getStart(execution) < getStart(other));
 }
 
-/** Returns the latest handler of a client's request that changes the subject. */
+/** Returns the latest handler of a client write to the failing key or value. */
 function findWrite(candidates: readonly Execution[], search: Search): Execution | undefined {
   const writes = [...search.run.operationEvents.values()].filter(({ op }) => !isReadOnly(op));
   const requests = new Set(writes.map(({ request }) => request));
@@ -108,7 +108,7 @@ function findWrite(candidates: readonly Execution[], search: Search): Execution 
   );
 }
 
-/** A number in a peer's message may equal the missing value by chance, so this requires more than `mayCarry`. */
+/** Whether the execution received the value. Stricter than `mayCarry`, which can match a number by chance. */
 function wasGiven({ message, lines, wasGivenValue }: Execution, { subject, run }: Search): boolean {
   if (subject.value === undefined) return false;
   const isFromClient = isClient(run.messages.get(message ?? -1)?.src ?? "");

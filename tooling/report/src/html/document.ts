@@ -42,7 +42,7 @@ export function escapeHtml(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 }
 
-/** Returns the unescaped title of a rendered document, or null if it has none. A prefix of it suffices. */
+/** Returns a rendered document's unescaped title, or null. `html` may be just the start of the document. */
 export function readTitle(html: string): string | null {
   const title = /<title>([^<]*)<\/title>/.exec(html)?.[1];
   return title?.replaceAll("&quot;", '"').replaceAll("&lt;", "<").replaceAll("&amp;", "&") ?? null;

@@ -1,8 +1,8 @@
 /**
  * Renders the page of a run as one file, which needs neither a network nor a server.
  *
- * Whatever nodes wrote is embedded as data, in elements that browsers do not execute. It is escaped or
- * encoded, so it cannot close them.
+ * Node output is embedded as data, in elements that browsers do not execute. It is escaped or encoded, so it
+ * cannot break out of those elements.
  */
 import { gzipSync } from "node:zlib";
 import type { Finding } from "@gossip-glomers/diagnostics";
@@ -12,7 +12,8 @@ import { escapeHtml, renderDocument } from "./document.ts";
 
 /** @param gzippedTrace - the lines of the trace as one gzip member, or null if they are too many to embed */
 export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): string {
-  // A finding may have a hundred further cases. The first screen needs none, so they load with the trace.
+  // Load a finding's additional cases with the trace. There can be a hundred, and the first render needs
+  // none.
   const furtherCases = data.findings.map(({ story }) => story.others);
   const firstScreen = { ...data, findings: data.findings.map(omitFurtherCases) };
   const { part } = data;

@@ -1,4 +1,4 @@
-/** The table of a run's conversation: what became of the messages of each type. */
+/** A table of message outcomes, by message type. */
 import { countConversation } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import type { JSX } from "preact";

@@ -15,7 +15,7 @@ export interface FollowedValue {
   /** `12`, or `key:value`. */
   readonly query: string;
   readonly messageIds: ReadonlySet<number>;
-  /** By node. Known only for the values of a broadcast or set. */
+  /** When each node received the value. Known only for broadcast and set workloads. */
   readonly receivedAt: ReadonlyMap<string, Nanoseconds>;
 }
 
@@ -25,7 +25,7 @@ const PROTOCOL_FIELDS: ReadonlySet<string> = new Set(["type", "msg_id", "in_repl
 /**
  * Returns null for an empty query.
  *
- * @param ways - null unless the workload is a broadcast or set. Then message bodies are searched instead.
+ * @param ways - the routes of a broadcast or set workload. If null, message bodies are searched instead.
  */
 export function followValue(run: Run, ways: ValueRoutes | null, input: string): FollowedValue | null {
   const query = input.trim();

@@ -23,22 +23,25 @@ const KEYED_WORKLOADS: ReadonlySet<string> = new Set([
   "txn-rw-register",
 ]);
 
-/** All messages of a valid run would look like a barcode. The first few show how the protocol works. */
+/**
+ * For a valid run, the timeline initially shows this many messages: enough to see the protocol, without
+ * becoming too dense.
+ */
 const INITIAL_MESSAGE_COUNT = 40;
 
 /** The time that is shown before and after a value's propagation, as fractions of its duration. */
 const PROPAGATION_PADDING = { before: 0.1, after: 0.2 };
 
-/** The time that is shown before and after a message or log line that the reader opens. */
+/** The time shown before and after a message or log line that the user opens. */
 const EVENT_PADDING_NS = 5 * NS_PER_MS;
 
 interface Props {
   readonly data: PageData;
   readonly run: Run;
   readonly ways: ValueRoutes | null;
-  /** The value that the first screen is about. It is followed until the reader types another. */
+  /** The value featured at the top of the page. The timeline follows it until the user types another. */
   readonly defaultQuery: string;
-  /** The id of the message of the story's selected step. */
+  /** The message id of the selected story step. */
   readonly stepMessage: number | null;
   readonly propagation: Propagation | null;
   readonly showsSuccess: boolean;

@@ -31,7 +31,7 @@ export function MetricsSection({ metrics: { challenge, rows } }: { readonly metr
   );
 }
 
-/** The lengths of a bar in CSS pixels. A value over the limit passes the limit's mark only slightly. */
+/** Bar lengths in CSS pixels. A bar that exceeds the limit is cut off just past the limit mark. */
 const BAR_LENGTH = { min: 2, atLimit: 150, max: 159 };
 
 function LimitBar({ fraction }: { readonly fraction: number }): JSX.Element {

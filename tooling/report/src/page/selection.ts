@@ -1,5 +1,5 @@
 /**
- * The reader's selection. It is kept in the URL's fragment, so that a link shows others the same view:
+ * The user's selection. It is kept in the URL's fragment, so that a link shows others the same view:
  * `#finding=1&other=2&value=4&window=3.5-3.6&follow=9:6`. Saved links depend on these names.
  */
 
@@ -7,7 +7,7 @@ import { NS_PER_SECOND } from "@gossip-glomers/history";
 import { useEffect, useState } from "preact/hooks";
 import type { Span } from "./timeline/span.ts";
 
-/** A field is null until the reader selects something. */
+/** A field is null until the user selects something. */
 export interface Selection {
   /** The value of a broadcast or set whose case or propagation is shown. */
   readonly value: string | null;
@@ -41,7 +41,7 @@ export function toSampleValue(value: string): Partial<Selection> {
   return { value, window: null, follow: null };
 }
 
-/** Panning changes the selection on every frame, and browsers limit how often the URL may change. */
+/** Debounces URL updates, which browsers rate-limit. Panning changes the selection on every frame. */
 const URL_UPDATE_DELAY_MS = 300;
 
 export function useUrlSelection(): readonly [Selection, SelectionHandler] {

@@ -6,7 +6,7 @@ export function renderResultJson(result: CommandResult): string {
   return escapeControls(JSON.stringify(result, null, 2));
 }
 
-/** JUnit has no verdict for an inconclusive test. It is an error, because the exit code is not 0 either. */
+/** JUnit has no inconclusive status, so `unknown` maps to an error, matching the non-zero exit code. */
 const JUNIT_ELEMENTS: { readonly [verdict in ResultVerdict]: "failure" | "error" | null } = {
   passed: null,
   failed: "failure",
@@ -18,8 +18,8 @@ const JUNIT_ELEMENTS: { readonly [verdict in ResultVerdict]: "failure" | "error"
 type JunitDialect = "common" | "jenkins";
 
 /**
- * Jenkins's schema allows a `file` on a suite, so each test is a suite of its own. The place is also in the
- * text, in the notation of a stack frame, where readers look for it next.
+ * Renders each test as its own suite, because Jenkins's schema allows `file` on suites. The text also
+ * includes the location as a stack frame, which JUnit consumers use as a fallback.
  */
 export function renderJunit(result: CommandResult, dialect: JunitDialect = "common"): string {
   const { command, tests, seconds } = result;
@@ -47,14 +47,14 @@ function formatTime(seconds: number): string {
 function renderTestSuite(test: ReportedTest, command: string, dialect: JunitDialect): string {
   const { name, verdict, findings } = test;
   const classname = `glomers ${command}`;
-  // A dashboard follows a suite by its name, and the name of a run of `test` has its seed.
+  // Dashboards track suites by name, so omit the run name for `test`, where it includes the seed.
   const suiteName = command === "test" ? classname : `${classname}: ${name}`;
   const [first] = findings;
   const file = first?.file ?? null;
   const place = dialect === "jenkins" ? {} : { file, line: first?.line };
   const time = formatTime(test.seconds);
   const element = JUNIT_ELEMENTS[verdict];
-  // The frame comes last, because a reader takes the last line of the file that the text names.
+  // Put the frame last, because consumers use the last mention of the file in the text.
   const frame = file === null ? "" : `\nSource (${file}:${first?.line}:1)`;
   const report = [...findings.map(describeFinding), describeRun(test)].join("\n\n").trim();
   const text = escapeXml(`${report}${frame}`);
@@ -84,7 +84,7 @@ function renderAttributes(attributes: Attributes): string {
     .join("");
 }
 
-/** XML has no way to write a control character, a lone surrogate or U+FFFE and U+FFFF. */
+/** Also replaces what XML cannot represent: control characters, lone surrogates, U+FFFE and U+FFFF. */
 function escapeXml(text: string): string {
   return escapeControls(text)
     .replace(/[\p{Cs}\ufffe\uffff]/gu, "\ufffd")
@@ -94,7 +94,7 @@ function escapeXml(text: string): string {
 /**
  * Returns one workflow command per finding, such as `::error file=main.go,line=38,title=…::…`.
  *
- * @param toRepositoryPath - converts a path from the working directory
+ * @param toRepositoryPath - converts a path that is relative to the working directory
  */
 export function renderAnnotations(
   { tests }: CommandResult,

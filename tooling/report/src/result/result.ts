@@ -50,7 +50,7 @@ export interface TestResult {
   readonly store: string | null;
   /** The command that repeats the run. */
   readonly again: string | null;
-  /** Set if `--changed` has taken a stored pass in place of a run. */
+  /** Set if `--changed` reused a stored pass instead of running the test. */
   readonly unchanged?: true;
   /** The figures of the run, such as `msgs/op`. Absent if there was no run. */
   readonly measures?: { readonly [name: string]: number | null };
@@ -71,7 +71,7 @@ export interface ResultFinding {
   readonly headline: string;
   /** Empty if none is known. */
   readonly cause: string;
-  /** An existing file, as a path from the working directory. Null together with `line`. */
+  /** An existing file, relative to the working directory. Null exactly when `line` is null. */
   readonly file: string | null;
   readonly line: number | null;
   /** The story's steps, in order. */
@@ -80,5 +80,5 @@ export interface ResultFinding {
   readonly quotes: readonly string[];
 }
 
-/** Returns a location as a path from the working directory, or null if there is no such file. */
+/** Makes a location relative to the working directory. Returns null if the file does not exist. */
 export type ResolveLocation = (location: SourceLocation) => SourceLocation | null;

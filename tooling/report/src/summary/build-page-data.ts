@@ -62,7 +62,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
       results,
     ),
     ...(run.isUntimed && { isUntimed: true }),
-    // The copy evaluates the getters of a finding, so that it can be posted to another thread.
+    // Copy each finding to evaluate its getters, so that it can be posted to another thread.
     findings: preferWholeRun(run, findings, "screen").map((finding) => ({ ...finding })),
     partitions,
     kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
@@ -73,7 +73,9 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
   };
 }
 
-/** Opens the page with the part that did not pass, and with the reason if the run's own findings lack it. */
+/**
+ * Labels the page with the part that did not pass, and adds the reason if the run's findings do not give it.
+ */
 export function leadWithPart(page: PageData, part: StoredPart | null): PageData {
   if (part === null) return page;
   const { challenge, outcome, finding, shortfalls, screenShortfalls = shortfalls } = part;
@@ -87,7 +89,7 @@ export function leadWithPart(page: PageData, part: StoredPart | null): PageData 
   return { ...page, part: { label, leadsWithFinding: false }, success };
 }
 
-/** The page shows only the first case of a shrunk run. */
+/** Builds the page data for a shrunk run, keeping only the first case of the first finding. */
 export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): ShrunkPage {
   const data = buildPageData(judged);
   const findings = judged.findings
@@ -167,7 +169,10 @@ function buildMetrics(judged: JudgedRun): Metrics {
   return { challenge: hasLimits && part !== null ? part.id : null, rows };
 }
 
-/** Several challenges may ask for the same run, as 3d and 3e do. Prefers the first that the run meets. */
+/**
+ * Returns the part that matches the run's settings. If several do, like 3d and 3e, prefers the first that the
+ * run passes.
+ */
 function selectPart(header: TraceHeader, values: ReadonlyMap<MetricName, number>): Part | null {
   const candidates = matchParts(header);
   return (

@@ -1,4 +1,4 @@
-/** The cells of the conversation's table, which the terminal and the page share. */
+/** Builds the cells of the messages-by-type table, for both the terminal and the page. */
 import { type ConversationRow, listRegularities, type Regularity } from "@gossip-glomers/diagnostics";
 import { groupDigits, truncate } from "../format.ts";
 
@@ -13,11 +13,11 @@ export const CONVERSATION_HEADINGS: readonly string[] = [
 ];
 
 export interface ConversationCell {
-  /** It may contain what a node wrote. */
+  /** Unescaped, and may contain node output. */
   readonly text: string;
   /** Whether the cell says that something always or never happened. */
   readonly isNotable: boolean;
-  /** Whether it counts nothing, and that is nothing special. */
+  /** Whether the cell holds an unremarkable count of zero. */
   readonly isEmpty: boolean;
 }
 
@@ -25,7 +25,7 @@ const MAX_TYPE_LENGTH = 24;
 const MAX_CODE_LENGTH = 12;
 const MAX_LISTED_CODES = 3;
 
-/** Stands for a count that does not apply, because no message asked for a reply. */
+/** Shown instead of a count if no message expected a reply. */
 const NOT_APPLICABLE = "–";
 
 export function listConversationCells(row: ConversationRow): readonly ConversationCell[] {

@@ -1,4 +1,4 @@
-/** Says that the machine was too busy for a run, by the rule that also decides a challenge. */
+/** Explains when CPU load may have affected a run, using the same rule as challenge grading. */
 import { diagnoseOverload, diagnoseSlowStart, type Finding, type Phrase } from "@gossip-glomers/diagnostics";
 import {
   describeWait,

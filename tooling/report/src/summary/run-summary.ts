@@ -21,7 +21,7 @@ const FAULT_LABELS: { readonly [fault in TestOptions["nemesis" | "faults"][numbe
   straggle: "stragglers",
 };
 
-/** A stored run may name a fault of another version. */
+/** Allows lookup by any string, because a run stored by another version may name an unknown fault. */
 const LABEL_BY_NAME: ReadonlyMap<string, string> = new Map(Object.entries(FAULT_LABELS));
 
 /** `broadcast on 5 nodes, 10 s at 10 operations/s, latency 20 ms, with partitions` */
@@ -105,7 +105,7 @@ interface RunShape {
   readonly partitionCount: number;
 }
 
-/** The headline of a valid run: which guarantee held, and at what cost in messages. */
+/** Summarizes a valid run: which guarantee held, and at what cost in messages. */
 export function describeSuccess(shape: RunShape, results: DatumRecord): Headline {
   const { headline, because } = describeGuarantee(shape, results);
   const { info } = countOperations(results);
@@ -180,7 +180,7 @@ function describeMessageCost(nodeCount: number, results: DatumRecord): string {
   return `, at ${pluralize(rounded, "message")} between nodes per operation`;
 }
 
-/** The number of operations would say little, because the final phase may repeat one a hundred times. */
+/** Captions a shrunk run. Omits the operation count, which final-phase retries can inflate by a hundred. */
 export function describeShrunkRun({ header }: Pick<JudgedRun, "header">): string {
   return `Shrunk run (a simpler reproduction) on ${pluralize(header.nodes.length, "node")}`;
 }

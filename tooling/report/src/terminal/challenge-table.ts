@@ -23,13 +23,13 @@ interface TableOptions {
   readonly colours: boolean;
 }
 
-/** What has become of a part. `changed` means that only an earlier version of the code has passed it. */
+/** `changed` means that only an earlier version of the code passed the part. */
 export type PartStatus = "passed" | "changed" | "failed" | "not run";
 
 /**
  * Renders each challenge's limits, targets and arguments.
  *
- * @param statuses - those of the user's programs, by the parts' ids
+ * @param statuses - the user's progress, by part id
  */
 export function renderParts(
   parts: readonly Part[],
@@ -74,7 +74,7 @@ export function renderResults(results: readonly PartSummary[], { columns, colour
 function renderResult(result: PartSummary, { columns, palette }: Style): readonly string[] {
   const title = `${renderTitle(result.part)}: ${formatOutcome(result.outcome, palette)}`;
   if ("reason" in result) {
-    // The other lines, such as a stack trace, were printed when the part ended.
+    // Show only the first line. The rest, such as a stack trace, was printed when the part ended.
     const [firstLine, ...otherLines] = escapeControls(result.reason).split("\n");
     return [`${title}, ${firstLine}${otherLines.length > 0 ? " …" : ""}`];
   }
@@ -163,13 +163,13 @@ function describeRequirements(part: Part, requirements: readonly Requirement[]):
   return [...basics, ...requirements.map(describeRequirement)].join(", ");
 }
 
-/** "More efficient than 5b" does not say what is measured. */
+/** Formats a requirement, adding the metric to a comparison such as "more efficient than 5b". */
 function describeRequirement(requirement: Requirement): string {
   const label = formatRequirement(requirement);
   return "lessThanPart" in requirement ? `${label} in ${requirement.measure}` : label;
 }
 
-/** @param programs - the tested file of each part, by its id */
+/** @param programs - the tested file, by part id */
 export function renderResultsMarkdown(
   title: string,
   results: readonly PartSummary[],

@@ -1,6 +1,6 @@
 /**
- * Renders whether a run meets the challenges whose settings it has. A valid run can still miss a
- * challenge, by sending too many messages or by being too slow.
+ * Renders whether a run passes the challenges that match its settings. A valid run can still fail a challenge
+ * by sending too many messages or by being too slow.
  */
 
 import type { Validity } from "@gossip-glomers/checkers";

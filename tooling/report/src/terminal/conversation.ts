@@ -1,4 +1,7 @@
-/** Renders the rows of a run's conversation in which something always or never happens, or whose requests fare differently. */
+/**
+ * Renders notable message patterns by type: outcomes that always or never happen, and requests with mixed
+ * outcomes.
+ */
 import {
   type ConversationRow,
   countConversation,
@@ -21,21 +24,21 @@ import { quoteSentence } from "./escape.ts";
 import type { Style } from "./style.ts";
 import { alignColumns, wrapText } from "./text.ts";
 
-/** A node can invent a type for each message. */
+/** Limits the table, because a node could use a new type for every message. */
 const MAX_ROWS = 6;
 
-/** More types would not fit the one line that stands for the table. */
+/** More types would not fit in the one-line summary that replaces the table. */
 const MAX_UNANSWERED_TYPES = 2;
 
-/** Each takes a line of the screen. */
+/** Each type with mixed outcomes takes a line of the report. */
 const MAX_MIXED_TYPES = 2;
 
 type Judged = Pick<JudgedRun, "run" | "valid" | "findings">;
 
 interface ConversationOptions {
-  /** Leaves out the table. Requests that nobody answered, or only some, are still named. */
+  /** Omits the table. Request types that are never or only sometimes answered are still listed. */
   readonly isBrief?: boolean;
-  /** Says that the counts are not those of the story above. */
+  /** Labels the counts as the original run's, because the story above is from a shrunk run. */
   readonly isBesideShrunkRun?: boolean;
 }
 
@@ -45,7 +48,7 @@ export function renderConversation(
   style: Style,
   { isBrief = false, isBesideShrunkRun = false }: ConversationOptions = {},
 ): readonly string[] {
-  // Correct nodes refuse some requests too, such as those to a former leader.
+  // Hide mixed outcomes in a valid run. Correct nodes, such as a former leader, also refuse some requests.
   const mixedRows = judged.valid === true ? [] : listMixedRows(judged.run).slice(0, MAX_MIXED_TYPES);
   const mixed = mixedRows.flatMap((row) =>
     wrapText(quoteSentence(describeMixedRow(row, isBesideShrunkRun)), style.columns),
@@ -57,7 +60,7 @@ export function renderConversation(
 export function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolean): string {
   const { type, sent, answered, refused, ignored } = row;
   const counts = [`${formatLost(row)} lost`, `${groupDigits(answered)} answered`];
-  // An overloaded node may not have read them yet, so the trace does not prove that it ignored them.
+  // Say "unanswered" rather than "ignored", because an overloaded node may not have read the requests yet.
   if (ignored > 0) counts.push(`${groupDigits(ignored)} unanswered`);
   if (refused.size > 0) counts.push(formatRefusals(row, "failed with"));
   const scope = isBesideShrunkRun ? "original" : "whole";
@@ -71,11 +74,12 @@ function renderRegularities(
 ): readonly string[] {
   const { palette } = style;
   const isFlawless = valid === true && findings.length === 0;
-  // Correct gossip may have a msg_id and expect no reply. That is worth a row only if something is wrong.
+  // Show unanswered messages only if something is wrong. Correct gossip may have a msg_id but expect no
+  // reply.
   const isNotable = (regularity: Regularity): boolean => !isFlawless || regularity !== "never-answered";
-  // The verdict and the statistics have said all there is to say about the clients of such a run.
+  // For a run without findings, omit client traffic, which the verdict and statistics already cover.
   const allRows = isFlawless ? countServerConversation(run) : countConversation(run);
-  // That the network lost or repeated a single message is no pattern.
+  // A single lost or repeated message is not a pattern, so skip it unless it expected a reply.
   const rows = allRows.filter(
     (row) => (row.sent > 1 || row.awaited > 0) && listRegularities(row).some(isNotable),
   );

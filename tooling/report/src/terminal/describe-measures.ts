@@ -1,4 +1,4 @@
-/** Words the measures of a challenge for the screen. `--json` and Markdown have the metrics' own names. */
+/** Formats a challenge's measures for the terminal. `--json` and Markdown use the metric names instead. */
 import {
   formatMetric,
   listRequirements,
@@ -32,7 +32,7 @@ export function describeMeasures(part: Part, measures: Metrics): string {
   return selectMeasures(part, measures).filter(isWorthShowing).map(describeMeasure).join(", ");
 }
 
-/** A count of zero messages tells nothing about nodes that need not communicate. */
+/** Hides message counts of zero, which are uninformative when nodes need not communicate. */
 function isWorthShowing([name, value]: Measure): boolean {
   const countsMessages = name === "msgs/op" || name === "server messages";
   return !countsMessages || value !== 0;
@@ -49,7 +49,7 @@ function describeMeasure([name, value]: Measure): string {
       // The bytes of the same messages, which include those to and from services.
       return `${formatMetric(name, value, 2)} total`;
     case "availability":
-      // Rounding to the nearest would turn a few failures into 100 %.
+      // Round down, so that a few failures never show as 100 %.
       return `${Math.floor(value * 10_000) / 100} % of requests succeeded`;
     case "median latency":
     case "max latency":

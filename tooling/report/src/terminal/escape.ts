@@ -35,7 +35,9 @@ export function escapeControlsExceptColours(text: string): string {
   return parts.map((part, index) => (index % 2 === 1 ? part : escapeControls(part))).join("");
 }
 
-/** The commands of GitHub's runner, in any case. It ignores a line with another name, such as `::std::io` or `::1`. */
+/**
+ * GitHub runner commands (case-insensitive). The runner ignores other names, such as `::std::io` or `::1`.
+ */
 const COMMAND_NAMES = [
   "add-mask",
   "add-matcher",
@@ -55,11 +57,12 @@ const COMMAND_NAMES = [
   "warning",
 ];
 
-/** The last character of what may begin a command: of `::` after any spaces, or of `##[` anywhere in a line. */
+/** Matches the last character of a command prefix: `::` after optional leading spaces, or `##[` anywhere. */
 const COMMAND_TRIGGER = /:(?<=^[\s\u0085]*::)(?=([\w-]*))|\[(?<=##\[)/gm;
 
 /**
- * Escapes one character of each command for GitHub's runner. It does so as JSON would, so that JSON keeps its value.
+ * Disables GitHub runner commands by escaping one character of each. Uses JSON escapes, so that JSON output
+ * keeps its value.
  *
  * @param before - the part of the first line that has been printed already
  */

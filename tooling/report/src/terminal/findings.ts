@@ -46,9 +46,9 @@ export function renderVerdict(
 }
 
 /**
- * Renders a status word, and beside it the headline and the cause of a failure. A data race stands beneath.
+ * Renders a status word beside a failure's headline and cause, followed by any data race.
  *
- * @param earlierRace - a race of another run of the same program
+ * @param earlierRace - a race found in another run of the same program
  */
 export function renderLead(
   status: string,
@@ -82,25 +82,28 @@ export function renderLead(
 }
 
 /**
- * Lists the findings that go beside an error, because they say how far the verdict reaches: that Maelstrom would
- * accept the run, or that the operations which the node does serve are correct.
+ * Lists the findings that qualify an error and are shown with it: that Maelstrom would accept the run, or
+ * that the operations that the node does support are correct.
  */
 function listQualifications(findings: readonly Finding[]): readonly Finding[] {
   if (findings[0]?.severity !== "error") return [];
   return findings.filter(({ kind }) => kind === "verdicts-differ" || kind === "linearizable-without-cas");
 }
 
-/** Renders a sentence to stand under the headline and the cause. */
+/** Renders a sentence aligned under the headline and cause. */
 export function renderBeneathLead(sentence: Phrase, style: Style): string {
   return renderStatusLine("", quoteSentence(render(sentence)), style);
 }
 
-/** Renders a further error to stand under the headline and the cause. */
+/** Renders an additional error aligned under the headline and cause. */
 export function renderAlsoFound({ story }: Finding, style: Style): string {
   return renderStatusLine("", quoteSentence(`Also found: ${story.headline}`), style);
 }
 
-/** A headline names one silent node, and a reader would look for what sets that node apart. */
+/**
+ * Lists the other unresponsive nodes, so that the user does not assume that the one in the headline is
+ * special.
+ */
 export function renderOtherSilentNodes(
   { kind, story: { alsoAt = [] } }: Finding,
   style: Style,
@@ -174,8 +177,8 @@ export function renderEvidence(
 }
 
 /**
- * Indents every line, so that no line of a node's text can pass for a line of the report. Only a narrow terminal wraps
- * quotes. Elsewhere, such as in a CI log, they stay whole so that a search finds them.
+ * Indents every quoted line, so that node output cannot be mistaken for the report. Quotes wrap only in a
+ * narrow terminal. Elsewhere, such as in a CI log, they stay whole and searchable.
  *
  * @param margin - the columns by which the caller indents the quotes further
  */
@@ -209,7 +212,7 @@ function listFurtherCases(story: Story): string {
   return `${total}: ${labels.join(", ")}${unlisted > 0 ? ` and ${unlisted} more` : ""}.`;
 }
 
-/** Only the page has the story of each further case. */
+/** Points to the HTML report, which is the only place that explains the remaining cases. */
 function offerFurtherCases({ others, count }: Story): string {
   if (others.length === 0) return "";
   const shown = others.length < count - 1 ? `the next ${others.length}` : "each case";

@@ -1,11 +1,14 @@
-/** Puts arbitrary text into GitHub Flavored Markdown, so that it is shown as it is. */
+/** Escapes arbitrary text so that GitHub Flavored Markdown displays it literally. */
 import { escapeControls } from "./escape.ts";
 
 /** Characters that start inline markup or end a table cell, and those that make a bare URL a link. */
 const INLINE_MARKUP = /[\\`*_~[\]|$]|:(?=\/\/)|(?<=www)\./gi;
 /** The character that makes a line a heading, a quotation, a list item or a rule. */
 const BLOCK_MARKER = /(?<=^\s*)[#>+-]|(?<=^\s*\d+)[.)](?=\s|$)/;
-/** GitHub finds mentions and e-mail addresses after it has parsed the Markdown, so a backslash is no help. */
+/**
+ * A zero-width space prevents mentions and e-mail links. A backslash would not, as GitHub detects them after
+ * parsing.
+ */
 const BROKEN_AT_SIGN = "@&#8203;";
 
 /** Escapes a text for a paragraph, a heading or a table cell. Line breaks are kept as `<br>`. */
@@ -19,13 +22,13 @@ export function escapeMarkdown(text: string): string {
     .replaceAll("\n", "<br>");
 }
 
-/** Puts a text into a code block that it cannot end. */
+/** Wraps text in a code block that the text cannot break out of. */
 export function fenceMarkdown(text: string, language = "text"): string {
   const fence = "`".repeat(Math.max(countLongestBacktickRun(text) + 1, 3));
   return `${fence}${language}\n${escapeControls(text)}\n${fence}`;
 }
 
-/** Puts a text into a code span that it cannot end. */
+/** Wraps text in a code span that the text cannot break out of. */
 export function inlineCodeMarkdown(text: string): string {
   // A blank line would end the paragraph, and the span with it.
   const line = escapeControls(text).replaceAll("\n", "\\n");

@@ -37,7 +37,7 @@ export function renderOverviewFigures(part: Part, measures: Metrics): string {
   return cells.join(GAP).trimEnd();
 }
 
-/** Explains the words that the lines of these parts have. */
+/** Renders a legend for the terms that appear in these parts' rows. */
 export function renderOverviewLegend(parts: readonly Part[], columns: number): string {
   const sentences = [
     "An operation is one client request.",
@@ -52,7 +52,9 @@ export function renderOverviewLegend(parts: readonly Part[], columns: number): s
   return wrapText(sentences.join(" "), columns).join("\n");
 }
 
-/** Under partitions, the latency would mostly measure how long these last. */
+/**
+ * Latency is shown only for parts that limit it. Under partitions, it would mostly measure their duration.
+ */
 function limitsLatency({ limit }: Part): boolean {
   return limit?.some(({ measure }) => measure === "max latency") === true;
 }

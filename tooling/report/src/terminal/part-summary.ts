@@ -15,7 +15,10 @@ export interface CompletedPart {
   /** Wall-clock time from the start of the first process to the verdict. */
   readonly tookMs: number;
   readonly notes: readonly string[];
-  /** The shortfalls and the notes as a terminal shows them. `--json` and Markdown have the fixed wording above. */
+  /**
+   * Terminal wording for the shortfalls and notes. `--json` and Markdown use the stable wording in the fields
+   * above.
+   */
   readonly screen: { readonly shortfalls: readonly string[]; readonly notes: readonly string[] };
 }
 
@@ -52,7 +55,7 @@ export function renderResultsSummary(
   return `${parts.join(", ")}.`;
 }
 
-/** Counts our `+f` variants apart, so that the number of parts agrees with that of the course. */
+/** Counts `+f` variants separately, so that the number of parts matches the official challenges. */
 export function renderScreenSummary(results: readonly PartSummary[]): string {
   const official = results.filter(({ part }) => part.limit !== null);
   const variants = results.filter(({ part }) => part.limit === null);

@@ -2,8 +2,8 @@
  * Renders the report of a run that has just ended: the verdict, its evidence, statistics, and what to
  * do next. A failure has a brief form, too, which fits on one screen.
  *
- * Scripts look for Maelstrom's closing line (MAELSTROM.md 1.2), so the report ends with it wherever it
- * is true.
+ * Scripts look for Maelstrom's closing line (MAELSTROM.md 1.2), so the report ends with that line whenever it
+ * is accurate.
  */
 
 import { abridgeFindings, preferWholeRun } from "@gossip-glomers/diagnostics";
@@ -45,13 +45,13 @@ export interface RunReportOptions {
   readonly page?: string | null;
   /** The folder with the nodes' logs, if the report is to name it. */
   readonly logs?: string | undefined;
-  /** Replaces "Again" if the caller ends with a command of that name itself. */
+  /** Replaces the label "Again", for callers that print their own "Again" command. */
   readonly againLabel?: string | undefined;
   /** The command that runs the faulty node under a debugger. */
   readonly debugCommand?: string | null;
   /** The code behind the findings, if the run is that of a whole program in virtual time. */
   readonly code?: RunCode | null;
-  /** One line on the other kind of time: what real time is for, or how to run the program in virtual time. */
+  /** A one-line hint on when to use real time, or on how to run the program in virtual time. */
   readonly timeNote?: string | null;
 }
 
@@ -65,7 +65,9 @@ export function renderRunReport(judged: RunResult, options: RunReportOptions): s
   return addEnding(renderRunDetails(judged, options), ending, judged, options);
 }
 
-/** A failure's headline and cause are repeated if they would have scrolled out of the terminal. */
+/**
+ * Appends the closing lines. Repeats a failure's headline and cause if they would have scrolled off screen.
+ */
 function addEnding(
   body: string,
   ending: readonly string[],
@@ -81,13 +83,15 @@ function addEnding(
   return joinParagraphs([[body], [renderLead(style.palette.red("✗"), story, [], style), ...ending]]);
 }
 
-/** Whether a run has failed, and a finding says why. Any other report is short as it is. */
+/** Whether the run failed with a finding that explains why. Other reports are already short. */
 export function hasBriefReport({ status, findings, interrupted }: RunResult): boolean {
   const isCutShortByUser = interrupted !== null && findLeadingFlood(findings) === undefined;
   return status !== "valid" && findings.length > 0 && !isCutShortByUser;
 }
 
-/** Only an exception comes before the storm that has cut a run short. */
+/**
+ * Returns the message flood that cut the run short, if it is the first finding apart from uncaught errors.
+ */
 function findLeadingFlood(findings: RunResult["findings"]): RunResult["findings"][number] | undefined {
   const first = findings.find(({ kind }) => kind !== "uncaught-error");
   return first?.kind === "flood" ? first : undefined;
@@ -156,8 +160,8 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
 }
 
 /**
- * Renders the field with the date of virtual time, if a node has read it. A node may be right by its author's clock and
- * wrong on that day, as when its ids overflow.
+ * Renders the simulated date, if a node read it. A node may work on the user's current date but fail on the
+ * simulated one, for example if its ids overflow.
  */
 export function renderDate(
   { wallClockDay }: Pick<RunResult, "wallClockDay">,
@@ -180,7 +184,8 @@ export function renderRunVerdict(
   const style = createStyle(colours, columns);
   if (interrupted !== null) {
     const summary = `${describeCluster(header)} was ${interrupted} after ${formatSeconds(duration)}`;
-    // Other findings may only reflect that the run is incomplete, but a storm is certain, and may be why it is.
+    // Show findings only up to a message flood, which is certain and may have ended the run. Others may be
+    // artifacts of the interruption.
     const flood = findLeadingFlood(findings);
     const warnings = flood === undefined ? [] : findings.slice(0, findings.indexOf(flood) + 1);
     const verdict = renderVerdict("unknown", `${summary}, so there is no verdict`, [], style);
@@ -223,7 +228,7 @@ export function renderCrash(
   return joinParagraphs([
     renderOverload(overload, style),
     isCrowded ? wrapText(CROWDED_START, style.columns) : [],
-    // An indented line is a quote, which stays as the node wrote it.
+    // Do not wrap indented lines, which quote node output.
     lines.flatMap((line) => (line.startsWith(" ") ? line : wrapText(line, style.columns))),
     code === null
       ? []

@@ -23,7 +23,9 @@ const NO_MARKER = "  ";
 const NO_BREAK_SPACE = "\u00a0";
 
 const LIFELINE = "│";
-/** The lifeline of a node that was sent the value in question. The trace cannot show whether it kept it. */
+/**
+ * The lifeline of a node that has received the value. The trace cannot show whether the node kept the value.
+ */
 const INFORMED_LIFELINE = "┃";
 const LEGEND = `(${INFORMED_LIFELINE} once a node has received the value)`;
 
@@ -39,7 +41,10 @@ const MARKS: { readonly [role in StepRole]: string } = {
   silence: "…",
 };
 
-/** The history has entries for faults too, but to a learner an operation is a client's request. */
+/**
+ * Compact diagrams omit operation numbers for faults, because users take "operation" to mean a client
+ * request.
+ */
 const FAULT_ROLES: readonly StepRole[] = ["cut", "healed", "killed", "restarted"];
 
 /**
@@ -56,8 +61,8 @@ export function renderSequenceDiagram(
 }
 
 /**
- * Saves rows: a fault, or a step that cites a message, does without its operation, and the lanes are narrow if that
- * helps. A line of code that the diagram has named already gets no further row, unless its step is marked.
+ * Renders a diagram in fewer rows. Omits operation numbers for faults and for steps that cite a message, and
+ * narrows the lanes if that helps. An already cited source line never adds a row, unless its step is marked.
  */
 export function renderCompactDiagram(steps: readonly StoryStep[], style: Style): readonly string[] {
   const terse = steps.map((step) => {
@@ -121,7 +126,7 @@ function wrapWithIds(step: StoryStep, columns: number, palette: Palette): readon
   return wrapText(escapeControls(step.sentence) + formatIds(step, columns, palette), columns);
 }
 
-/** Keeps the ids that fit into the rows of the sentence. */
+/** Wraps the sentence, appending ids only if they do not add a row. */
 function wrapWithoutRowOfIds(step: StoryStep, columns: number, palette: Palette): readonly string[] {
   const { source: _, ...withoutSource } = step;
   const bare = wrapText(escapeControls(step.sentence), columns);
@@ -183,7 +188,7 @@ class Lanes {
   }
 
   drawHeading(): string {
-    // A node chooses the names that it sends messages to.
+    // Escape the names, because a node can send to any destination.
     return this.#nodes
       .map((node) =>
         quoteSentence(node)
@@ -200,7 +205,7 @@ class Lanes {
 
   drawStep(step: StoryStep): string {
     this.#deliverUntil(step.at);
-    // A story may have no room for a restart, but a node that sends something is up again.
+    // Treat a node that sends a message as running, because the story may omit its restart.
     if (step.node !== undefined && step.message !== undefined && step.role !== "request")
       this.#down.delete(step.node);
     const cells = [...this.drawIdle()];

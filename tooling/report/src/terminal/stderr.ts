@@ -36,7 +36,7 @@ export function renderStderr({
   return fields.length === 0 ? [] : [fields.map((field) => renderField("Stderr", field)).join("\n")];
 }
 
-/** A line that only logs a message repeats the trace, and one like `}` says nothing. */
+/** Rejects lines that only log a message, which the trace already shows, and bare punctuation such as `}`. */
 function isInformative(line: string): boolean {
   if (!MESSAGE_TYPE_FIELD.test(line)) return /[\p{L}\p{N}]/u.test(line);
   const [textBeforeMessage = ""] = line.split("{", 1);

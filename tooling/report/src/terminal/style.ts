@@ -1,4 +1,4 @@
-/** How text may look at its destination: its width and its colours. */
+/** The width and colours of the output. */
 import picocolors from "picocolors";
 
 /** The width of a report that is not written to a terminal. */
@@ -10,7 +10,7 @@ export type Palette = ReturnType<typeof picocolors.createColors>;
 export interface Style {
   readonly columns: number;
   readonly palette: Palette;
-  /** For text that goes into `--json` and JUnit, where programs read it. */
+  /** Set for `--json` and JUnit output, which programs read. */
   readonly omitsLegends?: boolean;
 }
 

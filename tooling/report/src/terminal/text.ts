@@ -52,14 +52,14 @@ export function renderField(label: string, text: string, columns: number = Numbe
   return hangLines(label, FIELD_LABEL_WIDTH, wrapText(escapeControls(text), columns - FIELD_LABEL_WIDTH));
 }
 
-/** A word of a shell. Its quoted parts may contain spaces. */
+/** Matches a shell word, whose quoted parts may contain spaces. */
 const SHELL_WORD = /(?:\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|\S)+/g;
 const CONTINUATION = " \\";
 
 /**
  * Wraps a command between its words, so that it can still be pasted into a shell. A terminal would break it anywhere.
  *
- * @param columns - infinite in a pipe, whose reader expects a command on one line
+ * @param columns - infinite for piped output, where a command must stay on one line
  */
 export function wrapCommand(command: string, columns: number): readonly string[] {
   if (command.length <= columns) return [command];

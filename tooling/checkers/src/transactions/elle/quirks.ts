@@ -1,8 +1,8 @@
 /**
  * Recognises the histories on which Elle may be wrong.
  *
- * Elle's anomalies are sound, so for nearly every valid history its analysis can be skipped. The exceptions
- * are listed here. A test holds the list against random histories.
+ * Elle rarely reports a false anomaly, so its analysis can be skipped for nearly every valid history. This
+ * file lists the exceptions, and a test checks the list against random histories.
  */
 import { getOrAdd, isVector } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../datum/identity.ts";
@@ -15,7 +15,7 @@ export function mayHitQuirk(readsFrom: ReadsFrom): boolean {
   const { keys } = readsFrom.index;
   const keyTypes = new Set(keys.map(({ value }) => typeof value));
   return (
-    // Elle takes an uncommitted append that was read for part of the version order.
+    // Elle includes an uncommitted append in the version order if it was read.
     readsFrom.hasToleratedRead ||
     // Elle throws on repeated values, and on keys of several types.
     readsFrom.ambiguousRead !== null ||
@@ -36,7 +36,10 @@ export function isElleSound(transactions: readonly Transaction[]): boolean {
   return !transactions.some(hasMisleadingReads) && !hasRepeatedWrites(transactions);
 }
 
-/** Elle may take a read of a repeated value for one of the wrong write. Nil repeats the initial value. */
+/**
+ * Whether a value was written to the same key twice, counting the initial nil. Elle may then attribute a read
+ * to the wrong write.
+ */
 function hasRepeatedWrites(transactions: readonly Transaction[]): boolean {
   const valuesByKey = new Map<Identity, Set<Identity>>();
   for (const { requestedSteps } of transactions) {
@@ -54,7 +57,7 @@ function hasRepeatedWrites(transactions: readonly Transaction[]): boolean {
 function hasMisleadingReads({ status, steps }: Transaction): boolean {
   // Elle uses the reads of an indeterminate transaction even if nothing shows that it committed.
   if (status === "info") return steps.some((step) => !isWrite(step) && step.value !== null);
-  // Within one transaction, Elle tells the empty list from nil.
+  // Within one transaction, Elle distinguishes the empty list from nil.
   return steps.some(
     (step) => isEmptyList(step) && readsOfKey(steps, step).some(({ value }) => value === null),
   );

@@ -33,8 +33,8 @@ export function judgeLikeMaelstrom(
     return { valid, result: resultMap(reported, anomalies), reported };
   }
 
-  // Maelstrom wraps the checker of registers. It drops a timeout, and takes anything else for a violation,
-  // even an empty graph (MAELSTROM.md 15.4).
+  // Mimic Maelstrom's wrapper around the register checker: ignore a timeout, and treat anything else as a
+  // violation, even an empty graph (MAELSTROM.md 15.4).
   const remaining = filterAnomalies(reported, (kind) => kind !== "cycle-search-timeout");
   return { valid: remaining.size === 0, result: resultMap(remaining, anomalies), reported };
 }

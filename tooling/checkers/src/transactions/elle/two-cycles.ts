@@ -1,9 +1,9 @@
 /**
  * Finds cycles of exactly two transactions, for explanations.
  *
- * A cycle in Elle's result runs through as many transactions as its search happened to meet, which makes it
- * hard to read. But a history with a cycle nearly always has one of two as well, such as a read that missed a
- * write which had completed before the read was invoked.
+ * Elle's cycles can be long and hard to read, depending on what its search happens to find. But a history
+ * with a cycle nearly always has a two-transaction cycle too, such as a read that missed a write that
+ * completed before the read began.
  */
 
 import { getOrAdd } from "@gossip-glomers/history";
@@ -15,13 +15,13 @@ import { type Graph, relationsBetween, relationsOf, subgraph, targetOf } from ".
 import { DATA, PROCESS, type Precedence, preferredRelation, REALTIME, RW, WW } from "./graph/relation.ts";
 import { type CycleEdge, cycleWitness, type Witness, type WitnessGroup } from "./witness.ts";
 
-/** Elle's name for a write cycle whose edges it explains as something milder. */
+/** The anomaly that Elle reports for a write cycle whose edges it labels with a milder relation than ww. */
 const HIDDEN_WRITE_CYCLE = "PL-1-cycle-exists";
 
 /** A history can have a million such cycles. Only the earliest get witnesses. */
 const MAX_WITNESSES = 100;
 
-/** The cycles that are kept are cut down to the earliest whenever there are this many. */
+/** When the buffer reaches this size, it is trimmed to the earliest cycles. */
 const MAX_BUFFERED_CYCLES = 100 * MAX_WITNESSES;
 
 /** `from` precedes `to` by the relation `forward`, and `to` precedes `from` by `backward`. */
@@ -94,7 +94,7 @@ function* enumerateTwoCycles(
         continue;
       }
 
-      // A cycle of two data dependencies turns up at both of its transactions. Take it at the first.
+      // A cycle of two data dependencies is found from both transactions, so report it only from the first.
       if (from.id > to.id) continue;
       const relationsBack = relationsBetween(graph, to.id, from.id) & DATA;
       const backward = preferredRelation(precedence, relationsBack);
@@ -111,7 +111,10 @@ function earliest(cycles: readonly TwoCycle[]): TwoCycle[] {
   return cycles.toSorted((a, b) => endIndex(a) - endIndex(b)).slice(0, MAX_WITNESSES);
 }
 
-/** Elle identifies a list by its last element, so it takes [1 2 1] for a read that missed the append of 2. */
+/**
+ * Detects a false rw edge. Elle identifies a list by its last element, so it concludes that a read of [1 2 1]
+ * missed the append of 2.
+ */
 function isSpuriousAntiDependency({ relation, fromStep, toStep }: CycleEdge): boolean {
   return (
     relation === RW && fromStep !== undefined && toStep !== undefined && hasValue(fromStep, toStep.value)

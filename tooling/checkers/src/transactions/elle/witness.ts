@@ -60,14 +60,14 @@ interface DuplicateElement extends WrongStep {
   readonly value: Datum;
 }
 
-/** Neither the read nor `otherStep` of `other` is a prefix of the other. */
+/** Two reads, `step` and `otherStep`, where neither is a prefix of the other. */
 interface IncompatibleOrder extends WrongStep {
   readonly kind: "incompatible-order";
   readonly other: Transaction;
   readonly otherStep: MicroOperation;
 }
 
-/** Each edge ends at the transaction at which the next begins, and the last at the first. */
+/** Each edge ends where the next begins, and the last edge leads back to the first. */
 interface DependencyCycle extends WrongStep {
   readonly kind: "cycle";
   readonly edges: readonly CycleEdge[];
@@ -94,7 +94,7 @@ export interface WitnessGroup {
   /** Elle's names for the anomalies. */
   readonly names: readonly ElleAnomalyName[];
   readonly witnesses: readonly Witness[];
-  /** The number of all occurrences, which may exceed that of `witnesses`. */
+  /** The total number of occurrences, which may exceed `witnesses.length`. */
   readonly count: number;
 }
 
@@ -115,8 +115,8 @@ export function readCase(witness: Witness, extraFields: DatumRecord): AnomalyCas
 }
 
 /**
- * Blames a cycle on one of its transactions. That is preferably one that missed a write (rw), else one that
- * saw a write too early (wr), else the later of two writers (ww). Among equals it is the last to complete.
+ * Blames a cycle on one transaction. Prefers one that missed a write (rw), then one that saw a write too
+ * early (wr), then the later of two writers (ww). Ties go to the last to complete.
  */
 export function cycleWitness(edges: readonly CycleEdge[]): Witness | null {
   for (const relation of [RW, WR, WW]) {

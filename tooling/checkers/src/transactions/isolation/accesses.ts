@@ -28,7 +28,7 @@ export interface Write extends Access {
   readers: Read[] | null;
   /** A version that the history shows to precede this one. */
   predecessor: Version | null;
-  /** One of the writes of which this one is the `predecessor`. */
+  /** One of the writes whose `predecessor` is this write. */
   successor: Write | null;
 }
 
@@ -49,9 +49,9 @@ export class Key {
   readonly initial: InitialVersion = { kind: "initial", key: this, readers: null, successor: null };
   /** All writes, committed or not, in the order of their ids. */
   readonly writes: Write[] = [];
-  /** The first write of each value that a read may have returned, or else an aborted one. */
+  /** For each value, the first readable write, or an aborted write if none is readable. */
   readonly writeByValue: Map<Identity, Write> = new Map();
-  /** All such writes of each value that has several. Null if there is no such value. */
+  /** For each value with several readable writes, all of those writes. Null if no value repeats. */
   repeatedWrites: Map<Identity, Write[]> | null = null;
   /** For a list, the committed appends that reads returned, in their order. */
   readonly observedAppends: Write[] = [];
@@ -71,9 +71,7 @@ export interface AccessIndex {
   readonly writeCount: number;
 }
 
-/**
- * @param areAbortedWritesReadable whether a read of a repeated value may have returned an aborted write of it
- */
+/** @param areAbortedWritesReadable whether aborted writes count as possible sources of a repeated value */
 export function indexAccesses(
   transactions: readonly Transaction[],
   areAbortedWritesReadable: boolean,
@@ -122,7 +120,8 @@ function addWrite(key: Key, write: Write, areAbortedWritesReadable: boolean): vo
     key.writeByValue.set(value, write);
     return;
   }
-  // Clients often retry an aborted transaction with the same values. That need not make a read ambiguous.
+  // Ignore aborted duplicates, so that retrying a transaction with the same values does not make reads
+  // ambiguous.
   if (!areAbortedWritesReadable && write.transaction.status === "fail") return;
   if (!areAbortedWritesReadable && first.transaction.status === "fail") {
     key.writeByValue.set(value, write);
@@ -135,14 +134,14 @@ function addWrite(key: Key, write: Write, areAbortedWritesReadable: boolean): vo
 }
 
 /**
- * The steps of the request, with the results of the reply. The two differ only if a node misreports the
- * transaction. The client knows what it asked to write, so the request counts. A read observed nothing unless
- * the reply has it in the same place.
+ * Combines the requested steps with the reply's results. They conflict only if a node misreports the
+ * transaction. Writes then come from the request, since the client knows what it asked for. A read is dropped
+ * unless the reply has it at the same position.
  */
 function executedSteps({ steps, requestedSteps }: Transaction): readonly MicroOperation[] {
   if (requestedSteps === steps) return steps;
   return requestedSteps.flatMap((requested, i) => {
-    // A request leaves the value of a write open if the store is to choose it.
+    // A null value means that the store chooses what to write, so take that write from the reply.
     if (isWrite(requested) && requested.value !== null) return [requested];
     const reported = steps.length === requestedSteps.length ? steps[i] : undefined;
     const isSameStep = reported?.kind === requested.kind && reported.keyIdentity === requested.keyIdentity;

@@ -39,8 +39,8 @@ export interface Violated {
 export type Undecided = SearchUnfinished | RepeatedValues;
 
 /**
- * Every read is possible by itself and the certain dependencies have no cycle, but blind writes are
- * unordered.
+ * The search stopped before it had ordered the blind writes. No impossible read, and no cycle of known
+ * dependencies, was found.
  */
 export interface SearchUnfinished {
   readonly valid: "unknown";
@@ -80,8 +80,8 @@ export function checkGuarantee(
 }
 
 /**
- * Tries the real-time form of a guarantee that needs a search, with half of the budget. It implies the other
- * forms, many stores provide it, and it leaves far fewer orders to choose from.
+ * For a guarantee that needs a search, first tries its real-time variant with half the budget. That variant
+ * implies the others, holds for many stores, and leaves far fewer orders to search.
  */
 function holdsInRealTime(readsFrom: ReadsFrom, { level, order }: Guarantee, meter: WorkMeter): boolean {
   if (order === "realtime" || !isAtLeast(level, "snapshot-isolation")) return false;

@@ -62,7 +62,8 @@ export class DependencyGraph {
       if (predecessor.kind === "write" && predecessor.transaction !== transaction) {
         visit("ww", predecessor, access);
       }
-      // Edges to all successors could be quadratically many. The search adds the others where it needs them.
+      // Add rw edges for only one successor, to avoid a quadratic number of edges. The search adds others as
+      // needed.
       if (!hasRw || predecessor.successor !== access || predecessor.readers === null) continue;
       for (const read of predecessor.readers) {
         if (read.transaction !== transaction) visit("rw", read, access);

@@ -1,5 +1,5 @@
 /**
- * A directed acyclic graph that keeps a topological order while edges come and go.
+ * A directed acyclic graph that maintains a topological order as edges are added and removed.
  *
  * The order makes reachability local: a path from `a` to `b` visits only nodes that lie between the two. An
  * edge against the order is repaired by moving the ancestors of its source in front of its target
@@ -103,7 +103,7 @@ function shortestCycleThrough(graph: PredecessorLists, node: number): readonly n
   return [...search.pathFrom(node).nodes, node];
 }
 
-/** Stands for no node, because a typed array cannot hold null. */
+/** A sentinel, because a typed array cannot hold null. */
 const NO_NODE = -1;
 
 /** Breadth-first search against the direction of the edges. The result of a run is valid until the next. */

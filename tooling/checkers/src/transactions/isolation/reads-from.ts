@@ -28,9 +28,8 @@ export interface TransactionHistory {
 }
 
 /**
- * How to treat a read of a value that was written more than once. Ignoring it removes constraints, so a
- * violation is still a violation. Guessing its writer adds constraints, so an execution is still an
- * execution.
+ * How to treat a read of a value that was written more than once. Ignoring the read only removes constraints,
+ * so any violation found is real. Guessing its writer only adds constraints, so any execution found is valid.
  */
 export type AmbiguityPolicy = "ignore" | "guess";
 
@@ -54,9 +53,9 @@ export class ReadsFrom {
   readonly #policy: AmbiguityPolicy;
   /** The committed transactions. It grows while they are being resolved. */
   readonly #committed: Transaction[];
-  /** By the id of a key, the latest read of it that has a source. */
+  /** For each key id, the latest read that has a source. */
   readonly #lastReads: (Read | null)[];
-  /** By the id of an append, the number of the latest read of a list that contained it. */
+  /** For each append id, the sequence number of the latest read that contained the append. */
   readonly #lastSeenIn: Int32Array;
   #listReadCount = 0;
 
@@ -85,7 +84,7 @@ export class ReadsFrom {
     for (const transaction of this.#committed) {
       for (const access of this.accessesOf(transaction)) {
         if (access.kind !== "read") continue;
-        // An indeterminate transaction usually still has the placeholders of its request.
+        // Skip nil reads in an indeterminate transaction, which are usually just the request's placeholders.
         if (transaction.status === "info" && access.step.value === null) continue;
         const violation = isList ? this.#resolveListRead(access) : this.#resolveRegisterRead(access);
         if (violation !== null) return violation;
@@ -126,8 +125,8 @@ export class ReadsFrom {
   }
 
   /**
-   * Whether another transaction may have replaced the reader's own write by the value that it read, which is a
-   * dirty read. Real time does not show that a write is older, because replication may deliver it late.
+   * Whether the read could be a dirty read of another transaction's write, which overwrote the reader's own.
+   * Writes that are older in real time also qualify, because replication may deliver them late.
    */
   #mayBeOverwritten({ key, step, transaction: reader, ownWrite }: Read): boolean {
     const identity = identityOf(step.value);
@@ -162,7 +161,7 @@ export class ReadsFrom {
 
     const appends: Write[] = [];
     for (const element of elements) {
-      // Nearly every read repeats earlier ones, and comparing with those is faster than a lookup.
+      // Try the already observed order first. It nearly always matches, and is faster than a map lookup.
       const expected = key.observedAppends[appends.length];
       const append = expected?.step.value === element ? expected : key.writeByValue.get(identityOf(element));
       if (append === undefined) return { kind: "garbage-read", read, value: element };
@@ -200,7 +199,7 @@ export class ReadsFrom {
       if (appends.at(-ownCount) !== own) return { kind: "internal", read, earlier: own };
     }
 
-    // Without what never committed, every read is a prefix of the key's one order of appends.
+    // Ignoring uncommitted appends, every read must be a prefix of the key's append order.
     let length = 0;
     for (const append of appends) {
       const violation = this.#observe(read, append);
@@ -219,7 +218,10 @@ export class ReadsFrom {
     return this.#setSource(read, lastForeign ?? key.initial);
   }
 
-  /** Draws the consequence of a committed transaction having seen `write`: its transaction committed too. */
+  /**
+   * Handles a committed transaction having seen `write`. Unless dirty reads are allowed, the writer must have
+   * committed too.
+   */
   #observe(read: Read, write: Write): ReadViolation | null {
     const writer = write.transaction;
     if (this.isCommitted(writer)) return null;
@@ -298,7 +300,10 @@ export class ReadsFrom {
   }
 }
 
-/** `push` reserves room for 16 more elements, and most of a history's versions have one or two readers. */
+/**
+ * Copies short lists to save memory: `push` reserves room for 16 more elements, but most versions have one or
+ * two readers.
+ */
 function addReader(version: Version, read: Read): void {
   const { readers } = version;
   if (readers === null) version.readers = [read];

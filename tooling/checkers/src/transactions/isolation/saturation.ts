@@ -17,7 +17,10 @@ import { precedes } from "./guarantee.ts";
 import { AncestorSearch, type Path } from "./ordered-graph.ts";
 import type { WorkMeter } from "./work-meter.ts";
 
-/** Given a reader and writers that commit before it, in their order, finds the last that is visible to it. */
+/**
+ * Returns the last of `writes` that is visible to `reader`. The writes are in commit order, and all commit
+ * before the reader.
+ */
 type VisibilityTest = (reader: Transaction, writes: readonly Write[]) => VisibleWrite | null;
 
 interface VisibleWrite {
@@ -105,7 +108,7 @@ function directVisibility({ dependencies }: CandidateOrder): VisibilityTest {
 
 function transitiveVisibility(candidate: CandidateOrder, meter: WorkMeter): VisibilityTest {
   const { dependencies, graph } = candidate;
-  // The commit order contains visibility, so its positions bound a search in this graph too.
+  // Visibility is a subset of the commit order, so commit positions can prune this search too.
   const search = new AncestorSearch(dependencies.build(dependencies.observedWrites), graph.positions, meter);
   return (reader, writes) => {
     const oldest = writes[0]?.transaction ?? reader;

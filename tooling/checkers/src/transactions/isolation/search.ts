@@ -20,7 +20,7 @@ interface Guess {
   readonly number: number;
   readonly earlier: Write;
   readonly later: Write;
-  /** The constraints that must go if the guess is reversed, its own included. */
+  /** The constraints to retract if the guess is reversed, including its own. */
   readonly consequences: VersionConstraint[];
 }
 

@@ -83,7 +83,7 @@ export interface NoVersionOrder {
   readonly transactions: readonly Transaction[];
 }
 
-/** Each dependency ends at the transaction at which the next begins, and the last at the first. */
+/** Each dependency ends where the next begins, and the last leads back to the first. */
 export type Cycle = readonly Dependency[];
 
 export type Dependency = ClientDependency | DataDependency;

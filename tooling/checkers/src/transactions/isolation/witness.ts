@@ -1,5 +1,5 @@
 /**
- * Translates a refutation, which speaks of graph nodes, into a witness, which speaks of reads and writes.
+ * Translates a refutation, expressed in graph nodes, into a witness, expressed in reads and writes.
  *
  * A node of the graph (dependency-graph.ts) is a transaction, or a point in time that links transactions in
  * real-time order. Under snapshot isolation a transaction is two nodes, its start and its commit. Edges do
@@ -53,7 +53,8 @@ export function witnessOfRefutation(
   builder.addPremises(parts.filter((part) => part.kind === "cycle"));
 
   const cases = root.kind === "cycle" ? [root] : root.cases.filter((part) => part.kind === "cycle");
-  // The case with an rw edge reads best as the anomaly: a read missed a write. The other case is its reason.
+  // Present the case with an rw edge as the anomaly, since "a read missed a write" is clearest. The other
+  // case becomes its justification.
   const main = cases.find(({ read }) => read !== null) ?? cases[0];
   const opposite = cases.find((part) => part !== main) ?? null;
   // A search that backtracked has nested cases. `otherwise` holds only one cycle, so it cannot express those.
@@ -65,7 +66,7 @@ export function witnessOfRefutation(
   return { kind: "cycle", cycle, transactions: builder.transactions() };
 }
 
-/** All refutations that `root` builds on, each after those that it builds on. */
+/** Returns `root` and the refutations that it depends on, in dependency order. */
 function sortPremisesFirst(root: Refutation): Refutation[] {
   const sorted = new Set<Refutation>();
   const stack = [root];
@@ -132,18 +133,19 @@ class WitnessBuilder {
     return [...this.#transactions].sort((a, b) => a.id - b.id);
   }
 
-  /** The keys of which the order of versions was in question. */
+  /** Returns the keys whose version order the proof involves. */
   keys(): readonly Datum[] {
     return [...this.#keys].sort((a, b) => a.id - b.id).map(({ value }) => value);
   }
 
-  /** @param premises each after those that it builds on, because its cycle includes theirs */
+  /** @param premises in dependency order, because each premise's cycle includes those of earlier premises */
   addPremises(premises: readonly CycleRefutation[]): void {
     for (const premise of premises) this.#cycles.set(premise, this.explainRefutation(premise, null));
   }
 
   /**
-   * @param reason why the order of versions that closes this cycle holds, if it is more than a supposition
+   * @param reason the proof of the version order that closes this cycle, or null if that order is only
+   * assumed
    */
   explainRefutation(refutation: CycleRefutation, reason: Refutation | null): Cycle {
     const { earlier, later, read, path, isVisibility } = refutation;
@@ -170,7 +172,7 @@ class WitnessBuilder {
     let reached = 0;
     for (const [index, from] of stops.entries()) {
       const next = stops[index + 1];
-      // The edge from a transaction's start to its own commit is no dependency.
+      // Skip the edge from a transaction's start to its own commit, which is not a dependency.
       if (index < reached || next === undefined || from.transaction === next.transaction) continue;
       this.#transactions.add(from.transaction);
 
@@ -218,7 +220,7 @@ class WitnessBuilder {
     source(target, (type, fromAccess, toAccess) => {
       if (isEdge(type, fromAccess.transaction)) known.push([type, fromAccess, toAccess]);
     });
-    // An rw edge is the weakest explanation: cycles with one are allowed at more isolation levels.
+    // Prefer any other edge to rw, because more isolation levels allow cycles with rw edges.
     const best = known.find(([type]) => type !== "rw") ?? known[0];
     if (best !== undefined) return this.#explainKnown(...best);
 
@@ -237,8 +239,8 @@ class WitnessBuilder {
   }
 
   /**
-   * A known ww or rw dependency rests on `to` coming after another write, so it cites the read that shows
-   * that: a read of the whole list, or the read of a register by the transaction that then overwrote it.
+   * Explains a known dependency. For ww and rw, also cites the read that shows `to` following another write:
+   * a read of the whole list, or a register read by the transaction that then overwrote it.
    */
   #explainKnown(type: DataDependency["type"], from: Read | Write, to: Read | Write): DataDependency {
     const dependency = this.#createDataDependency(type, from, to);

@@ -7,7 +7,7 @@ import type { SearchBudget } from "../../search-budget.ts";
 /** The meter calls the budget's callbacks once per this many steps, which take a few milliseconds. */
 const ABORT_CHECK_INTERVAL_STEPS = 100_000;
 
-/** Unwinds a check that must stop. It never leaves this folder. */
+/** Thrown to stop a check. Always caught within this folder. */
 export class SearchStopped extends Error {
   readonly reason: "budget-exhausted" | "aborted";
 
@@ -17,7 +17,7 @@ export class SearchStopped extends Error {
   }
 }
 
-/** A step is one look at a node or an edge of the graph. */
+/** One step is a visit to a node or an edge. */
 export class WorkMeter {
   steps = 0;
   /** The number of steps beyond which `spend` throws. */

@@ -9,25 +9,25 @@ import { type Column, VirtualTable } from "./virtual-table.tsx";
 
 /** Connects a table to the timeline, in both directions. */
 export interface TimelineLink {
-  /** The part of the run that the reader has zoomed into. The table moves there. */
+  /** The time span that the user has zoomed into. The table scrolls to it. */
   readonly window: Span | null;
   readonly onShowTime: (at: Nanoseconds) => void;
 }
 
-/** Maelstrom records no times for log lines. */
+/** `at` is optional because Maelstrom does not timestamp log lines. */
 interface Event {
   readonly at?: Nanoseconds;
 }
 
 interface Props<Row> extends TimelineLink {
-  /** The plural of a row, such as "messages". */
+  /** The plural noun for the rows, such as "messages". */
   readonly noun: string;
   /** In order of time. */
   readonly rows: readonly Row[];
   readonly columns: readonly Column<Row>[];
   /** The text that the filter searches. */
   readonly toText: (row: Row) => string;
-  /** Translates what the reader has typed into the language of the filter. */
+  /** Translates the user's input into filter syntax. */
   readonly expandQuery?: (query: string) => string;
   readonly exampleQuery: string;
   /** The table selects this row whenever it changes. */
@@ -39,7 +39,7 @@ export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element 
   const { noun, columns, window, followedRow, onShowTime } = props;
   const [query, setQuery] = useState("");
   const { rows, isComplete } = useMatches(props.rows, props.expandQuery?.(query) ?? query, props.toText);
-  // The state is a row and not an index, so that clearing the filter shows a match among its neighbours.
+  // Store the row rather than its index, so that it stays selected when the filter is cleared.
   const [chosenRow, setChosenRow] = useState<Row | undefined>(undefined);
   const selectedIndex = chosenRow === undefined ? 0 : Math.max(rows.indexOf(chosenRow), 0);
   const selectedRow = rows[selectedIndex];

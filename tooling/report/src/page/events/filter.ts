@@ -1,4 +1,4 @@
-/** The language of the filters above the tables of messages and log lines. */
+/** The query syntax for filtering the message and log tables. */
 
 /** A word or a "quoted phrase", which a leading minus negates. A minus before a digit is a sign. */
 const TERM = /(-(?=[^\d\s]))?(?:"([^"]*\s[^"]*)"|(\S+))/g;
@@ -20,7 +20,7 @@ export function compileFilter(query: string): ((text: string) => boolean) | null
 
 function compileTerm(term: string): RegExp {
   const literal = term.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-  // A letter counts too, or `1` would find every message of n1.
+  // Also reject a preceding letter, so that `1` does not match `n1`.
   const start = /^\d/.test(term) ? "(?<![a-z\\d])" : "";
   const end = /\d$/.test(term) ? "(?!\\d)" : "";
   return new RegExp(start + literal + end, "i");

@@ -26,7 +26,7 @@ const TIMED_COLUMNS: readonly Column<LogLine>[] = [
 
 interface Props extends TimelineLink {
   readonly run: Run;
-  /** The logs of a run of Maelstrom's, whose trace has none. */
+  /** The logs of a Maelstrom run, which are not in its trace. */
   readonly untimedLogs: readonly NodeLog[];
 }
 

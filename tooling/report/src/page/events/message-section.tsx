@@ -8,12 +8,12 @@ import { MessageDetails } from "../details.tsx";
 import { EventBrowser, type TimelineLink } from "./event-browser.tsx";
 import type { Column } from "./virtual-table.tsx";
 
-/** More than any screen shows. The details have the whole body. */
+/** Longer than any screen can show. The details panel shows the whole body. */
 const MAX_CELL_LENGTH = 300;
 
 interface Props extends TimelineLink {
   readonly run: Run;
-  /** The id of the message of the story's selected step. */
+  /** The message id of the selected story step. */
   readonly followedId: number | null;
 }
 
@@ -53,7 +53,7 @@ export function MessageSection({ run, followedId, ...link }: Props): JSX.Element
   );
 }
 
-/** A story cites "message 141", and a reader types that. */
+/** Rewrites "message 141", as stories cite it, to `id:141`. */
 function expandCitations(query: string): string {
   return query.replace(/(?<!\S)"?message (\d+)"?/gi, "id:$1");
 }

@@ -9,7 +9,7 @@ import { clamp } from "../geometry.ts";
 
 const VISIBLE_ROWS = 14;
 const ROW_HEIGHT_PX = 24;
-/** Browsers limit an element's height. In a table that would be higher, a row takes fewer pixels to scroll. */
+/** Browsers limit element height. A table that would exceed this scrolls fewer pixels per row. */
 const MAX_SCROLL_PX = 8_000_000;
 
 export interface Column<Row> {

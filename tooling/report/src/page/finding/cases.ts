@@ -44,7 +44,7 @@ export function selectCase(cases: readonly Case[], { value, finding, other }: Se
   return caseOfValue ?? casesOfFinding[other ?? 0] ?? casesOfFinding[0] ?? cases[0];
 }
 
-/** When the nemesis kills several nodes at once, the finding has one step that names only the first. */
+/** Rewrites a kill step to name all nodes killed at that time. The finding names only the first. */
 function nameAllKilledNodes(step: StoryStep, steps: readonly StoryStep[], data: PageData): StoryStep {
   // A step without an operation is a node that exited by itself.
   if (step.role !== "killed" || step.operation === undefined) return step;
@@ -62,7 +62,7 @@ function listNodes(nodes: readonly string[]): string {
   return nodes.length > MAX_LISTED_NODES ? `${nodes.length} nodes` : joinWithAnd(nodes);
 }
 
-/** Returns the value of the first write among the steps that can be followed. */
+/** Returns a query for the first written value in `steps` that the page can follow. */
 function findSubject(run: Run, steps: readonly StoryStep[]): string | null {
   for (const { role, operation } of steps) {
     const op = operation === undefined ? undefined : run.operationEvents.get(operation)?.op;
@@ -73,7 +73,7 @@ function findSubject(run: Run, steps: readonly StoryStep[]): string | null {
   return null;
 }
 
-/** Only a number, or a pair of key and value, can be followed. */
+/** Converts a number or a key-value pair to a query. Returns null for other values. */
 function toQuery(value: Datum): string | null {
   if (typeof value === "number") return String(value);
   if (!isVector(value) || value.length !== 2) return null;
@@ -81,7 +81,7 @@ function toQuery(value: Datum): string | null {
   return value.map((part) => (typeof part === "string" ? part : printEdn(part))).join(":");
 }
 
-/** Counts the nodes, and the messages with the case's value, that its diagram does not show. */
+/** Describes how many nodes, and how many messages carrying the case's value, the diagram omits. */
 export function describeOmissions(
   ways: ValueRoutes,
   nodes: readonly string[],

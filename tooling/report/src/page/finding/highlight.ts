@@ -1,4 +1,6 @@
-/** Splits a source file into tokens with syntax colours. Only programs in virtual time store theirs. */
+/**
+ * Tokenizes a source file for syntax highlighting. Source is only stored for programs run in virtual time.
+ */
 import type { SourceFile } from "@gossip-glomers/history";
 import { parser as goParser } from "@lezer/go";
 import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";

@@ -1,7 +1,10 @@
-/** A line of code that wraps beneath its own indentation. At the margin, the rest would seem to end a block of Python. */
+/**
+ * A line of code that keeps its indentation when it wraps. Wrapping to the margin would look like the end of
+ * a Python block.
+ */
 import type { ComponentChildren, JSX } from "preact";
 
-/** As `tab-size` in code.css. */
+/** Must match `tab-size` in code.css. */
 const TAB_COLUMNS = 2;
 
 export function measureIndent(line: string): number {

@@ -71,7 +71,7 @@ const TEXT_GAP = 32;
 const TEXT_X_WITHOUT_LIFELINES = 88;
 /** Longer sentences wrap before the lifelines are moved closer together. */
 const MIN_TEXT_WIDTH = 240;
-/** The side panel is beside the diagram if one of these widths remains, and below it otherwise. The first is preferred. */
+/** Side panel widths, in order of preference. If none fits beside the diagram, the panel goes below it. */
 const PANEL_WIDTHS = { plain: [234], withCode: [590, 400] };
 
 export function layOutDiagram(
@@ -126,7 +126,7 @@ function layOutWide(
   return { ...columns, text: { x: textX, width: textWidth }, width: textX + textWidth };
 }
 
-/** The details panel has the file's whole path. */
+/** Appends the step's file name and line to its sentence. The details panel shows the full path. */
 function labelStep({ sentence, source }: StoryStep): string {
   if (source === undefined) return sentence;
   const file = source.file.slice(source.file.lastIndexOf("/") + 1);
@@ -201,8 +201,8 @@ export function findDropX({ columns, wallXs }: Columns, fromX: number, toX: numb
 }
 
 /**
- * Returns where a message arrives. That is the row that describes its arrival, if there is one. Otherwise it
- * is its own row, or below the last step that involved the receiver while the message was in flight.
+ * Returns the y at which a message's arrow ends: the row that describes its arrival, if any. Otherwise, just
+ * below the last step that involved the receiver while the message was in flight, or else the sending row.
  */
 export function findArrivalY(rows: readonly Row[], sendRow: Row): number {
   const { message, to, arrives } = sendRow.step;

@@ -21,7 +21,10 @@ import {
 const HEADING_BASELINE = 16;
 /** Rows extend beyond the diagram on both sides, as `.story li` does in the style sheet. */
 const ROW_OVERHANG = 10;
-/** A pause is a line in the background colour across all lifelines. On a wide screen it spares the times. */
+/**
+ * A pause is a background-coloured line across all lifelines. On wide screens, it starts after the time
+ * labels.
+ */
 const PAUSE_LINE = { wideStartX: 70, overhang: 30, labelBaseline: 4 };
 const CROSSBAR_WIDTH = 16;
 const SILENCE_MARK = { above: 12, height: 25 };
@@ -142,7 +145,7 @@ function StepMark({ row, layout }: MarkProps): JSX.Element | null {
   switch (step.role) {
     case "cut":
     case "healed":
-      // The wall shows these.
+      // No mark is needed, because the partition wall shows these steps.
       return null;
     case "killed":
       return <Crossbar x={x} y={y} colour="var(--bad)" />;

@@ -15,7 +15,7 @@ interface Props {
   readonly availableWidth: number;
   /** The index of the step whose details are shown. */
   readonly activeIndex: number;
-  /** The step that Tab reaches. The pointer can make another one active for a moment. */
+  /** The step that Tab focuses. Hovering can temporarily make a different step active. */
   readonly selectedIndex: number;
   /** The steps after this many are dimmed. */
   readonly revealedCount: number;
@@ -36,7 +36,7 @@ export function SequenceDiagram(props: Props): JSX.Element {
   const firstHiddenRow = rows[revealedCount];
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
-    // Arrow keys move the selection. If the focus is in the list, it follows.
+    // If focus is in the list, move it to the newly selected step.
     if (list.current?.contains(document.activeElement) !== true) return;
     list.current.children[selectedIndex]?.querySelector("button")?.focus();
   }, [selectedIndex]);

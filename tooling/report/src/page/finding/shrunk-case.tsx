@@ -6,7 +6,7 @@ import type { Headline, ShrunkPage } from "../../page-data.ts";
 import { CaseView } from "./case-view.tsx";
 import { listCases } from "./cases.ts";
 
-/** The timeline and the lists below belong to the original run, so nothing here links to them. */
+/** Disables links, because the timeline and the lists below show the original run. */
 const ignore = (): void => {};
 
 export function ShrunkCase({

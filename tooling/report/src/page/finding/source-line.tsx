@@ -1,4 +1,4 @@
-/** One line of the author's source, with syntax colours if the page has a highlighter. */
+/** One line of the user's source, with syntax colours if the page has a highlighter. */
 import type { RunCode, SourceFile, SourceLocation } from "@gossip-glomers/history";
 import { type Context, createContext, type JSX } from "preact";
 import { useContext } from "preact/hooks";
@@ -17,7 +17,7 @@ const tokensBySource = new WeakMap<SourceFile, TokenLines>();
 interface Props {
   readonly code: RunCode;
   readonly location: SourceLocation;
-  /** The columns that replace the line's own indentation. */
+  /** The indentation to display instead of the line's own, in columns. */
   readonly indent: number;
 }
 

@@ -9,8 +9,9 @@ const DELTA_BY_KEY: ReadonlyMap<string, number> = new Map([
 ]);
 
 /**
- * Reports the arrow keys that are pressed on a button within an element, or while nothing has the focus, as -1 or 1.
- * In the latter case, up and down scroll the page as usual once the story has ended, or is out of sight.
+ * Calls `onMove` with -1 or 1 when an arrow key is pressed on a button inside `ref`, or while nothing has
+ * focus. Without focus, up and down scroll the page as usual if there are no more steps or the diagram is off
+ * screen.
  */
 export function useArrowKeys(
   ref: RefObject<HTMLElement | null>,
@@ -25,7 +26,8 @@ export function useArrowKeys(
       const isWithin = target instanceof HTMLButtonElement && ref.current?.contains(target) === true;
       const isVertical = key === "ArrowUp" || key === "ArrowDown";
       const scrolls = isVertical && !(hasStep(delta) && isInSight(ref.current?.querySelector(".story")));
-      // A page with a shrunk run has two stories, and a key moves only one.
+      // Ignore an already handled key, so that it moves only one of the two diagrams on a page with a shrunk
+      // run.
       const isUnclaimed = target === document.body && !scrolls && !event.defaultPrevented;
       if (!isWithin && !isUnclaimed) return;
       event.preventDefault();

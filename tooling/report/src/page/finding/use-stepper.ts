@@ -2,13 +2,13 @@ import type { StoryStep } from "@gossip-glomers/diagnostics";
 import { useLayoutEffect, useState } from "preact/hooks";
 
 export interface Stepper {
-  /** How many steps are revealed, or null if the reader is not stepping. */
+  /** How many steps are revealed, or null if the user is not stepping. */
   readonly revealedCount: number | null;
-  /** Starts stepping, or reveals that many more steps. After the last step, it stops stepping. */
+  /** Starts stepping, or reveals `delta` more steps. Stepping ends after the last step. */
   readonly advance: (delta: number) => void;
 }
 
-/** The state remembers its steps, so that another case is shown in full. */
+/** Stores the steps with the count, so that switching to another case shows that case in full. */
 interface Progress {
   readonly steps: readonly StoryStep[];
   readonly revealedCount: number;

@@ -16,7 +16,9 @@ const LANES_WIDTH_PX = 220;
 const MIN_LANE_WIDTH_PX = 5;
 const MAX_LANE_WIDTH_PX = 26;
 
-/** At first, the rows this close to the blocked operation are shown, and the witness with its faults. */
+/**
+ * How many rows around the blocked operation are shown initially, in addition to the witness and its faults.
+ */
 const ROWS_BEFORE_BLOCKED = 8;
 const ROWS_AFTER_BLOCKED = 3;
 const MAX_DISTANT_FAULTS = 4;
@@ -68,7 +70,7 @@ export function listLines(rows: readonly Row[], shown: ReadonlySet<Row>): readon
   let hidden: Row[] = [];
   function closeGap(): void {
     const [first] = hidden;
-    // A gap takes as much room as one row.
+    // Show a single hidden row, because a gap marker would take as much room.
     if (first !== undefined)
       lines.push(hidden.length === 1 ? first : { kind: "gap", position: first.position, rows: hidden });
     hidden = [];
@@ -109,7 +111,7 @@ export function isOperation(line: Line): line is OperationRow {
   return line.kind !== "gap" && line.kind !== "fault";
 }
 
-/** Returns the height of each invocation and completion. Those between two lines share that space evenly. */
+/** Returns the y of each invocation and completion. Events between the same two lines are evenly spaced. */
 function placeEvents(
   lines: readonly Line[],
   operations: readonly OperationRow[],

@@ -25,7 +25,7 @@ import {
   selectInitialRows,
 } from "./layout.ts";
 
-/** A cell shows this much. Selecting its row shows the rest. */
+/** Longer text is abbreviated. Selecting the row shows it in full. */
 const MAX_CELL_CHARS = 34;
 const MAX_CALL_CHARS = 44;
 const MAX_COMPARED_CHARS = 60;
@@ -39,7 +39,7 @@ export function LinearizationView({ linearization }: { readonly linearization: L
   const [selected, setSelected] = useState<OperationRow | null>(null);
   const lines = useMemo(() => listLines(rows, shown), [rows, shown]);
   const lanes = useMemo(() => layOutLanes(lines), [lines]);
-  // Only a run has nodes and meaningful times. A history file may just number its lines.
+  // Show nodes and times only for a run. In a history file, the times may just be line numbers.
   const hasNodes = rows.some((row) => isOperation(row) && row.node !== null);
   const blocked = rows.filter(isOperation).find(({ kind }) => kind === "blocked");
   const witnessCount = rows.filter((row) => isOperation(row) && row.isWitness).length;

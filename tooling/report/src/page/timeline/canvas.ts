@@ -82,7 +82,7 @@ export function createHatching(context: Context, theme: Theme): CanvasPattern | 
   if (tileContext === null) return theme.cut;
   tileContext.fillStyle = theme.cut;
   tileContext.fillRect(0, 0, size, size);
-  // The diagonals of the neighbouring tiles touch this tile's corners.
+  // Also draw the neighbouring tiles' diagonals, which touch this tile's corners.
   const diagonals = [-size, 0, size].map((x) => createSegment(x, size, x + size, 0));
   strokeSegments(tileContext, theme.hatch, 1, ...diagonals);
   return context.createPattern(tile, "repeat") ?? theme.cut;

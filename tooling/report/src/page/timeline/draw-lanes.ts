@@ -31,7 +31,7 @@ const LANE_STYLE = {
 };
 const NAME_BASELINE = 5;
 
-/** From this many visible messages on, they get no arrowheads or crosses. */
+/** With this many visible messages or more, arrowheads and crosses are omitted. */
 const MESSAGE_DETAIL_LIMIT = 110;
 /** The opacities of the visible messages add up to about this, so dense traffic is paler. */
 const TOTAL_OPACITY = 170;
@@ -42,7 +42,7 @@ const FOLLOWED_MESSAGE_WIDTH = 1.6;
 const ARROW_HEAD = { length: 8, halfWidth: 3 };
 const CROSS_RADIUS = 4;
 
-/** From this many visible operations on, they are shown only in the latency plot. */
+/** With this many visible operations or more, they appear only in the latency plot. */
 const OPERATION_DETAIL_LIMIT = 60;
 const OPERATION_BAR = { thickness: 2.5, minLength: 2 };
 const OPERATION_LABEL = { minPlotRight: 500, gap: 8, offset: 5, offsetBelowLane: 16 };
@@ -102,7 +102,7 @@ function drawMessages(context: Context, { tracks, span, followed, theme, layout 
       if (index % stride === 0) drawMessage(message, colour, 1);
     }
   };
-  // Readers look for losses, so they form their own group, which other traffic does not make paler.
+  // Draw lost messages as a separate group, so that they stay visible in heavy traffic.
   const delivered = visible.filter(({ isLost }) => !isLost);
   const lost = visible.filter(({ isLost }) => isLost);
   drawGroup(delivered, theme.ink, OPACITY.minDelivered);
@@ -156,7 +156,7 @@ function drawOperations(context: Context, { tracks, span, theme, layout, labelOp
     if (!hasLabels || labelX < (nextFreeXByLane.get(lane) ?? 0)) continue;
     const label = labelOperation(index);
     const labelEndX = labelX + context.measureText(label).width;
-    // Messages run between the lanes, so none crosses a label below the last one.
+    // Put the last lane's labels below it, where no message can cross them.
     const isLastOfSeveral = lane > 0 && lane === tracks.lanes.length - 1;
     const labelY = isLastOfSeveral
       ? laneToY(layout, lane) + OPERATION_LABEL.offsetBelowLane

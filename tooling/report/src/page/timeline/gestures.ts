@@ -1,10 +1,10 @@
-/** Maps the reader's drags and keys to the span that the timeline shows next. */
+/** Maps drags and key presses to the span that the timeline shows next. */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { type Layout, OVERVIEW, xToTime } from "./layout.ts";
 import { clampSpan, panSpan, type Span, zoomSpan } from "./span.ts";
 
 export interface Drag {
-  /** "select" zooms to the dragged range of the plot, and "overview" to that of the overview. */
+  /** "select" zooms to a range dragged in the plot, and "overview" to a range dragged in the overview. */
   readonly kind: "select" | "pan" | "overview";
   readonly startX: number;
   readonly currentX: number;
@@ -18,7 +18,7 @@ export interface Viewport {
   readonly bounds: Span;
 }
 
-/** The overview's loss ticks are below it, and count as a part of it. */
+/** Extends the overview's hit area to the loss ticks below it. */
 const OVERVIEW_HIT_BOTTOM = OVERVIEW.bottom + 8;
 /** A drag up to this distance is a click. */
 const CLICK_TOLERANCE_PX = 4;

@@ -23,7 +23,7 @@ const LANE_HEIGHT = { compact: 18.6, tall: 46 };
 /** An operation's bar is this far above its node's line. */
 const OPERATION_BAR_OFFSET = 9;
 
-/** The hatching of a lane that is cut off ends this fraction of a lane's height from its line. */
+/** How far a partitioned lane's hatching extends from its line, as a fraction of the lane height. */
 const CUT_REACH = 0.28;
 
 const NARROW_BELOW = 500;
@@ -40,7 +40,7 @@ export interface Layout extends AxisRange {
   readonly width: number;
   readonly height: number;
   readonly laneHeight: number;
-  /** With many nodes, the lanes are too low to show operations. */
+  /** Whether there are so many nodes that the lanes are too thin to show operations. */
   readonly isCompact: boolean;
   readonly isNarrow: boolean;
 }

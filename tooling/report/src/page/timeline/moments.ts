@@ -1,6 +1,6 @@
 /**
- * Finds the times at which a run does something new. As in a story, repeats do not count: a final phase may ask for
- * a missing record for ten seconds, and a timer may send the same gossip throughout a recovery.
+ * Finds the times at which a run does something new. Repeats are ignored: the final phase may request a
+ * missing record for ten seconds, and a timer may resend the same gossip throughout the recovery period.
  */
 import { fingerprintFields } from "@gossip-glomers/diagnostics";
 import {
@@ -24,13 +24,13 @@ export function listMoments(run: Run): readonly Nanoseconds[] {
   }
   const hasMessages = seen.size > 0;
   for (const { process, type, time } of run.history) {
-    // The messages of an operation do not show that it has timed out.
+    // Add timeouts from the history, because no message marks them.
     if (process === "nemesis" || type === "info" || !hasMessages) times.add(time);
   }
   return [...times].sort((a, b) => a - b);
 }
 
-/** Clients come and go, so all of them count as one. */
+/** Returns a key that is equal for repeated messages. All clients count as one, because they get replaced. */
 function identifyContent(run: Run, message: SendEvent): string {
   const ends = [senderOf(message), message.dest].map((name) => (isClient(name) ? "client" : name));
   return `${ends} ${typeOf(message)} ${run.deliveries.has(message.id)} ${fingerprintFields(message)}`;

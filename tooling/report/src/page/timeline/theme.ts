@@ -22,7 +22,7 @@ function readTheme(): Theme {
   };
 }
 
-/** Returns the colours, and renders again when the reader switches between light and dark mode. */
+/** Returns the colours, and rerenders when the user switches between light and dark mode. */
 export function useTheme(): Theme {
   const [theme, setTheme] = useState(readTheme);
   useEffect(() => {

@@ -1,6 +1,6 @@
 /**
- * Maps times to positions on the timeline. Idle time and repeats are folded, as in a story: otherwise ten seconds
- * of recovery would leave a fifth of the width to all the traffic.
+ * Maps times to positions on the timeline. Idle or repetitive periods are collapsed into narrow "folds".
+ * Otherwise a ten-second recovery period could squeeze all the traffic into a fifth of the width.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { sum } from "d3-array";
@@ -15,7 +15,7 @@ export interface TimeScale extends Span {
 /** Idle time is folded if it would take more than this fraction of the width. */
 const MIN_IDLE_FRACTION = 0.12;
 
-/** Each fold takes this fraction of the width. There is room for all, as a span has at most eight. */
+/** Each fold takes this fraction of the width. They always fit, because a span has at most eight folds. */
 const FOLD_FRACTION = 0.07;
 
 /** @param moments - the times at which anything new happens, in ascending order */
@@ -26,7 +26,7 @@ export function foldIdleTime({ from, to }: Span, moments: readonly Nanoseconds[]
     if (from <= start && end <= to && end - start > (to - from) * MIN_IDLE_FRACTION)
       folds.push({ from: start, to: end });
   }
-  // If nothing takes any time, folds would leave nothing to draw to scale.
+  // Do not fold if the folds would cover the entire span.
   return sum(folds, measure) < to - from ? { from, to, folds } : { from, to };
 }
 
@@ -36,7 +36,7 @@ export function listUnfoldedSpans({ from, to, folds = [] }: TimeScale): readonly
   return starts.map((start, index) => ({ from: start, to: folds[index]?.from ?? to }));
 }
 
-/** Whether something begins and ends inside a fold. It is a repeat then, and the lanes leave it out. */
+/** Whether an interval lies entirely inside a fold. Such items are repeats, which the lanes omit. */
 export function isFolded({ folds = [] }: TimeScale, { from, to }: Span): boolean {
   return folds.some((fold) => fold.from < from && to < fold.to);
 }

@@ -57,7 +57,7 @@ export function buildTracks(run: Run, nodes: readonly string[], partitions: read
   const lanes = [...new Set([...nodes, ...sends.flatMap(({ src, dest }) => [src, dest])])];
   const laneByName = new Map(lanes.map((name, lane) => [name, lane]));
   const end = run.events.at(-1)?.at ?? 0;
-  // A message that was neither delivered nor dropped is drawn as if it were as slow as the slowest.
+  // Draw a message that was neither delivered nor dropped with the longest observed delay.
   const maxDelay = max(sends, ({ id, at }) => (run.deliveries.get(id) ?? at) - at) ?? 0;
   const messages = sends.map((message): MessageTrack => {
     const { id, at, dest } = message;
@@ -128,7 +128,7 @@ function buildOperationTracks(run: Run, laneByName: ReadonlyMap<string, number>)
   const tracks: OperationTrack[] = [];
   for (const operation of run.history) {
     const { index, process, type, time, f } = operation;
-    // Crashing a kafka client sends no request to any node.
+    // Skip kafka client crashes, which send no request.
     if (process === "nemesis" || f === "crash") continue;
     if (type === "invoke") {
       invokedAt.set(process, time);

@@ -43,7 +43,7 @@ export interface ListHistory extends ListAccesses {
   readonly versions: ReadonlyMap<Identity, Version>;
 }
 
-/** Elle's stand-in for the last element of the empty list. */
+/** Elle's placeholder for the last element of the empty list. */
 const INITIAL: Datum = keyword("elle.list-append/init");
 
 export function lastElement(list: Datum): Datum {
@@ -91,7 +91,7 @@ function wasRequested({ requestedSteps }: Transaction, { keyIdentity, value }: M
 }
 
 function addRead({ reads }: ListAccesses, transaction: Transaction, step: MicroOperation): void {
-  // An indeterminate transaction usually still has the placeholders of its request.
+  // Skip nil reads in an indeterminate transaction, which are usually just the request's placeholders.
   if (step.value === null && transaction.status !== "ok") return;
   const elements = step.value ?? [];
   if (!isVector(elements)) {

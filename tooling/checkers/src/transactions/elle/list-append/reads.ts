@@ -1,7 +1,4 @@
-/**
- * The anomalies of list-append that the reads and appends of one key show without a cycle (MAELSTROM.md
- * 15.3).
- */
+/** Finds the list-append anomalies that involve a single key and no cycle (MAELSTROM.md 15.3). */
 import type { Datum } from "@gossip-glomers/history";
 import { identityOf, isSameDatum } from "../../../datum/identity.ts";
 import { operationRecord } from "../../../datum/operation-record.ts";
@@ -34,7 +31,10 @@ function findAbortedReads({ appends }: ListHistory, read: ListRead): readonly An
   });
 }
 
-/** G1b: the read ends with an element after which another transaction went on to append more. */
+/**
+ * G1b: the read ends with an element that was not its writer's last append to the key. The reader's own
+ * appends are exempt.
+ */
 function findIntermediateRead({ appends }: ListHistory, read: ListRead): readonly AnomalyCase[] {
   const last = read.elements.at(-1) ?? null;
   const append = appends.get(identityOf(last));
@@ -113,7 +113,7 @@ export function findDirtyUpdates(list: ListHistory): readonly AnomalyCase[] {
   return cases;
 }
 
-/** @param values the elements from that of `aborted` to that of `committed` */
+/** @param values the elements from the aborted append through the committed append */
 function dirtyUpdateCase(
   list: ListHistory,
   aborted: Transaction,

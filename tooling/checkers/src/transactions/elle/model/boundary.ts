@@ -20,7 +20,10 @@ export function modelsUnknownToElle(models: readonly string[]): readonly string[
   return models.filter((name) => !knownModels.has(name));
 }
 
-/** The models, such as read-your-writes, for which Elle knows no anomaly, so that it passes every history. */
+/**
+ * Returns the models, such as read-your-writes, under which Elle prohibits nothing and so passes every
+ * history.
+ */
 export function uncheckedModels(models: readonly string[]): readonly string[] {
   return models.filter((name) => anomaliesProhibitedBy([name]).size === 0);
 }

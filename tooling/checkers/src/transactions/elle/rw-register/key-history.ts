@@ -24,15 +24,15 @@ interface HiddenWrite {
 
 export interface RegisterHistory {
   readonly key: Datum;
-  /** By value. Their `successors` say only that nil comes first. */
+  /** Keyed by value. At first, `successors` only records that nil precedes every other version. */
   readonly versions: Map<Identity, Version>;
   /** By value. */
   readonly hiddenWrites: Map<Identity, HiddenWrite>;
 }
 
 /**
- * A transaction read `earlier` and then wrote `later`. The two are the same if it read its own later write.
- * Elle does not count that as cyclic, but any other reader of the version then both precedes and follows its
+ * A transaction read `earlier` and then wrote `later`. The two are equal if it read its own later write. Elle
+ * does not report that as cyclic, although any other reader of the version then both precedes and follows the
  * writer.
  */
 export interface VersionPair {
@@ -51,7 +51,8 @@ export class RegisterHistories {
       this.#addHiddenWrites(transaction, externalWrites);
       if (status === "fail") continue;
       for (const write of externalWrites) {
-        // An indeterminate write makes a version without a writer, and so no edges. Elle admits this gap.
+        // An indeterminate write creates a version with no writer, and so no edges. This is a known gap in
+        // Elle.
         const version = this.#versionOf(write);
         if (status === "ok") version.writers = appendCompactly(version.writers, transaction);
       }

@@ -29,7 +29,7 @@ export const rwRegister: Workload = {
     const versionCycles = findVersionCycles(writesFollowingReads);
     const cyclicVersions = versionCycles.map((cycle) => cyclicVersionsCase(cycle, explain));
     addCases(anomalies, "cyclic-versions", cyclicVersions);
-    // If this source of order contradicts itself on one key, Elle drops it for all keys.
+    // Like Elle, ignore the writes-follow-reads order for all keys if it is cyclic on any key.
     if (versionCycles.length === 0) {
       for (const { earlier, later } of writesFollowingReads) {
         earlier.successors = appendCompactly(earlier.successors, later);
@@ -66,7 +66,7 @@ function cyclicVersionsCase(versions: readonly Version[], explain: ExplainDepend
   return { record, witness: findMutualReaders(versions, explain) };
 }
 
-/** Finds two transactions that read each other's writes. The search for cycles reports longer cycles. */
+/** Finds two transactions that read each other's writes. Longer cycles are left to the cycle search. */
 function findMutualReaders(versions: readonly Version[], explain: ExplainDependency): Witness | null {
   for (const first of versions) {
     for (const second of versions) {
@@ -90,8 +90,8 @@ function assertUniqueWriters(versions: Iterable<Version>): void {
 }
 
 /**
- * Elle rejects keys of different types. The client meant `1` and `"1"` as one key, but the checker would take
- * them for two, so its result would mean nothing.
+ * Rejects keys of different types, as Elle does. The checker would treat `1` and `"1"` as two keys although
+ * the client meant one, which makes the result meaningless.
  *
  * @throws {UncheckableHistory}
  */
