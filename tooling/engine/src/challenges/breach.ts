@@ -1,4 +1,4 @@
-/** Finds what fails a challenge although the verdict of its run allows it. */
+/** Finds violations of a challenge's requirements in an otherwise valid run. */
 import type { Objection } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import type { RunResult } from "../run/outcome.ts";
@@ -6,7 +6,7 @@ import { hasDemand, type Part } from "./challenges.ts";
 import { findServiceDependency } from "./own-transactions.ts";
 import { findValueFromService } from "./own-values.ts";
 
-/** A violation of what the challenge's page asks. */
+/** A violation of a requirement on the challenge's page. */
 export interface Breach extends Objection {
   /** A few words for the table of results. */
   readonly label: string;

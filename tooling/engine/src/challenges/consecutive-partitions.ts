@@ -1,9 +1,10 @@
 /**
- * Recognises a hard run that is invalid only because its partitions follow each other too closely.
+ * Detects an extra test that is invalid only because its partitions follow each other too closely.
  *
- * Maelstrom heals the network for 10 s on average between two partitions. Hard runs shorten or skip that pause, so
- * a request can wait for one peer during the first partition, and for another peer during the second. Two waits that
- * are each short enough may then exceed the client's timeout, which proves nothing against the node.
+ * Maelstrom heals the network for 10 s on average between two partitions. Extra tests shorten or skip that
+ * pause, so a request can wait for one peer during the first partition, and for another peer during the
+ * second. Two acceptable waits may then add up to more than the client's timeout, which is not the node's
+ * fault.
  */
 import { checkNodeFaults, findLateRequest } from "@gossip-glomers/checkers";
 import { type ClientRequest, clientRequests, listFaults, type Run } from "@gossip-glomers/history";
@@ -28,6 +29,6 @@ export function isOnlyLateAcrossPartitions({ run, results }: RunResult): boolean
 }
 
 function spansPartitions(run: Run, { at, until }: ClientRequest): boolean {
-  // Cuts are the only faults that a hard run injects.
+  // Every fault here is a partition, because extra tests inject nothing else.
   return listFaults(run).filter(({ from, to }) => from < until && at < to).length > 1;
 }

@@ -28,22 +28,27 @@ export type MetricEntries = readonly (readonly [MetricName, number | null])[];
 export interface Evidence extends LoadEvidence {
   readonly run: RunName;
   readonly status: Status;
-  /** Why the run fails the challenge, in a few words, or null. Missed limits are for `decide` to find. */
+  /**
+   * Why the run fails the challenge, in a few words, or null. `decide` checks performance limits separately.
+   */
   readonly problem: string | null;
   /** The cause of an aborted run. Such a run counts as a crash, although every node may still be running. */
   readonly stoppedBy?: "failed setup" | "other error";
   readonly metrics: MetricEntries;
-  /** Whether the run was stopped for its messages. Its only metric is then a lower bound on those. */
+  /**
+   * Whether the run was stopped for sending too many messages. Its only metric is then a lower bound on
+   * `msgs/op`.
+   */
   readonly isOverBudget?: boolean;
-  /** Whether a node's mistake has ended the run early, so that its figures mean nothing. */
+  /** Whether a node's mistake ended the run early, which makes its metrics meaningless. */
   readonly hasEndedEarly?: boolean;
-  /** The problem in full, if the run is valid. */
+  /** The requirement that an otherwise valid run violated. */
   readonly breach?: Breach;
   /** Whether the problem is a data race, and no result was wrong. */
   readonly isOnlyRace?: boolean;
   /** Whether no delay can have caused the problem, as with a crash or a duplicate id. */
   readonly isProven?: boolean;
-  /** Why a hard run that is not valid proves nothing against the node. */
+  /** Why an extra test does not count as a failure, although it is not valid. */
   readonly excuse?: Exclude<HardRunVerdict, "passed" | "failed"> | "needs more time";
   /** Whether a node in virtual time has used a file or a socket. */
   readonly hasUsedIo?: boolean;
@@ -51,10 +56,10 @@ export interface Evidence extends LoadEvidence {
   readonly hasMoved?: boolean;
   /** Whether a node has answered no request of some type, which a partition may explain. */
   readonly hasIgnoredRequests?: boolean;
-  /** Whether a reply was late, and the run has blamed the machine's own delays instead of the node. */
+  /** Whether a late reply was blamed on a busy machine rather than on the node. */
   readonly hasExcusedDelay?: boolean;
   readonly machineLoad?: MachineLoad | null;
-  /** A cause of ours that the run's attempts could not remove. */
+  /** A problem in the test environment that retries could not remove. */
   readonly interference?: Interference | null;
 }
 
@@ -70,7 +75,7 @@ const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: string } = {
   "broken handler": "invalid",
 };
 
-/** Adds what the load during a run in real time means for its problem. */
+/** Adds a real-time run's CPU load to the evidence, and whether that load can explain the problem. */
 export function withLoad(evidence: Evidence, outcome: RunOutcome, machineLoad: MachineLoad | null): Evidence {
   if (evidence.problem === null || machineLoad === null) return { ...evidence, machineLoad };
   if (outcome.kind === "crashed") return { ...evidence, machineLoad, excusingWait: excuseStart(machineLoad) };
@@ -143,7 +148,7 @@ export function hasEndedInStorm(outcome: RunOutcome): boolean {
   return outcome.judged.interrupted !== null && outcome.judged.findings.some(isStormFinding);
 }
 
-/** Returns the metrics of any run, and those derived from the trace that the challenge requires. */
+/** Returns the standard metrics, plus the trace-derived metrics that the challenge requires. */
 export function collectMetrics(
   part: Part,
   judged: Pick<JudgedRun, "results" | "run" | "countServerBytes">,
@@ -163,7 +168,8 @@ function isNodesFault(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed") return outcome.isNodesFault === true;
   const { status, findings, fatalMistake } = outcome.judged;
   if (fatalMistake !== undefined || status === "crashed" || hasEndedInStorm(outcome)) return true;
-  // An invalid run is reported for its errors, so a malformed reply beside them does not confirm it.
+  // In an invalid run, the reported errors themselves must prove the bug. An unrelated malformed reply does
+  // not.
   return status === "invalid" ? findings.some(provesBug) : hasMalformedReply(findings);
 }
 
@@ -171,7 +177,10 @@ export function provesBug(finding: Finding): boolean {
   return isReasonForVerdict(finding) && !getTraits(finding).mayBeDueToLoad;
 }
 
-/** Returns the data race for which a run has failed, unless it also has a wrong result, which then comes first. */
+/**
+ * Returns the data race that failed the run. Returns null if the run also has a wrong result, which takes
+ * priority.
+ */
 export function findLeadingRace(outcome: RunOutcome): Finding | null {
   if (outcome.kind === "crashed" || outcome.judged.status !== "invalid") return null;
   const [first] = outcome.judged.findings;

@@ -7,7 +7,7 @@ export interface Grade {
   readonly passed: boolean;
   /** One line for each reason why the run did not pass. */
   readonly shortfalls: readonly string[];
-  /** The same lines in a newcomer's words. Scripts read `shortfalls`, so their wording is fixed. */
+  /** The shortfalls, reworded for beginners. `shortfalls` itself cannot change, because scripts read it. */
   readonly screenShortfalls: readonly string[];
   /** The requirements that were not met. */
   readonly missed: readonly Requirement[];
@@ -15,7 +15,7 @@ export interface Grade {
   readonly unjudged: readonly string[];
   /** One line for each comparison with another challenge, with both figures. None of them fails the run. */
   readonly comparisons: readonly string[];
-  /** The same lines in a newcomer's words. Scripts read `comparisons`, so their wording is fixed. */
+  /** The comparisons, reworded for beginners. `comparisons` itself cannot change, because scripts read it. */
   readonly screenComparisons: readonly string[];
 }
 
@@ -81,7 +81,7 @@ export function formatRequirement(requirement: Requirement): string {
   return means ?? `${measure} ${relation} ${formatMetric(measure, than)}`;
 }
 
-/** @param bound - the requirement's own, or the figure of the part with which it compares */
+/** @param bound - the requirement's fixed limit, or the metric of the part that it compares with */
 export function isWithinBound(requirement: Requirement, value: number, bound: number): boolean {
   const allowsTie = "than" in requirement && requirement.relation !== "<";
   return allowsTie ? value <= bound : value < bound;
@@ -94,7 +94,7 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
   if (value === undefined) return { status: "missed", text: `${measure} not measured` };
   if (value === null) return { status: "undecided", text: `${label}: did not occur in this run` };
 
-  // A label in words does not name the metric, so the measured value must.
+  // A prose label (`means`) omits the metric's name, so put the name before the value.
   const prefix = requirement.means === undefined ? "" : `${measure} `;
   const measured = prefix + formatMetric(measure, value);
 
@@ -102,7 +102,7 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
     const bound = requirement.than;
     if (isWithinBound(requirement, value, bound)) return { status: "met" };
     const text = `${label}, not ${measured}`;
-    // A label in words reads well as it is.
+    // A prose label needs no rewording for beginners.
     if (requirement.means !== undefined) return { status: "missed", text };
     const demand = `${requirement.relation === "<" ? "below" : "at most"} ${formatMetric(measure, bound)}`;
     return { status: "missed", text, screenText: `${describeMeasure(measure, value)} (must be ${demand})` };

@@ -1,4 +1,7 @@
-/** Finds nodes that never answer a type of request. A timeout fits any history, so no checker objects to them. */
+/**
+ * Finds nodes that never answer one type of request. The checkers miss this, because a timeout is consistent
+ * with any history.
+ */
 import { isAskedAgain } from "@gossip-glomers/checkers";
 import {
   type ClientRequest,
@@ -11,11 +14,14 @@ import {
 } from "@gossip-glomers/history";
 import type { Breach } from "./breach.ts";
 
-/** A node may drop its first request while it starts. The client's next one follows a timeout of 5 s. */
+/**
+ * Tolerates one ignored request, which a node may drop while it starts. The client sends the next after a 5 s
+ * timeout.
+ */
 const MIN_IGNORED_REQUESTS = 2;
 
 export function findIgnoredRequests(run: Run): Breach | null {
-  // A reply in the idle cluster of the final phase does not make up for a whole run without one.
+  // Ignore the final phase: a reply from an idle cluster does not make up for a whole run of timeouts.
   const end = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
   const asked = clientRequests(run).filter(({ request }) => request.at < end);
   for (const [type, ofType] of groupBy(asked, ({ request }) => typeOf(request))) {
@@ -39,6 +45,7 @@ export function findIgnoredRequests(run: Run): Breach | null {
 function areIgnored(run: Run, requests: readonly ClientRequest[]): boolean {
   if (requests.length < MIN_IGNORED_REQUESTS || requests.some(({ reply }) => reply !== undefined))
     return false;
-  // Only a reply that no operation has recorded needs the journal, which is costly to build.
+  // Look for replies that no operation recorded. Do this last, because it needs the journal, which is costly
+  // to build.
   return requests.every(({ request }) => !mayHaveReply(findOutcome(run, request)));
 }

@@ -1,6 +1,6 @@
 /**
- * Decides what a hard run proves. Its verdict alone does not tell: a correct node can get an unknown or even
- * an invalid one from a run that is too short, or whose messages are slower than the official run's.
+ * Decides whether an extra test proves a bug. Validity alone is not enough: a correct node can get an unknown
+ * or even invalid result if the run is too short, or its messages are slower than in the official test.
  */
 import { isAskedAgain } from "@gossip-glomers/checkers";
 import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
@@ -30,10 +30,9 @@ export type HardRunVerdict = "failed" | "passed" | "too short" | "waits for seq-
 
 type Conditions = Pick<TestOptions, "seqKv" | "slowMs">;
 
-/** The error codes `not-supported` and `malformed-request`. No later request would fare better. */
+/** The error codes `not-supported` and `malformed-request`, which a longer run would not cure. */
 const REJECTION_CODES: readonly unknown[] = [10, 12];
 
-/** @param options - those of the run */
 export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunVerdict {
   const isStale = options.seqKv === "oldest";
   if (outcome.kind === "crashed") {
@@ -43,7 +42,7 @@ export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunV
   if (judged.fatalMistake !== undefined || hasMalformedReply(judged.findings)) return "failed";
   if (options.slowMs.size > 0 && mayFailFromTimeouts(judged)) return "too slow";
   if (judged.status === "crashed") return "failed";
-  // A run that the user has not interrupted ends early only if it has a storm.
+  // Unless the user interrupts it, only a message storm ends a run early.
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return "passed";
   if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
@@ -56,14 +55,18 @@ export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunV
   return !hasStorm && lacksOnlySuccess(judged) && hasAnsweredRequest(judged.run) ? "too short" : "failed";
 }
 
-/** Maelstrom only counts such an operation as indeterminate, but the reply breaks the challenge's protocol. */
+/**
+ * A malformed reply violates the challenge's protocol, although Maelstrom only counts the operation as
+ * indeterminate.
+ */
 export function hasMalformedReply(findings: readonly Finding[]): boolean {
   return findings.some(({ kind }) => kind === "malformed-reply");
 }
 
 /**
- * A node is slowed only to order the steps of handlers. The official run has no such delay, so a node's timeouts
- * may be shorter, and nothing that it does once they expire proves it wrong, except a wrong result.
+ * Whether our slowing of a node may have caused the failure. The delay exists only to order the handlers'
+ * steps, and the official test has none, so a correct node may have shorter timeouts. Once those expire, only
+ * a wrong result proves a bug.
  */
 function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult): boolean {
   const hasFailedRequest = [...run.operationEvents.values()].some(
@@ -73,7 +76,10 @@ function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult):
   return findings.filter(isReasonForVerdict).every(mayFollowTimeout);
 }
 
-/** A node that has exited or hangs answers nothing, and may keep messages to itself. But no poll may step over one. */
+/**
+ * Whether a node's own timeout can explain the finding. The node may then exit or hang, and never deliver its
+ * messages. A poll that skips a message is never excused.
+ */
 function mayFollowTimeout(finding: Finding): boolean {
   const { question, absence, mayBeDueToLoad } = getTraits(finding);
   if (finding.kind === "lost-write") return false;
@@ -91,7 +97,10 @@ function failsOnly(checker: string, { results, run }: Pick<RunResult, "results" 
   return isOnlyOne && !run.nodeFaults.some(isNodesFault);
 }
 
-/** Whether the run is invalid only for an add that hung when it was asked again, while its node asked seq-kv. */
+/**
+ * Whether the only failure is an add that hung when retried in the final phase, while its node was calling
+ * seq-kv.
+ */
 function waitsForSeqKvAtEnd(judged: RunResult): boolean {
   const { history, messages } = judged.run;
   const askedAgain = history.find(isAskedAgain);
@@ -99,7 +108,10 @@ function waitsForSeqKvAtEnd(judged: RunResult): boolean {
   return [...messages.values()].some(({ dest, at }) => dest === "seq-kv" && at >= askedAgain.time);
 }
 
-/** Whether any request succeeded. The final phase repeats its own for ten seconds, and no election takes that long. */
+/**
+ * Whether any request succeeded. A leader election is no excuse, because the final phase retries for ten
+ * seconds.
+ */
 export function hasAnsweredRequest({ operationEvents }: Run): boolean {
   return [...operationEvents.values()].some(({ op, reply }) => op.type === "ok" && reply !== undefined);
 }
@@ -129,7 +141,7 @@ function pollsSeqKv({ run }: RunResult): boolean {
 function pollsSeqKvUntilTimeout({ run }: RunResult): boolean {
   const calls = [...run.messages.values()].filter(({ dest }) => dest === "seq-kv");
   return clientRequests(run).some(({ node, at, until, hasTimedOut, isInterrupted }) => {
-    // The first half is left out, because a handler that merely forgets its reply asks seq-kv too.
+    // Ignore the first half of the wait, in which a handler that merely forgets to reply also calls seq-kv.
     const midpoint = (at + until) / 2;
     if (!hasTimedOut && !isInterrupted) return false;
     return calls.some((call) => call.src === node && call.at > midpoint && call.at < until);

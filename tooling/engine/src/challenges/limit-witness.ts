@@ -3,7 +3,7 @@ import { type Arrival, pickSampleValues, traceValueRoutes } from "@gossip-glomer
 import { groupBy, type Run, type SendEvent } from "@gossip-glomers/history";
 import type { Grade } from "./grade.ts";
 
-/** The limits and their explanation take a third of the screen. */
+/** The most messages to show. The limits and their explanation already take a third of the terminal. */
 const MAX_CARRIERS = 7;
 
 /** Returns the ids of the messages, or none if the run has no value that we can follow to all nodes. */
@@ -34,7 +34,7 @@ function listPathToLast(arrivals: readonly Arrival[]): readonly SendEvent[] {
   return path;
 }
 
-/** Returns the first carriers from and to the node that received the value most often. */
+/** Returns the first few messages that carried the value to or from the node that received it most often. */
 function listBusiestNodesCarriers(carriers: readonly SendEvent[]): readonly SendEvent[] {
   const byReceiver = [...groupBy(carriers, ({ dest }) => dest)];
   const [busiest] = byReceiver.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];

@@ -1,7 +1,7 @@
 /**
- * Decides what the machine's load excuses. Load is a measured wait for a processor, of a node or of the workbench,
- * that other programs have caused. It can only delay. So it excuses a node only if the node was late, and only if
- * the wait fell into the time in question: a node that slept has no excuse, however busy the machine was.
+ * Decides which failures CPU load can excuse. Load is the measured time that a node or the workbench waited
+ * for a CPU because of other programs. It can only cause delays, so it excuses only lateness, and only if the
+ * wait occurred at the relevant time. A sleeping node has no excuse, however busy the machine was.
  */
 import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
 import {
@@ -26,7 +26,9 @@ export interface Wait {
 export interface LoadEvidence {
   /** The wait that can explain why the run went wrong. */
   readonly excusingWait?: Wait | null;
-  /** Whether a node stopped replying for good while it could have replied. No repeat changes that. */
+  /**
+   * Whether a node permanently stopped replying although it had enough CPU time. A retry cannot change that.
+   */
   readonly hasFallenSilent?: boolean;
 }
 
@@ -36,25 +38,30 @@ interface ExaminedRun extends Pick<RunResult, "valid" | "run"> {
   readonly findings: readonly Symptom[];
 }
 
-/** The name in a sample that covers the real Maelstrom with all its nodes, whose processes we cannot tell apart. */
+/**
+ * The node name for a sample that covers the real Maelstrom and all its nodes, whose processes we cannot tell
+ * apart.
+ */
 export const ANY_NODE = "*";
 
 export const CLIENT_TIMEOUT_MS = 5000;
 
-/** Nobody knows by how much a node has missed a timeout. A wait for less than this part of it is no explanation. */
+/**
+ * Ignore CPU waits below this fraction of a timeout. We cannot know by how much a node missed the timeout.
+ */
 const NEGLIGIBLE_FRACTION = 0.1;
 
-/** An idle machine has waits this long, too. */
+/** Ignore CPU waits up to this length, which occur on an idle machine too. */
 const NEGLIGIBLE_MS = 25;
 
 /**
- * On a busy machine, clients make fewer operations, and nodes resend what was acknowledged late. That can multiply
- * the messages per operation by up to this factor. A larger excess is the nodes' own doing. The measured wait
- * cannot replace this bound: it is a time, and only the nodes' timeouts turn it into a number of messages.
+ * The most by which CPU load can multiply the messages per operation: clients make fewer operations, and
+ * nodes resend what was acknowledged late. A larger excess is the nodes' fault. We cannot derive this bound
+ * from the measured wait, because the number of resends depends on the nodes' timeouts.
  */
 const MAX_TRAFFIC_FACTOR = 3;
 
-/** Examines a run that is not valid, or in which a request timed out. */
+/** Checks whether CPU load can explain a run that is not valid, or in which a request timed out. */
 export function examineLoad(load: MachineLoad, { valid, run, findings }: ExaminedRun): LoadEvidence {
   const operations = [...run.operationEvents.values()];
   const samplesSince = (at: Nanoseconds) => listSamples(load, (at - (operations[0]?.at ?? 0)) / NS_PER_MS);
@@ -63,21 +70,24 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
   const silences = findings.filter(({ kind }) => kind === "unresponsive");
   function isSilentForGood({ node, at = 0 }: Symptom): boolean {
     const mayHaveBacklog = at > mainPhaseEnd;
-    // A node that catches up by exchanging messages mostly sleeps, so only the trace shows that it is at work.
+    // Check the trace for activity, because a node that catches up by exchanging messages uses almost no CPU.
     if (mayHaveBacklog && sendsAfter(run, node, at + CLIENT_TIMEOUT_MS * NS_PER_MS)) return false;
     return couldHaveReplied(samplesSince(at), node, mayHaveBacklog);
   }
-  // A silent node may be waiting for another one, so one excuse serves all.
+  // If one silent node has an excuse, excuse them all, because the others may be waiting for it.
   const hasFallenSilent = silences.length > 0 && silences.every(isSilentForGood);
   if (hasFallenSilent) return { hasFallenSilent };
   if (findings.some(isNoDelay) || (valid === true && !operations.some(hasTimedOut))) return {};
 
-  // Earlier waits did no harm: all requests succeeded, and updates still had the whole recovery to spread.
+  // Ignore earlier waits: all requests succeeded then, and updates still had the whole recovery to spread.
   const samples = samplesSince(Math.min(mainPhaseEnd, findFirstFailedRequest(run)));
   return { excusingWait: excuseTimeout(samples, measureDelay) };
 }
 
-/** Returns the wait that can explain a timeout in the setup. Nodes that slept until the end were not kept from it. */
+/**
+ * Returns a CPU wait that can explain a setup timeout. Only waits near the end count, because nodes that were
+ * asleep by then were not starved.
+ */
 export function excuseStart(load: MachineLoad | null): Wait | null {
   if (load === null) return null;
   const fromMs = sumDurations(listSamples(load)) - CLIENT_TIMEOUT_MS;
@@ -95,7 +105,7 @@ export function wasStartCrowded(load: MachineLoad | null): boolean {
   return fromMs >= 0 && busy.length > samples.length / 2;
 }
 
-/** Returns a wait if each of the missed limits has one that can explain it. */
+/** Returns a CPU wait, but only if waits can explain every missed limit. */
 export function excuseMisses(
   load: MachineLoad | null,
   missed: readonly Requirement[],
@@ -106,7 +116,7 @@ export function excuseMisses(
   return waits.includes(null) ? null : (waits[0] ?? null);
 }
 
-/** Returns the longest wait in one sample, unless an idle machine has such waits too. */
+/** Returns the longest CPU wait in any one sample, or null if it is negligible. */
 export function findAnyWait(load: MachineLoad): Wait | null {
   const wait = findLongestWait(listSamples(load), 0, measureLostTime);
   return wait.waitedMs > NEGLIGIBLE_MS ? wait : null;
@@ -132,10 +142,10 @@ function excuseMiss(samples: readonly LoadSample[], requirement: Requirement, me
 }
 
 /**
- * Whether a silent node had a client's whole timeout to itself.
+ * Whether a silent node was free to reply for at least one client timeout.
  *
- * @param mayHaveBacklog - whether it fell silent only after the main phase. If it is at work then, it may be
- *   catching up, and a longer recovery would let it finish.
+ * @param mayHaveBacklog - whether it fell silent only after the main phase. Its busy time then does not count
+ * as free, because it may be catching up, and a longer recovery would let it finish.
  */
 function couldHaveReplied(
   samples: readonly LoadSample[],
@@ -151,7 +161,7 @@ function couldHaveReplied(
   return freeMs >= CLIENT_TIMEOUT_MS;
 }
 
-/** Whether a finding shows something that no wait can cause, however long. The measurement cannot tell that. */
+/** Whether a finding is of a kind that no delay can cause, whatever the measured CPU load. */
 function isNoDelay(finding: Symptom): boolean {
   const { mayBeDueToLoad, absence } = getTraits(finding);
   return !mayBeDueToLoad && (finding.severity === "error" || absence === "reply");
@@ -165,7 +175,7 @@ function isMainRequest({ op }: OperationEvent): boolean {
   return op.type === "invoke" && op.process !== "nemesis" && op.final !== true;
 }
 
-/** Returns when the first request was made that did not succeed. */
+/** Returns the invocation time of the first unsuccessful request. */
 function findFirstFailedRequest({ operationEvents }: Run): Nanoseconds {
   const invokedAt = new Map<number, Nanoseconds>();
   let first = Number.POSITIVE_INFINITY;
@@ -199,12 +209,18 @@ function findLongestWait(samples: readonly LoadSample[], lengthMs: number, measu
   return longest;
 }
 
-/** By how much one exchange can have been delayed: it may involve any node, and meet our longest stall. */
+/**
+ * Returns the worst-case delay of one exchange, which may involve any node and hit the workbench's longest
+ * stall.
+ */
 function measureDelay(samples: readonly LoadSample[]): number {
   return sumNodeWaits(samples) + Math.max(...samples.map(({ stallMs }) => stallMs));
 }
 
-/** How much time the run can have lost. Each of our waits adds to it, because messages queue up meanwhile. */
+/**
+ * Returns the total time that the run may have lost. All the workbench's waits count, because messages queue
+ * up meanwhile.
+ */
 function measureLostTime(samples: readonly LoadSample[]): number {
   return sumNodeWaits(samples) + samples.reduce((sum, { waitedMs }) => sum + waitedMs, 0);
 }
@@ -217,7 +233,10 @@ function sumDurations(samples: readonly LoadSample[]): number {
   return samples.reduce((sum, { durationMs }) => sum + durationMs, 0);
 }
 
-/** Returns the samples that end after a time. A trace of an earlier release has recorded only its longest stall. */
+/**
+ * Returns the samples that end after `fromMs`. Traces from older releases record only their longest stall,
+ * which becomes a single sample.
+ */
 function listSamples({ samples, seconds, latestMs }: MachineLoad, fromMs = 0): readonly LoadSample[] {
   const all = samples ?? [{ durationMs: seconds * 1000, stallMs: latestMs, waitedMs: latestMs, nodes: [] }];
   let endMs = 0;

@@ -6,21 +6,21 @@ import { buildTraceHeader } from "../options/write-options.ts";
 import { PARTS, type Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
-/** These choose the kind of verdict, an edge case of seq-kv, the clients' order and the date. The challenge is the same. */
+/** Options that do not affect which challenge a run matches. */
 const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv", "even-turns", "start-date"];
-/** These are within the rules, but they distort the figures that a limit applies to. */
+/** Options that the challenges allow, but that distort the metrics to which limits apply. */
 const DISTORTING_OPTIONS = ["preempt", "probe-recovery"];
-/** Together, these add to a run, and leave Maelstrom's part of it as it is. */
+/** Used together, these options extend a run without changing the part that Maelstrom would run. */
 const FINAL_PHASE_OPTIONS = ["final-phase", "official-figures"];
 /** Only the transactional workloads and kafka read these. */
 const TRANSACTION_OPTIONS = ["key-count", "max-txn-length", "max-writes-per-key", "consistency-models"];
 
 /** Returns the official challenges that prescribe exactly this run. 3d and 3e prescribe the same one. */
 export function matchParts(header: TraceHeader): readonly Part[] {
-  // A stored run lacks the options that were added after it was made, so it ran with their defaults.
+  // Fill in defaults for options that did not exist yet when the run was stored.
   const defaults = parseHeader("-w echo").options;
   const options = { ...defaults, ...header.options };
-  // In virtual time, the default hop stands for Maelstrom's latency of 0.
+  // Treat virtual time's default latency as Maelstrom's latency of 0.
   const isDefaultHop = options.latency === computeDefaultHopMs(Number(options.rate));
   if (header.clock === "virtual" && isDefaultHop) options.latency = 0;
   const runKey = toComparisonKey({ ...header, options });
@@ -41,7 +41,7 @@ export function withDefaultPreemption(options: TestOptions): TestOptions {
   return { ...options, preemptMs: hasLimits ? 0 : DEFAULT_PREEMPT_MS };
 }
 
-/** The playground matches a run after every change, and building the same few headers would slow it. */
+/** Cached, because the playground matches a run after every change. */
 const headersByArgs = new Map<string, TraceHeader>();
 
 function parseHeader(args: string): TraceHeader {

@@ -3,10 +3,16 @@ import { involvesClient, type TraceEvent, type TraceSink } from "@gossip-glomers
 import type { Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
-/** Multiples of the messages that a whole run may have. In real time, a busy machine can triple them. */
+/**
+ * How many times the official message limit a run may send. Higher in real time, where a busy machine can
+ * triple the traffic.
+ */
 const ALLOWANCES = { virtual: 2, real: 4 };
 
-/** The number of operations is random. A fifth more than 2,000 is nine standard deviations. */
+/**
+ * An upper bound on the random number of operations, relative to the mean. For 2,000 operations, this is nine
+ * standard deviations.
+ */
 const MAX_OPERATIONS_FACTOR = 1.2;
 
 export interface MessageBudget {

@@ -1,6 +1,9 @@
 import type { RunName } from "./plan.ts";
 
-/** Names a run for people, without an article: `extra test "healed partition"`. `--json` has the bare name. */
+/**
+ * Returns a run's display name, without an article: `extra test "healed partition"`. `--json` uses the bare
+ * name.
+ */
 export function nameRun(run: RunName): string {
   if (run === "official") return "official test";
   if (run === "process") return "process run";

@@ -1,8 +1,9 @@
 /**
- * Finds a pass that Maelstrom may not repeat.
+ * Detects a pass so close to the message limit that it may fail on Maelstrom.
  *
- * Maelstrom never makes up for an operation that starts late, so some machines make fewer than the rate asks
- * for. A node that sends on a timer then has as many messages as here, and more per operation.
+ * Maelstrom never makes up for an operation that starts late, so on some machines it runs fewer operations
+ * than the rate implies. A node that sends on a timer still sends as many messages, which means more per
+ * operation.
  */
 import type { Part } from "./challenges.ts";
 import type { Metrics } from "./metrics.ts";
@@ -16,7 +17,7 @@ export interface NarrowPass {
   readonly messagesPerOp: number;
   readonly limit: number;
   readonly fewerOperationsPercent: number;
-  /** The same messages, divided by so many fewer operations. */
+  /** The messages per operation if there were `fewerOperationsPercent` fewer operations. */
   readonly projectedMessagesPerOp: number;
 }
 

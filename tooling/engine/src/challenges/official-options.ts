@@ -1,4 +1,4 @@
-/** The table of challenges holds Maelstrom's command lines. This parses each of them once. */
+/** Parses and caches the Maelstrom command lines in the table of challenges. */
 import { getOrAdd } from "@gossip-glomers/history";
 import { parseRunOptions } from "../options/command-line.ts";
 import type { TestOptions } from "../options/resolved-options.ts";
@@ -6,7 +6,7 @@ import type { Part } from "./challenges.ts";
 
 const optionsByArgs = new Map<string, TestOptions>();
 
-/** Returns the options of a challenge's official run. Their subject is a placeholder. */
+/** Returns the options of a challenge's official test, with a placeholder subject. */
 export function getOfficialOptions({ args }: Pick<Part, "args">): TestOptions {
   return getOrAdd(optionsByArgs, args, () => parseRunOptions(args.split(" ")));
 }

@@ -35,9 +35,10 @@ export interface ServiceDependency {
 
 /** Returns null unless every acknowledged transaction with a write has waited for a service. */
 export function findServiceDependency(run: Run, { clock, options }: TraceHeader): ServiceDependency | null {
-  // A process prints a call and then its reply. Without latency, the service may answer between the two lines.
+  // Skip real-time runs without latency. A service may answer between a node's call and its reply, even if
+  // the node did not wait.
   if (clock !== "virtual" && options.latency === 0) return null;
-  // Most nodes call no service, and then the journal, which is costly to build, is not needed.
+  // Avoid building the costly journal if no service replied, which is the usual case.
   if (!run.events.some((event) => event.kind === "send" && isService(event.src))) return null;
   const waits: Omit<ServiceDependency, "count">[] = [];
   for (const { request, reply } of clientRequests(run)) {

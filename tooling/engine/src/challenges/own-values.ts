@@ -22,7 +22,7 @@ export interface ValueFromService {
   /** The requests with which clients wrote and read it. The read is unknown if the reply does not name it. */
   readonly broadcast: SendEvent;
   readonly read: SendEvent | undefined;
-  /** The last message from a service to the reader that has the value's number, or else the last of all. */
+  /** The last service reply to the reader that contains the value, or else its last service reply. */
   readonly serviceReply: SendEvent;
 }
 
@@ -67,7 +67,7 @@ export function findValueFromService(run: Run): ValueFromService | null {
     const values = bodyField(reply, "messages");
     if (lastReply === undefined || !Array.isArray(values)) return null;
     for (const value of values) {
-      // The workload's checker reports a value that nobody has broadcast.
+      // Skip values that nobody broadcast, which the workload's checker reports.
       const broadcast = broadcasts.get(value);
       if (broadcast === undefined) continue;
       const { request, ordinal } = broadcast;

@@ -1,6 +1,7 @@
 /**
- * The partitions of Maelstrom's nemesis (MAELSTROM.md 6), each as the targets of a script's `cut`. The nemesis draws a
- * kind and its nodes at random, and an official run has time for about two. Hard runs make them in turn instead.
+ * The partitions of Maelstrom's nemesis (MAELSTROM.md 6), expressed as arguments of a script's `cut`. The
+ * nemesis picks them at random, and an official test has time for about two. Extra tests go through them in
+ * turn instead.
  */
 
 /** The nodes on one side of a partition, or the links that it cuts. */
@@ -14,8 +15,8 @@ export function isSmallCluster(nodes: readonly string[]): boolean {
 }
 
 /**
- * Returns partitions of the kinds `one` and `minority-third` that cut off every node once. The first node is often a
- * hub, and goes alone. The others are dealt out like cards, which parts the neighbours in a grid of 25.
+ * Returns `one` and `minority-third` partitions that cut off every node once. The first node is often a hub,
+ * so it is isolated alone. The others are grouped round-robin, which separates neighbours in a 25-node grid.
  */
 export function listThirds(nodes: readonly string[]): readonly Cut[] {
   const others = nodes.slice(1);
@@ -28,13 +29,13 @@ export function listThirds(nodes: readonly string[]): readonly Cut[] {
 }
 
 /**
- * Returns partitions of the kind `majority`, for five nodes or more. Of five, every pair is cut off. Of 25, every
- * second node is, which cuts all links of the grid.
+ * Returns `majority` partitions, for five nodes or more. With five nodes, it cuts off each pair in turn. With
+ * 25, it cuts off every second node, which breaks all links of the grid.
  */
 export function listHalves(nodes: readonly string[]): readonly Cut[] {
   if (!isSmallCluster(nodes)) return [nodes.filter((_, index) => index % 2 === 1)];
   const pairs: Cut[] = [];
-  // In this order, no link stays cut for long, so a message that it has lost soon meets a heal.
+  // In this order, each link heals soon after it has dropped a message.
   for (const distance of [1, 2]) {
     for (const first of nodes.keys()) {
       const second = (first + distance) % nodes.length;
@@ -52,7 +53,10 @@ export function listRings(nodes: readonly string[]): readonly Cut[] {
   return [cutToRing(nodes), cutToRing([...evenNodes, ...oddNodes])];
 }
 
-/** Each node receives only from the majority around it on the ring. Of three nodes, that is itself and the one before. */
+/**
+ * Cuts links so that each node receives only from the majority around it on the ring. With three nodes, that
+ * is itself and its predecessor.
+ */
 export function cutToRing(ring: readonly string[]): Cut {
   const majority = Math.floor(ring.length / 2) + 1;
   const links: string[] = [];

@@ -18,7 +18,10 @@ export type RunName = HardRunName | "official" | "healthy cluster" | "process";
 
 export interface PlannedRun extends Omit<HardRun, "name" | "changes"> {
   readonly name: RunName;
-  /** The limits apply to the official run. A follow-up is made only if a node has ignored requests in that. */
+  /**
+   * Limits apply only to the official test. A follow-up runs only if a node ignored requests in the official
+   * test.
+   */
   readonly kind: "hard" | "official" | "follow-up";
   /** Whether the run is long and has no faults, so that a node has no excuse for ignoring a type of request. */
   readonly demandsAnswers?: boolean;
@@ -34,10 +37,10 @@ export interface PlannedRun extends Omit<HardRun, "name" | "changes"> {
 export type ProcessRunNeed = "always" | "after I/O";
 
 interface PlanOptions {
-  /** Plans only Maelstrom's own run: no hard runs, and no final phase. */
+  /** Plans only Maelstrom's own test, without extra tests or a final phase. */
   readonly isOfficialOnly?: boolean;
   readonly isRealTime?: boolean;
-  /** When a process must confirm a pass in virtual time. By default it never must. */
+  /** When a real process must confirm a pass in virtual time. The default is never. */
   readonly processRun?: ProcessRunNeed | undefined;
 }
 
@@ -77,7 +80,7 @@ export function planRuns(
   return processRun === undefined ? runs : [...runs, planProcessRun(part, processRun)];
 }
 
-/** A stand-in of virtual time may accept what the real runtime refuses. */
+/** Plans a run with real processes, because virtual time's shims may accept what the real runtime rejects. */
 function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
   return {
     ...describeProcessRun(part),
@@ -90,13 +93,17 @@ function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
   };
 }
 
-/** In virtual time a wait costs nothing, and a whole run can be repeated and shrunk. */
+/**
+ * Lets a real-time run end early. Virtual time does not need this: waits are free there, and a complete run
+ * can be replayed and shrunk.
+ */
 function withoutNeedlessWaits(run: PlannedRun, part: Part): PlannedRun {
   return {
     ...run,
-    // Maelstrom would see a crash during its recovery, so only a recovery that we have added may end early.
+    // End the recovery early only if Maelstrom has none, because Maelstrom would notice a crash during its
+    // own.
     args: hasOfficialRecovery(part) ? run.args : [...run.args, "--probe-recovery"],
-    // The slow node's delay may excuse an exit, and the rest of the run decides whether it does.
+    // Always finish the slow node test, whose remainder shows whether our delay excuses an exit.
     endsAtFatalMistake: run.name !== "slow node",
   };
 }

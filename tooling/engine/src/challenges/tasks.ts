@@ -23,8 +23,8 @@ export interface Task {
   /** The last hint gives the steps of a solution. The playground shows edits of its starter code instead. */
   readonly outline: readonly string[];
   /**
-   * Follows a pass. It names the usual solution in the field's terms, why it works, and what it costs. Any node that
-   * passes gets it, so it must not claim that the learner wrote that solution.
+   * Shown after a pass. It names the usual solution, why it works, and what it costs. It must not claim that
+   * the user wrote that solution, because any passing node gets this text.
    */
   readonly summary: string;
 }
@@ -327,7 +327,7 @@ const TASKS: Readonly<Record<string, Task>> = {
   },
 };
 
-/** Follows the summary of the last part. */
+/** Shown after the summary of the last part. */
 export const COURSE_ENDING = {
   text: "No challenge asks nodes to agree on one order of operations while some of them fail. That problem is *consensus*. The algorithm *Raft* solves it, and is a good thing to learn next.",
   /** The page about Raft, as a path in the repository. */

@@ -64,7 +64,7 @@ function* listObservations(run: Run): Generator<Observation> {
   }
 }
 
-/** A monitor that changes its copy cannot change the trace. */
+/** Copies the message, so that a monitor cannot mutate the trace. */
 function copyMessage({ id, src, dest, body }: SendEvent): ObservedMessage {
   return { id, src, dest, body: JSON.parse(printExactJson(body)) };
 }

@@ -33,7 +33,7 @@ export function buildRepeatCommand(
   return [program, ...words.map(shellQuote)].join(" ");
 }
 
-/** Builds the command that repeats a run which had no command line, such as one of `simulate`. */
+/** Builds the command that repeats a run which had no command line, such as a `simulate` call. */
 export function buildTestCommand(options: TestOptions, seed: number, program?: string): string {
   return buildRepeatCommand(["test", ...toTestArguments(options)], options.subject.args, seed, program);
 }

@@ -49,7 +49,7 @@ export function noteOtherWorkloadsOptions(
   return notes;
 }
 
-/** Returns a note for each given option that needs another which is absent, or that another overrides. */
+/** Returns a note for each given option that is overridden by another option, or depends on a missing one. */
 export function noteUnusedOptions(
   options: TestOptions,
   workload: Workload,
@@ -76,7 +76,10 @@ export function noteUnusedOptions(
   return notes;
 }
 
-/** The recovery precedes the final operations, and also limits how long a straggler is held back. */
+/**
+ * Whether the recovery period affects the run. It precedes the final operations, and also limits how long a
+ * straggler is held back.
+ */
 export function usesRecovery(options: TestOptions, workload: Workload): boolean {
   const mayHaveStragglers = options.aim || options.faults.includes("straggle") || options.script !== null;
   if (options.finalPhase || mayHaveStragglers) return true;

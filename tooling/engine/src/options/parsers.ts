@@ -8,14 +8,20 @@ export class InvalidValue extends Error {
   override readonly name: string = "InvalidValue";
 }
 
-/** Why virtual time cannot judge a run: the program uses what it lacks, or sends more than its budget. */
+/**
+ * Why virtual time cannot judge a run: the program uses an unsupported feature (`lack`), or exceeds the
+ * simulation budget.
+ */
 export interface RealTimeNeed {
   readonly cause: "lack" | "budget";
   /** One sentence, without advice. */
   readonly reason: string;
 }
 
-/** The program may work as a process. This error is thrown, or is the cause of one. */
+/**
+ * Signals that the program needs real time, and may work as a process. It is thrown directly, or set as
+ * another error's `cause`.
+ */
 export class NeedsRealTime extends InvalidValue {
   readonly need: RealTimeNeed;
 

@@ -73,7 +73,10 @@ export function readTestOptions(
   return { ...options, notes };
 }
 
-/** A process cannot be stopped in the middle of a handler. */
+/**
+ * Rejects options that need virtual time. For example, a real process cannot be stopped at an exact point in
+ * a handler.
+ */
 function assertPossibleInRealTime({
   faults,
   aim,
@@ -88,8 +91,8 @@ function assertPossibleInRealTime({
 }
 
 /**
- * A process has the machine's own disk and clock.
- * @throws {OptionError} if one of the faults is theirs
+ * Rejects disk and clock faults, because a process uses the machine's real disk and clock.
+ * @throws {OptionError} for `power-loss` or `clock`
  */
 export function assertFaultsPossibleInRealTime(faults: readonly string[]): void {
   const fault = faults.find((name) => name === "power-loss" || name === "clock");
@@ -102,12 +105,17 @@ function createVirtualTimeError(feature: string): OptionError {
   );
 }
 
-/** A script of operations reproduces one schedule, which a change of the default latency would spoil. */
+/**
+ * Whether the script lists operations. It then reproduces an exact schedule, so its latency must stay fixed.
+ */
 export function hasOperations(script: Script | null): boolean {
   return script !== null && script.operations.length > 0;
 }
 
-/** Fills in `--latency` for virtual time, in which handlers take no time either. */
+/**
+ * Fills in the default `--latency` for virtual time. Handlers take no time there, so only latency makes
+ * requests overlap.
+ */
 export function withDefaultLatency(options: TestOptions): TestOptions {
   if (options.isLatencyFixed) return options;
   const latencyMs = computeDefaultHopMs(options.rate);
@@ -154,8 +162,8 @@ function resolveNodes(cluster: ValuesOf<typeof clusterOptions>): readonly string
 }
 
 /**
- * Maelstrom's default concurrency, 1n, cannot run its default workload, lin-kv (MAELSTROM.md 10.6). Other
- * workloads than Maelstrom's get two clients per node, so that even a single node sees contention.
+ * Returns 2 for lin-kv, which cannot run with Maelstrom's default of 1n (MAELSTROM.md 10.6). Workloads that
+ * Maelstrom lacks also get 2, so that even a single node sees contention.
  */
 export function getDefaultClientsPerNode(workload: string): 1 | 2 {
   return workload === "lin-kv" || !isMaelstromWorkload(workload) ? 2 : 1;
@@ -184,7 +192,7 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
       "lin-kv needs two clients per node, so it runs with --concurrency 2n; on Maelstrom you must set this option",
     );
   }
-  // Maelstrom accepts any name, and finds out only after the whole run that it does not know the model.
+  // Warn now, because Maelstrom accepts any model name and reports an unknown one only after the whole run.
   const misspelledModels = isTransactional(workload) ? unknownModels(options.consistencyModels) : [];
   for (const model of misspelledModels) {
     notes.push(

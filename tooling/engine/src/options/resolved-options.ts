@@ -9,9 +9,11 @@ export interface Subject {
   /** A path. For `bin`, it may also be a command line. */
   readonly file: string;
   readonly args: readonly string[];
-  /** The shell command that builds it. Only a command that the user has typed runs this, never a stored run. */
+  /** The shell build command. It runs only when the user typed the command line, never from a stored run. */
   readonly build?: string;
-  /** The nodes' environment variables. A process also inherits ours, and a guest does not. */
+  /**
+   * The nodes' environment variables. A process also inherits the CLI's environment, but a guest does not.
+   */
   readonly env?: Readonly<Record<string, string>>;
 }
 

@@ -41,7 +41,7 @@ interface FileContext {
   readonly readFile: ReadFile;
 }
 
-/** The inputs, besides its own text, against which an option of the run is parsed. */
+/** The context needed to parse a run option. */
 interface RunContext extends ScriptContext, FileContext {}
 
 /** Maelstrom would treat a node whose name starts with `c` as a client, and give it no latency. */
@@ -53,15 +53,19 @@ const nodeName: Parse<string> = (text) => {
   return name;
 };
 
-/** In real time no message is instantaneous. Without this latency, the handlers of two nodes never overlap. */
+/**
+ * The default latency in virtual time. Real messages are never instantaneous, and without latency the
+ * handlers of two nodes never overlap.
+ */
 export const DEFAULT_HOP_MS = 1;
 
 /** Above this rate, the default hop is shorter. */
 const MAX_RATE_OF_DEFAULT_HOP = 200;
 
 /**
- * Returns the default latency in virtual time. At a high rate, handlers overlap with shorter hops, and there is more data.
- * A final poll may fetch each of 10,000 messages from lin-kv. That is in time on Maelstrom, but not at 1 ms a hop.
+ * Returns the default latency in virtual time. It shrinks at high rates, where handlers still overlap and
+ * there is more data. For example, a final poll that fetches 10,000 messages from lin-kv one by one succeeds
+ * on Maelstrom, but would time out at 1 ms per hop.
  */
 export function computeDefaultHopMs(rate: number): number {
   return Number((DEFAULT_HOP_MS * Math.min(1, MAX_RATE_OF_DEFAULT_HOP / rate)).toPrecision(1));
@@ -78,7 +82,10 @@ const IGNORED = { group: "Accepted for compatibility, but ignored:", description
 
 const nonEmpty = textThat(/./s, "Must not be empty");
 
-/** Maelstrom requires spaces around each comma, and reads `a,b` as one name (MAELSTROM.md 1.1). */
+/**
+ * Parses a comma-separated list. This is more lenient than Maelstrom, which requires spaces around each comma
+ * and reads `a,b` as one name (MAELSTROM.md 1.1).
+ */
 export const parseModels: Parse<readonly string[]> = listOf(nonEmpty);
 
 const fraction = numberThat((value) => value >= 0 && value <= 1, "Must be total, or a number from 0 to 1");
@@ -92,7 +99,7 @@ const nodeLimit = numberThat(
 const parseMaxDown: Parse<number | "minority"> = (text) => (text === "minority" ? text : nodeLimit(text));
 
 const parseDay: Parse<string> = (text) => {
-  // `Date` turns 30 February into a day in March.
+  // Check that the date round-trips, because `Date` turns 30 February into a day in March.
   const isDay = /^20\d\d-\d\d-\d\d$/.test(text) && new Date(text).toJSON()?.startsWith(text);
   if (!isDay) throw new InvalidValue("Must be a day from 2000 to 2099, such as 2026-01-01");
   return text;
@@ -178,7 +185,7 @@ export const runOptions = {
     description:
       "give each operation to the client that has been idle longest; by default the first client gets a double share, as in Maelstrom",
   }),
-  // It has no fallback, which the header of every trace would record.
+  // No `fallback`, because it would be recorded in every trace header.
   startDate: option({
     ...OWN_GROUP,
     flags: "--start-date <day>",

@@ -61,7 +61,10 @@ function isFallbackCertain(
   return true;
 }
 
-/** Set among a header's options if a file defined the workload. That file may have the name of an example. */
+/**
+ * A header option that marks a workload defined by a file. The name is not enough, because it may match a
+ * built-in example.
+ */
 export const WORKLOAD_FILE_OPTION = "workload-file";
 
 /** Any other option is left out of the header unless it is set, so that adding one changes no seed's trace. */

@@ -1,16 +1,18 @@
 /**
- * Finds out, in real time, whether repeated messages cause each other.
+ * Tests, in real time, whether repeated messages trigger each other in an endless loop.
  *
- * Virtual time sees that at once, because no time passes between them. Processes that gossip on a short timer can
- * keep a machine just as busy as a storm does, so no rate tells the two apart. An experiment does, in rounds:
+ * Virtual time sees such a loop at once, because no time passes between its messages. In real time, gossip on
+ * a short timer can keep a machine just as busy as a storm, so the message rate cannot distinguish them.
+ * Instead, this experiment runs in rounds:
  *
- * 1. The network holds the repeats back, until the nodes send no more. Nodes with a short timer never stop.
- * 2. It delivers one of them, and then every repeat that this one can have caused.
- * 3. The round succeeds if a message passes the same link again and again. A node that sends more often than it has
- *    received has a cause of its own, such as a timer, and voids all rounds so far.
+ * 1. Hold back all repeats until the nodes stop sending. Nodes with a short timer never stop.
+ * 2. Deliver one repeat, and then every repeat that it may have caused.
+ * 3. The round succeeds if a message crosses the same link again and again. A node that sends more often than
+ *   it receives has another trigger, such as a timer, which invalidates all rounds so far.
  *
- * Invariant: only copies of a message that has already arrived are held back, and none is lost. So the experiment
- * withholds no news from a correct node. Once the network has caught up, it lasts less than a second.
+ * Invariant: only copies of a message that has already arrived are held back, and none is lost. So the
+ * experiment never withholds new information from a correct node. Once the network has caught up, it lasts
+ * less than a second.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { type Clock, milliseconds } from "@gossip-glomers/simulator";
@@ -20,10 +22,13 @@ const TICK_NS: Nanoseconds = milliseconds(10);
 
 const SILENCE_TICKS = 10;
 
-/** A round is given up after a shorter silence than it began with, so no timer can keep it going. */
+/**
+ * A round ends after this much silence. It is less than `SILENCE_TICKS`, so that no node's timer can keep a
+ * round going.
+ */
 const DEAD_END_TICKS = SILENCE_TICKS / 2;
 
-/** Many nodes give a call one second. */
+/** Keeps the experiment under one second, which is a common RPC timeout. */
 const MAX_TICKS = 80;
 
 const REQUIRED_LAPS = 10;
@@ -37,7 +42,10 @@ export interface Repeat {
   readonly dest: string;
   /** The link, and the body without its ids. */
   readonly fingerprint: string;
-  /** Whether its first copy came after the experiment began. Clients keep causing those, so they prove nothing. */
+  /**
+   * Whether the first copy arrived after the experiment began. Such repeats prove nothing, because client
+   * requests keep causing them.
+   */
   readonly isRecent: boolean;
   deliver(): void;
 }
@@ -78,7 +86,7 @@ export class CirculationExperiment {
     }
     const copies = increment(round.copiesByFingerprint, repeat.fingerprint);
     if (copies > (round.receiptsByNode.get(repeat.src) ?? 0)) {
-      // A node that the machine has stalled looks the same, so the experiment starts over.
+      // The sender may have a timer, or may just have been stalled by the machine, so start over.
       this.#successfulRounds = 0;
       this.#round = null;
     } else if (copies === REQUIRED_LAPS) {
@@ -94,7 +102,7 @@ export class CirculationExperiment {
     this.#isAbandoned = true;
   }
 
-  /** For the end of the run. */
+  /** Stops the timer when the run ends. */
   cancel(): void {
     this.#timer.cancel();
   }
@@ -104,7 +112,8 @@ export class CirculationExperiment {
   }
 
   #tick(): void {
-    // A storm that multiplies its messages leaves a long queue, which says nothing about what the nodes still send.
+    // Do not count time spent draining a backlog. A storm can leave a long queue, which says nothing about
+    // what the nodes still send.
     if (!this.#hasBacklog()) this.#ticks += 1;
     this.#silentTicks += 1;
     if (this.#isAbandoned || this.#ticks > MAX_TICKS) {
@@ -121,7 +130,8 @@ export class CirculationExperiment {
   }
 
   #beginRound(): void {
-    // The sender of the first message may be waiting for its reply, so that message must not be its own receipt.
+    // Do not start with a message from a node to itself, because its sender may be blocked waiting for the
+    // reply.
     const index = this.#held.findLastIndex(({ src, dest, isRecent }) => src !== dest && !isRecent);
     const [first] = index < 0 ? [] : this.#held.splice(index, 1);
     if (first === undefined) {

@@ -27,10 +27,13 @@ const CRASH_CODE = 13;
 /** A delay is this share of the time since the first error, so a loop notices a recovery at most 10 % late. */
 const BACKOFF_SHARE = 0.1;
 
-/** The length of a typical official run, with its recovery. A hard run may end before its loops reach the limit. */
+/**
+ * The length of a typical official test, including recovery. We extrapolate to it, because an extra test may
+ * end before its loops reach the limit.
+ */
 const OFFICIAL_RUN_NS: Nanoseconds = 30_000 * NS_PER_MS;
 
-/** The requests of one type have got nothing but crashes since some time. */
+/** A period in which every request of one type has received a `crash` error. */
 interface Outage {
   readonly since: Nanoseconds;
   /** The repeated requests and their replies. */
@@ -45,7 +48,10 @@ interface Outage {
 }
 
 interface Host {
-  /** At least that of the default latency, so that a loop without latency is counted at a realistic pace. */
+  /**
+   * The round-trip time. It is never below that of the default latency, so that loops without latency are
+   * counted at a realistic pace.
+   */
   readonly roundTrip: Nanoseconds;
   /** How much faster than `roundTrip` the network is. */
   readonly roundTripShortfall: Nanoseconds;
@@ -74,7 +80,7 @@ export class CrashLoops {
     return this.#slowedTypes.size > 0;
   }
 
-  /** A loop that pauses by itself is cheap, so it is forgotten. */
+  /** Stops tracking loops that pause by themselves, because those are cheap to simulate. */
   notePause(): void {
     const isEmpty = this.#openLoops.size === 0 && this.#outagesByType.size === 0;
     if (isEmpty || this.isBackingOff) return;
@@ -82,7 +88,7 @@ export class CrashLoops {
     this.#outagesByType.clear();
   }
 
-  /** A handler may throw for as long as a fault lasts. */
+  /** Records that a fault is active, because a correct handler may throw for as long as it lasts. */
   noteFault(at: Nanoseconds): void {
     this.#lastFaultAt = at;
   }
@@ -129,7 +135,7 @@ export class CrashLoops {
       this.#openLoops.set(requestKey, { request, delay: 0, failedAt: null });
       return;
     }
-    // Each turn of the loop has two messages, and takes a round trip plus the node's own pause.
+    // Each iteration sends two messages, and takes a round trip plus the node's own pause.
     const period = this.#host.roundTrip + request.at - (loop.failedAt ?? request.at);
     if (loop !== outage.probe) outage.savedMessages += (2 * loop.delay) / period;
     loop.request = request;
@@ -169,7 +175,7 @@ export class CrashLoops {
 
   #backOff(reply: SendEvent, loop: RetryLoop, outage: Outage): void {
     const { at } = reply;
-    // Without latency, no time may have passed yet.
+    // Delay by at least 1 ms, because without latency no time may have passed yet.
     const delay = NS_PER_MS + Math.round((at - outage.since) * BACKOFF_SHARE);
     const isStale = (time: Nanoseconds): boolean => at - time > this.#host.roundTrip + delay;
     if (isStale(outage.lastErrorAt)) {

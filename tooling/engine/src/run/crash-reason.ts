@@ -24,10 +24,10 @@ import type { Run } from "@gossip-glomers/history";
 import { SetupError } from "@gossip-glomers/simulator";
 import { adviseOnImport } from "./import-advice.ts";
 
-/** Maelstrom shows as many lines of a crashed node's stderr. */
+/** Matches the number of stderr lines that Maelstrom shows for a crashed node. */
 const STDERR_TAIL_LINES = 32;
 
-/** On one screen, stderr gets few lines beside a known cause. Otherwise it is all the evidence there is. */
+/** The stderr lines in a brief report: few if the cause is known, and more if stderr is the only evidence. */
 const BRIEF_STDERR_LINES = { besideCause: 4, alone: 18 };
 
 interface CrashWording {
@@ -97,7 +97,7 @@ export function explainCrash(
   const isCauseKnown = findings.length > 0 || isExitExplained || serviceRequests.length > 0;
   const briefLines = isCauseKnown ? BRIEF_STDERR_LINES.besideCause : BRIEF_STDERR_LINES.alone;
   lines.push(...(isBrief ? stderr.slice(-briefLines) : stderr).map((line) => `  ${line}`));
-  // The hints are guesses about a node that is silent for no known reason.
+  // Omit the hints if the cause is known, because they only guess why a node is silent.
   if (hasDeadlock(run) || serviceRequests.length > 0 || restart.length > 0) return lines.join("\n");
   return [...lines, ...hints, ...advice.map((sentence) => render(sentence))].join("\n");
 }
@@ -118,7 +118,7 @@ export function addLoggedErrors(reason: string, run: Run): string {
   ].join("\n");
 }
 
-/** Returns what two runs have in common if they crash for the same reason, on whichever node. */
+/** Returns a signature that is equal for runs that crash for the same reason, on whichever node. */
 export function identifyCrash(thrown: unknown, run: Run): string {
   if (!(thrown instanceof SetupError)) return thrown instanceof Error ? thrown.name : "error";
   const findings = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
@@ -139,7 +139,7 @@ export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   return !hasFault && !hasDeadlock(run) && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0;
 }
 
-/** Finds a second reply after which the node was ignored, so that its silence is not its own. */
+/** Finds a duplicate reply that got the node muted, which explains why it seems silent. */
 function findMutingReply(run: Run, node: string): Finding | undefined {
   const hasLateReply = run.nodeFaults.some(
     (event) => event.node === node && event.fault.fault === "late-reply",
@@ -157,7 +157,10 @@ function indentQuotes({ story }: Finding): readonly string[] {
   return (story.quotes ?? []).map((line) => `  ${line}`);
 }
 
-/** A module that throws while it sets up a node has no exit, but its host logs the stack trace. */
+/**
+ * Finds the error's source location in the logs. A module that throws during setup records no exit, but its
+ * host logs the stack trace.
+ */
 function locateThrownError(run: Run, message: string): readonly string[] {
   for (const [node, logs] of run.logs) {
     const error = findLoggedError(logs.map(({ line }) => line));

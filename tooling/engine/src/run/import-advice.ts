@@ -1,4 +1,7 @@
-/** `linKv` of the protocol is a deprecated contract, so importing it succeeds, and only the call fails. */
+/**
+ * Also matches a failed call, because the protocol package exports a deprecated `linKv` contract, so that
+ * import succeeds.
+ */
 const WRONG_IMPORT =
   /\b(linKv)\)? is not a function|does not provide an export named '(linKv|seqKv|lwwKv|linTso)'/;
 

@@ -24,7 +24,7 @@ interface RecordedRun {
 interface JudgedOutcome extends RecordedRun {
   readonly kind: "judged";
   readonly judged: RunResult;
-  /** Whether the experiment that looks for a storm has delayed messages, and has found none. */
+  /** Whether we delayed messages to test for a storm, and found none. */
   readonly hasDelayedMessages?: boolean;
 }
 
@@ -39,11 +39,11 @@ interface CrashedOutcome extends RecordedRun {
   readonly isNodesFault?: boolean;
   /** Whether a node could not be set up. Such a run has ended by itself, so it is safe to repeat. */
   readonly hasSetupFailed?: boolean;
-  /** Set if the run has met a limit of virtual time, and so says nothing about the nodes. */
+  /** Set if the run hit a limitation of virtual time, which is not the nodes' fault. */
   readonly realTimeNeed?: RealTimeNeed | undefined;
   /** Whether the nodes were in a storm when the run ended. */
   readonly isStorm?: boolean;
-  /** Whether a watchdog has ended the run, for its time or its memory. */
+  /** Whether a watchdog ended the run for exceeding its time or memory limit. */
   readonly hasExceededLimit?: boolean;
   /** See `RunResult`. */
   readonly wallClockDay?: string | undefined;
@@ -65,8 +65,8 @@ export interface RunResult {
   /** Null in virtual time. */
   readonly machineLoad: MachineLoad | null;
   /**
-   * The day on which the wall clock of virtual time started, as `YYYY-MM-DD`. Set only if a node has read that clock
-   * and, after a wrong result, may have sent the reading.
+   * The start date of the virtual wall clock, as `YYYY-MM-DD`. Set only if a node read that clock. In a
+   * failed run, a message must also appear to contain a timestamp.
    */
   readonly wallClockDay?: string | undefined;
   /** The time of the last event. */
@@ -91,6 +91,6 @@ export interface JudgedRun
   readonly again: string | null;
   /** The lines of each node's stderr, if the trace does not contain them. */
   readonly nodeLogs?: ReadonlyMap<string, readonly string[]>;
-  /** The number of lines that each node wrote. Of a very long log, `nodeLogs` has only the end. */
+  /** The number of lines that each node wrote. `nodeLogs` keeps only the end of a very long log. */
   readonly nodeLogLengths?: ReadonlyMap<string, number> | undefined;
 }

@@ -20,11 +20,14 @@ const MAX_OPEN_POLLS = 1_000;
 export class Polls {
   /** The sender and the `msg_id` of each poll that has no reply yet. */
   readonly #open = new Set<string>();
-  /** The receiver and the content of each request. A node that sends what it has received is passing it round. */
+  /**
+   * The receiver and content of each request. A node that sends what it has received is forwarding, not
+   * polling.
+   */
   readonly #received = new Set<string>();
   /** For each fault in force, the operation that will stop it. */
   readonly #awaitedStops = new Set<string>();
-  /** The clients' processes whose open operation has met no fault. */
+  /** The client processes whose pending operation has not overlapped a fault. */
   readonly #undisturbed = new Set<Operation["process"]>();
   #areFutile = false;
 

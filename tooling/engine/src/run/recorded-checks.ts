@@ -1,6 +1,6 @@
 /**
- * Reads from a trace's header what the run is held to. A live run is judged by its header too, and not by its
- * options, so an option that the trace fails to record cannot make `test` and `check` disagree.
+ * Reads the checker options from a trace's header. Live runs are judged from their header too, so an option
+ * that the trace fails to record cannot make `test` and `check` disagree.
  */
 import type { TraceHeader } from "@gossip-glomers/history";
 import { isOperationLine } from "../script/notation.ts";

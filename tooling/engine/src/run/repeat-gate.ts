@@ -1,4 +1,4 @@
-/** Counts the repeats among the messages that arrive in real time, and starts an experiment once they pass the bound. */
+/** Counts repeated messages in real time, and starts a `CirculationExperiment` once they exceed the limit. */
 import { bodyField, isBetweenNodes } from "@gossip-glomers/history";
 import type { Clock, Envelope } from "@gossip-glomers/simulator";
 import { CirculationExperiment } from "./circulation-experiment.ts";
@@ -77,7 +77,10 @@ export class RepeatGate {
     return null;
   }
 
-  /** The reply to a request cannot go round, but a reply to a reply can. */
+  /**
+   * Tracks open requests, and returns whether the message answers one. Such a reply cannot circulate, but a
+   * reply to a reply can.
+   */
   #closesRequest(message: Envelope): boolean {
     const requestId = bodyField(message, "in_reply_to");
     const isReply = typeof requestId === "number";
@@ -90,7 +93,7 @@ export class RepeatGate {
     return false;
   }
 
-  /** Experiments become rarer, so that they seldom disturb a node that gossips much. */
+  /** Doubles the threshold after each experiment, to avoid disturbing nodes that gossip a lot. */
   #isExperimentDue(): boolean {
     const threshold = Math.max(this.#rules.getMaxRepeats(), 2 * this.#repeatsAtLastExperiment);
     return this.#repeats > threshold && !this.#rules.isFaultInForce();

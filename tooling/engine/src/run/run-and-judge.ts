@@ -85,7 +85,8 @@ export async function streamRun(
     latencyMs,
     isRealTime: subject.kind === "bin",
   });
-  // The playground sets no limit, so it also runs in browsers without `AbortSignal.any`.
+  // Combine these only if a limit is set. The playground sets none, so it also works in browsers without
+  // `AbortSignal.any`.
   const signals = [stormLimit.signal, config.signal].filter((each) => each !== undefined);
   const { limitsStorms = false, maxMessages, maxEvents, budget, countSteps } = config;
   const counter = new MessageCounter();
@@ -104,7 +105,8 @@ export async function streamRun(
       if (counter.messages > maxMessages) stormLimit.stop(`stopped at ${maxMessages} messages`);
     }
     const excess = meter?.record(event) ?? null;
-    // A storm is the nodes' failure, which virtual time finds sooner and explains better.
+    // Stay in virtual time during a storm, which is the nodes' bug, and is found sooner and explained better
+    // there.
     if (excess !== null && !stormLimit.isStormRising && limited.signal?.aborted !== true) {
       overBudget = { reason: excess, ...blameVirtualTime({ cause: "budget", reason: excess }) };
       stormLimit.stop(excess);
@@ -112,7 +114,8 @@ export async function streamRun(
     config.trace?.write(event);
   };
   const simulation = buildSimulationConfig(limited, { write });
-  // Other runs in real time keep Maelstrom's network and length, and a process may pass them in a storm.
+  // In real time, delay messages only if a storm would fail the run. Other runs must behave as on Maelstrom,
+  // where a node can pass despite a storm.
   const mayDelayMessages = subject.kind !== "bin" || config.endsAtFatalMistake === true;
   if (limitsStorms && mayDelayMessages) stormLimit.attach(simulation);
   const findWallClockDay = (): string | undefined =>
@@ -135,7 +138,7 @@ export async function streamRun(
     if (limited.signal?.aborted !== true) {
       config.onCrash?.();
       const realTimeNeed = stormLimit.isStormRising ? undefined : findRealTimeNeed(error);
-      // The events of a run that is too large explain nothing, and may not fit into the memory.
+      // Skip the events of an over-budget run, which explain nothing and may not fit in memory.
       const run = runOfEvents(realTimeNeed?.cause === "budget" ? [] : listEvents());
       const mutesNodes = config.options.maelstromCompat;
       return {
@@ -200,13 +203,19 @@ export async function judgeRecording(
   };
 }
 
-/** A watchdog that stops an endless loop does not have the logs. The reason for a failed setup quotes them. */
+/**
+ * Adds the nodes' logged errors to the crash reason, because the watchdog has no access to the logs. Not
+ * needed for a failed setup, whose reason already quotes them.
+ */
 function completeCrash(crash: Crash, run: Run): Crash {
   const { reason, briefReason = reason } = crash;
   return { ...crash, reason: addLoggedErrors(reason, run), briefReason: addLoggedErrors(briefReason, run) };
 }
 
-/** Turns into events what only a live run can know, so that the stored run gets the same verdict. */
+/**
+ * Records invariant violations and CPU load as events, so that checking the stored run gives the same
+ * verdict.
+ */
 function listClosingEvents(config: JudgeConfig, recorded: readonly TraceEvent[]): readonly TraceEvent[] {
   const load = config.machineLoad?.() ?? null;
   const events: TraceEvent[] = config.invariants ? checkInvariants(recorded, config.invariants) : [];
@@ -275,7 +284,7 @@ function markInterrupted(datum: DatumRecord, interrupted: string): DatumRecord {
   return { ...parts, interrupted, "valid?": keyword("unknown") };
 }
 
-/** Tells `check` that the run is incomplete, so that it reports no value as lost which was still on its way. */
+/** Marks the run as incomplete, so that `check` does not report values in flight as lost. */
 function markEndedEarly(datum: DatumRecord, fatalMistake: FatalMistake): DatumRecord {
   const { "valid?": valid, ...parts } = datum;
   return { ...parts, "ended-early": fatalMistake, "valid?": valid };

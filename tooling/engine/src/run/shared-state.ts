@@ -15,7 +15,8 @@ interface ClientWrite {
 
 /** Returns the message for the user, or null if the trace shows no shared state. */
 export function detectSharedState(events: readonly TraceEvent[], nodes: readonly string[]): string | null {
-  // Message ids count from 0, and a partition may keep the nodes isolated for 200,000 messages.
+  // Indexed by message id. An array is cheap even if a partition keeps the nodes isolated for 200,000
+  // messages.
   const messages: (SendEvent | undefined)[] = [];
   /** The nodes that have so far received messages from clients only. */
   const isolated = new Set(nodes);
@@ -48,7 +49,7 @@ function returnsRemoteWrites({ src, body }: SendEvent, writes: readonly ClientWr
   const localWrites = writes.filter(({ node }) => node === src);
   const returned = body.messages ?? body.value;
   if (Array.isArray(returned)) {
-    // Shared variables hold only what clients sent. The checker reports a node that invents values.
+    // Ignore reads with invented values, which shared state cannot explain. The checker reports those.
     const sentValues = new Set(writes.map(({ value }) => value));
     if (!returned.every((value) => sentValues.has(value))) return false;
     const localValues = new Set(localWrites.map(({ value }) => value));

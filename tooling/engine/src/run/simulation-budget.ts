@@ -1,15 +1,17 @@
 /**
- * Ends a run that real time would finish sooner. Waiting is free in virtual time, but one thread handles every
- * message of every node. And since nodes take no time there, slow replies never hold the clients back.
+ * Ends a run that real time would finish sooner. Waiting is free in virtual time, but one thread handles
+ * every message of every node. And since nodes take no time there, slow replies never hold the clients back.
  *
- * A run in real time starts from the beginning, so the budget is compared with the traffic that is still to come.
- * That is projected in two ways, and each errs on the low side, because a run that moves loses much:
+ * Moving to real time restarts the run, so the budget applies only to the remaining traffic. That is
+ * projected in two ways. Both underestimate, because moving is costly:
  *
- * - The average rate so far lasts until the load ends.
- * - Traffic that the load does not explain, such as endless resends, lasts until the recovery ends. The load is
- *   even, so it explains neither what has been added since its first second, nor what is sent after its end.
+ * - The average rate so far continues until the clients stop.
+ * - Traffic that client requests do not explain, such as endless resends, continues until the recovery ends.
+ *   Clients send at a constant rate, so this is any growth since the first second, and anything sent after
+ *   they stop.
  *
- * The budget is a count and no time, so a program and a seed get the same clock on every machine.
+ * The budget is a count rather than a duration, so a given program and seed use the same clock on every
+ * machine.
  */
 import {
   involvesClient,
@@ -24,20 +26,20 @@ import { seconds } from "@gossip-glomers/simulator";
 export interface SimulationBudget {
   readonly messages: number;
   readonly megabytes: number;
-  /** For guests whose timers are costly too: how often they may wake the nodes, all together. */
+  /** The most timer wake-ups per second, across all nodes. Set for guests whose timers are costly too. */
   readonly timersPerSecond?: number;
 }
 
-/** The time that the whole budget stands for. A run that takes less in real time gets its share. */
+/** The run length that gets the full budget. A shorter run gets a proportional share. */
 const BUDGET_SECONDS = 30;
 
 /**
- * A run's share counts Maelstrom's recovery, whichever it has itself. In real time a hard run recovers for only a
- * second, but the rest is the price of the preemptions that it would lose, which find races.
+ * Every run's share of the budget assumes Maelstrom's recovery time. An extra test recovers for only a second
+ * in real time, but is worth keeping in virtual time for its preemptions, which find races.
  */
 const REAL_RECOVERY_SECONDS = 10;
 
-/** A projection is made this often during the load, and at the same pace afterwards. */
+/** The number of projections during the main phase. They continue at the same interval afterwards. */
 const PROJECTIONS_PER_LOAD = 20;
 
 /** A rate counts as lasting once it has held for this long. The backlog of a healed partition is gone sooner. */
@@ -79,7 +81,10 @@ export class BudgetMeter {
     this.#intervalNs = seconds(length.timeLimitSeconds) / PROJECTIONS_PER_LOAD;
   }
 
-  /** Returns a sentence if this event ends an interval, and the run is heading past its budget. Otherwise null. */
+  /**
+   * Returns an explanation if this event ends an interval and the run is projected to exceed its budget.
+   * Otherwise returns null.
+   */
   record(event: TraceEvent): string | null {
     if (event.kind === "drop") this.#getTrafficAt(event.at).drops += 1;
     if (event.kind !== "send") return null;
@@ -111,7 +116,8 @@ export class BudgetMeter {
   #findExcess(now: number): string | null {
     const { timeLimitSeconds } = this.#length;
     if (now >= timeLimitSeconds) return this.#checkTraffic(now);
-    // Late in the load, most of the cost is spent if the traffic ends with the load after all.
+    // Do not move in the second half of the main phase. If the traffic stops with the clients, most of the
+    // work is already done.
     if (now > timeLimitSeconds / 2) return null;
     return this.#checkTraffic(now) ?? this.#checkTimers(now);
   }
@@ -119,7 +125,8 @@ export class BudgetMeter {
   #checkTraffic(now: number): string | null {
     const { maxMessages } = this.#length;
     const messages = this.#projectRest("messages", now);
-    // A challenge's limit is below every budget, so too many messages fail the run on either clock.
+    // Skip this check if the challenge limits messages. That limit is below every budget, so the run would
+    // fail in real time too.
     if (maxMessages === undefined && messages > this.#budget.messages)
       return describeExcess(messages, this.#budget.messages, "messages");
     const messagesUntilEnd = (maxMessages ?? Number.POSITIVE_INFINITY) - this.#serverMessages;
@@ -137,7 +144,7 @@ export class BudgetMeter {
     return Math.max(0, untilEndOfLoad, untilEndOfRun);
   }
 
-  /** Returns the traffic per second that the load does not explain. */
+  /** Returns the traffic per second that client requests do not explain. */
   #findLastingRate(measure: Measure, now: number): number {
     const { timeLimitSeconds } = this.#length;
     const firstSecond = Math.floor(now) - STEADY_SECONDS;
@@ -158,7 +165,10 @@ export class BudgetMeter {
     return traffic[measure] * (1 - traffic.drops / traffic.messages);
   }
 
-  /** Timers go on while the nodes recover, however short the load is. So their rate counts, and not their total. */
+  /**
+   * Limits the rate of timers rather than their total, because they keep firing during recovery, however
+   * short the main phase is.
+   */
   #checkTimers(now: number): string | null {
     const { timersPerSecond: limit = Number.POSITIVE_INFINITY } = this.#budget;
     // Each message accounts for at most one step.

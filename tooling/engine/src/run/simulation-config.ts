@@ -44,11 +44,14 @@ export interface RunConfig {
   readonly beforeJudging?: () => Promise<SearchMonitor>;
   /** Skips the recovery and the final operations, which can take ten seconds if a node is broken. */
   readonly endsEarly?: boolean;
-  /** Ends a run in real time at an exit, a broken handler or a storm, for a caller to whom each is a failure. */
+  /**
+   * Ends a real-time run at the first exit, broken handler or storm. For callers that treat all three as
+   * failures.
+   */
   readonly endsAtFatalMistake?: boolean;
   /** Whether the nodes are servers in one thread. If they communicate through variables, the run crashes. */
   readonly mayShareState?: boolean;
-  /** Saves the time and memory of warnings that change no verdict, for a caller who shows no valid run. */
+  /** Skips expensive warnings that cannot change the verdict. For callers that never display a valid run. */
   readonly omitsCostlyWarnings?: boolean;
   /** Whether a storm ends the run. Under `simulate` it does not, and the playground has limits of its own. */
   readonly limitsStorms?: boolean;
@@ -56,7 +59,7 @@ export interface RunConfig {
   readonly maxMessages?: number | undefined;
   /** Ends the run once its trace has more events than this, for a caller who needs only its start. */
   readonly maxEvents?: number | undefined;
-  /** Ends the run as soon as it is heading past this budget, for a caller who can make it in real time instead. */
+  /** Ends the run once it is projected to exceed this budget. For callers that can rerun it in real time. */
   readonly budget?: SimulationBudget | undefined;
   /** For the budget's `timersPerSecond`: returns how often nodes have been woken so far. */
   readonly countSteps?: () => number;
@@ -64,7 +67,10 @@ export interface RunConfig {
   readonly onCrash?: () => void;
   /** Decides in which order messages arrive; in virtual time only. */
   readonly scheduler?: MessageScheduler;
-  /** For an experiment, the run that it repeats. Messages keep their latencies and faults, and clients their turns. */
+  /**
+   * The run that an experiment replays. Messages keep their latencies and faults, and clients keep their
+   * order.
+   */
   readonly baseline?: { readonly sends: readonly BaselineSend[]; readonly nemesisTurns: readonly number[] };
 }
 

@@ -2,10 +2,10 @@
  * Ends a run whose nodes send messages without end. The run is judged as far as it got, like one that the user
  * interrupted, so that the report shows the message that circulates.
  *
- * Both clocks have one bound, on repeats that cause each other. They differ in how they know the cause. In virtual
- * time, such repeats form a *burst*, a series of messages without a pause: at one instant if there is no latency,
- * and else at most one hop apart. Real time has pauses of its own, so it makes the experiment of circulation-experiment.ts.
- * There, any traffic also fills the memory with its trace, so its size is limited too.
+ * Real and virtual time both limit the repeats that trigger each other, but detect them differently. In
+ * virtual time, they form a *burst*, a series of messages without a pause: at one instant if there is no
+ * latency, and otherwise at most one hop apart. Real time always has pauses, so it uses
+ * circulation-experiment.ts instead. It also limits total traffic, because the trace would fill the memory.
  *
  * In virtual time, a request that is forwarded in a loop is a repeat even if each hop changes its fields.
  *
@@ -59,7 +59,7 @@ interface Simulation extends Pick<SimulationConfig, "clock" | "network" | "nodes
 
 const HOP_NS: Nanoseconds = DEFAULT_HOP_MS * 1e6;
 
-/** The messages since the last one that was new in its burst. */
+/** Counts the consecutive repeats since the burst's last new message. */
 class Repeats {
   all = 0;
   ofPolls = 0;
@@ -83,7 +83,10 @@ export class StormLimit implements TraceSink {
   #messages = 0;
   /** The messages between nodes, in the whole run, that are not replies. */
   #requests = 0;
-  /** The messages between nodes, in the whole run, that repeat one of their burst and are no polls. */
+  /**
+   * Counts the non-poll messages between nodes that repeat an earlier message of their burst, over the whole
+   * run.
+   */
   #circulating = 0;
   #lastSentAt: Nanoseconds = 0;
   #burstStart: Nanoseconds = 0;
@@ -100,14 +103,18 @@ export class StormLimit implements TraceSink {
   readonly #crashLoops: CrashLoops;
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
-  /** The same among the nodes alone. A node that stores each repeat sends its service new values all the time. */
+  /**
+   * Like `#repeats`, but ignores services. A node that stores each repeat keeps sending new values, which
+   * would reset the count.
+   */
   #repeatsBetweenNodes = new Repeats();
 
   constructor({ nodeCount, latencyMs, isRealTime }: Network) {
     this.#isRealTime = isRealTime;
     this.#nodeCount = nodeCount;
     this.#latencyMs = latencyMs;
-    // On a slow network, the periodic gossip of a large cluster can arrive without a pause, too.
+    // Allow gaps within a burst only on a fast network. On a slow one, a large cluster's periodic gossip
+    // could look like a burst.
     const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
     this.#hops = new HopCounter(nodeCount, (message) => this.#isSenderResuming(message));
@@ -149,7 +156,7 @@ export class StormLimit implements TraceSink {
       this.#crashLoops.attach({ clock, network });
       return;
     }
-    // On a slow network, every hop is a pause, as in virtual time.
+    // Skip the experiment on a slow network, where every hop counts as a pause, as in virtual time.
     if (this.#latencyMs > HARD_LATENCY_MS) return;
     const gate = new RepeatGate(clock, {
       isComparing: () => this.#messages > UNCOMPARED_MESSAGES,
@@ -242,7 +249,10 @@ export class StormLimit implements TraceSink {
     return isPoll && isRepeat;
   }
 
-  /** Even without latency, the round trips of a long wait take some time. */
+  /**
+   * Whether the gap before a message ends the burst. A reply may come one hop later, because the round trips
+   * of a long wait take time even without latency.
+   */
   #followsPause(event: SendEvent): boolean {
     const gap = event.at - this.#lastSentAt;
     return gap > this.#maxGap && (gap > HOP_NS || !isReply(event)) && !this.#followsPreemption(event);

@@ -2,12 +2,13 @@
  * A program in virtual time gets an error for a call that only a real process can make, and may catch it. If its
  * run then fails, that error may be why, so the node is not judged.
  *
- * The exception is a probe with which a node has started well: libraries look for optional features as they load.
+ * The exception is a feature probe after which the node started successfully. Libraries look for optional
+ * features as they load.
  */
 import type { NodeFaultEvent, Run } from "@gossip-glomers/history";
 import type { RealTimeNeed } from "../options/parsers.ts";
 
-/** A refused call is recorded among the faults, but is no mistake of the node. */
+/** Excludes unsupported calls, which are recorded as faults but are not the node's mistake. */
 export function isNodesFault({ fault }: NodeFaultEvent): boolean {
   return fault.fault !== "unsupported";
 }
@@ -18,7 +19,10 @@ interface UnsupportedCall {
   readonly explanation: string;
 }
 
-/** Returns why a failure of the setup or of the run proves nothing. Null if virtual time has refused nothing. */
+/**
+ * Finds a call that virtual time refused, and that may explain the failed setup or run. Returns null if there
+ * is none.
+ */
 export function findUnsupportedCall({ nodeFaults }: Run, failed: "setup" | "run"): UnsupportedCall | null {
   for (const { node, fault } of nodeFaults) {
     if (fault.fault !== "unsupported" || (fault.isProbe && failed === "run")) continue;

@@ -65,7 +65,8 @@ export class WaitingLoops {
  */
 function findLoop(sender: Sender, request: SendEvent, isForClient: boolean): RetryLoop | undefined {
   const sameContent = sender.loopsByContent.get(printContent(request));
-  // A client's request may arrive together with an error. In a node that pauses, what follows immediately is no retry.
+  // A client's request may arrive together with an error. If the node usually pauses before retrying, an
+  // immediate send is for that client.
   const pauses = isForClient ? [sender.usualPause] : [sender.usualPause, 0];
   for (const pause of pauses) {
     const due = [...(sender.loopsByErrorTime.get(request.at - pause) ?? [])];

@@ -1,4 +1,4 @@
-/** Decides whether the date of virtual time is worth a line in the report of a failure. */
+/** Decides whether a failure report should mention the simulated date. */
 import {
   isExactRecord,
   isNode,

@@ -61,7 +61,7 @@ const DELAY = new RegExp(`^${TIME}$`);
 const CRASH_POINT = /^(\S+) (\S+)(?: (?!\d+$)(\S+))?(?: ([1-9]\d*))?$/;
 /** Captures a signed number and its unit. */
 const CLOCK_ERROR = /^([+-]\d+(?:\.\d+)?)(ms|s|%)$/;
-/** A year. Any clock then still shows a date after 1970. */
+/** One year, so that a skewed clock still shows a date after 1970. */
 const MAX_OFFSET_MS = 365 * 86_400_000;
 
 /** The options that a script is validated against. */

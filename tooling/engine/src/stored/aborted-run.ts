@@ -1,6 +1,6 @@
 /**
- * Explains a run of which Maelstrom, or another test of Jepsen, stored no history: it crashed, or was stopped, before
- * its last operation. Such a run has no verdict, but its logs and its journal usually show why it ended.
+ * Explains a Maelstrom or Jepsen run that stored no history, because it crashed or was stopped before its
+ * last operation. Such a run has no verdict, but its logs and journal usually show why it ended.
  */
 import {
   describeErrorsInLogs,
@@ -40,13 +40,14 @@ export function explainAbortedRun(stored: StoredRun, log: RunLog | null, config:
   const crash = log?.crash ?? null;
   const faults = listLoggedFaults(log);
   const operations = recoverOperations(log, faults, config);
-  // Maelstrom flushes its journal only at teardown. In a part of one, any reply may be missing.
+  // Ignore the journal of an interrupted run. Maelstrom flushes it only at teardown, so any reply may be
+  // missing.
   const journal = crash === null ? [] : (stored.journal ?? []);
   const run = operations ?? runOfEvents(insertFaults(reconstructTrace([], journal), faults));
   const mistakes = operations === null ? findSetupMistakes(run) : findMistakes(run, config);
   const errors = mistakes.filter(({ severity }) => severity === "error");
   const warnings = mistakes.filter(({ severity }) => severity === "warning");
-  // An exit is a bug of its own. A timeout is only the effect of the mistakes.
+  // List the errors first if they caused the crash, as with a timeout. An exit is a separate bug.
   const isEffect = errors.length > 0 && crash?.kind !== "node-exited";
   const unfinished =
     crash === null
@@ -56,7 +57,7 @@ export function explainAbortedRun(stored: StoredRun, log: RunLog | null, config:
   return { run, stats: countOperations(log), unfinished, findings: [...leading, ...warnings] };
 }
 
-/** The outcome of an operation that was still open is unknown. */
+/** Counts pending operations as `info`, because their outcome is unknown. */
 function countOperations(log: RunLog | null): DatumRecord {
   const { invoke = 0, ok = 0, fail = 0 } = log?.operationCounts ?? {};
   return { count: invoke, "ok-count": ok, "fail-count": fail, "info-count": invoke - ok - fail };
@@ -73,7 +74,7 @@ function recoverOperations(
   const history = events.map(({ op }) => op);
   if (history.length === 0) return null;
   if ((findStructuralProblem(history) ?? findWorkloadProblem(history, definition)) !== null) return null;
-  // The run has no events, because a trace without messages would say that the nodes sent none.
+  // Leave `events` empty, because a trace without messages would imply that the nodes sent none.
   const operationEvents = new Map(events.map((event) => [event.op.index, event]));
   return {
     ...runOfHistory(history),
@@ -102,7 +103,10 @@ function findMistakes(run: Run, config: CheckConfig): readonly Finding[] {
   );
 }
 
-/** People press Ctrl-C because nothing happens, and often a node has died by then. */
+/**
+ * Explains a stopped run. Searches the node logs for errors, because users often press Ctrl-C after a node
+ * has died.
+ */
 function explainStop({ nodeLogs }: StoredRun, log: RunLog | null, hasMistakes: boolean): Unfinished {
   const errors = describeErrorsInLogs(nodeLogs);
   const facts: Phrase[] = log?.stage === "initialising" ? [phrase("stopped-during-init")] : [];

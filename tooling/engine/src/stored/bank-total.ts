@@ -1,4 +1,4 @@
-/** A history does not record how much money its bank began with, so the reads have to tell. */
+/** Infers a bank's initial total from its reads, because a history does not record it. */
 import { toJson } from "@gossip-glomers/checkers";
 import { groupBy, type Operation } from "@gossip-glomers/history";
 
@@ -6,9 +6,9 @@ export interface InferredTotal {
   readonly total: number;
   /** The number of reads that have this total. */
   readonly agreeingCount: number;
-  /** The number of reads that were asked. */
+  /** The number of reads considered. */
   readonly readCount: number;
-  /** Whether only the reads before the first transfer were asked. */
+  /** Whether only the reads before the first transfer were considered. */
   readonly isBeforeTransfers: boolean;
 }
 

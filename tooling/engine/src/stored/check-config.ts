@@ -37,7 +37,7 @@ export interface CheckConfig extends Required<Checks> {
   readonly definition: Workload | null;
   /** Whether another tool than glomers made the run. */
   readonly isForeignRun: boolean;
-  /** Whether the stored verdict, if there is one, is of Maelstrom's kind. */
+  /** Whether the stored verdict, if any, follows Maelstrom's rules. */
   readonly isStoredVerdictMaelstroms: boolean;
   /** A warning for each setting that had to be assumed. */
   readonly assumed: readonly PlainContent[];
@@ -76,7 +76,10 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
   };
 }
 
-/** A run without a history needs no workload to be explained, so an unknown one is no error. */
+/**
+ * Like `resolveCheckConfig`, but tolerates an unknown workload, which is not needed to explain a run without
+ * a history.
+ */
 export function resolveAbortedConfig(run: StoredRun, overrides: CheckSettings): CheckConfig {
   try {
     return resolveCheckConfig(run, overrides);
@@ -115,7 +118,7 @@ function createMissingWorkloadError({ directory, history }: StoredRun): OptionEr
   if (unsupported === undefined) return new UnknownWorkloadError(directory);
   const problem = `none of Maelstrom's workloads has the function ${unsupported.f}`;
   const functions = history.filter(({ process }) => process !== "nemesis").map(({ f }) => f);
-  // A drain is a run of dequeues, which only histories have.
+  // Treat `drain`, which appears only in history files, as a series of dequeues.
   const example = findExample(functions.map((f) => (f === "drain" ? "dequeue" : f)));
   if (example !== null) return new OptionError(`${directory}: ${problem}; use -w ${example.name}`);
   return new OptionError(`${directory}: ${problem}; set -w to one of ${describeWorkloadChoices()}`);
@@ -158,7 +161,7 @@ export function readSettings(argv: readonly string[]): CheckSettings {
   const workload = hasWorkloadFlag
     ? parseStoredFlag(testArguments, WORKLOAD_FLAGS, oneOf(workloadNames))
     : MAELSTROM_DEFAULT_WORKLOAD;
-  // Maelstrom accepts models for every workload, but only its transactions have any.
+  // Maelstrom accepts models for every workload, but uses them only for transactions.
   const hasModels = workload === null || isTransactional(workload);
   return {
     workload,

@@ -52,7 +52,7 @@ function forbidStaleReads(workload: Workload): Workload {
 
 function configureBank({ trace, history }: StoredRun, total: number | null): ConfiguredWorkload {
   if (total !== null) return { workload: defineBank(total), assumed: [] };
-  // A run of ours began with the example's own total.
+  // Our own runs always start with the bank example's total.
   const inferred = trace === null ? inferTotal(history) : null;
   if (inferred === null) return { workload: bank, assumed: [] };
   const assumption = { headline: phrase("assumed-total", inferred), because: [phrase("advice-set-total")] };
@@ -63,7 +63,7 @@ function configureQueue({ trace, history }: StoredRun, models: readonly string[]
   if (models !== null) return { workload: buildQueue(models), assumed: [] };
   if (trace !== null) return { workload: queue, assumed: [] };
   if (!history.some(({ f }) => f === "drain")) return { workload: buildQueue(["linearizable"]), assumed: [] };
-  // `total-queue` is the only checker of Jepsen that reads a drain.
+  // A drain implies Jepsen's `total-queue` checker, the only one that supports it.
   const assumption = {
     headline: phrase("assumed-total-queue"),
     because: [phrase("advice-forbid-duplicates")],
@@ -85,7 +85,10 @@ function buildQueue(models: readonly string[]): Workload {
   };
 }
 
-/** The example's model knows one name for an empty queue, and cannot say which element is lost. */
+/**
+ * Wraps the example's queue model, which recognises only the error name `empty`, and cannot say which element
+ * was lost.
+ */
 function adaptToJepsen(checkModel: Checker): Checker {
   const renameError = (op: Operation): Operation =>
     isEmptyDequeue(op) ? { ...op, error: keyword("empty") } : op;
@@ -97,7 +100,9 @@ function adaptToJepsen(checkModel: Checker): Checker {
   };
 }
 
-/** Reports a default model if the verdict depends on it, and Jepsen's tests often have another. */
+/**
+ * Warns that the default model was assumed, if the verdict depends on it and Jepsen tests often use another.
+ */
 export function noteDefaultModel(
   workload: Workload,
   { valid, analysis }: PartVerdict,

@@ -1,4 +1,6 @@
-/** Finds out why Maelstrom's analysis of a complete history gave no verdict. Ours does not depend on it. */
+/**
+ * Explains why Maelstrom's analysis of a complete history gave no verdict. This does not affect our verdict.
+ */
 import { describeFailedAnalysis, type Phrase, phrase } from "@gossip-glomers/diagnostics";
 import { type Datum, isRecord, itemsOf, printEdn, type StoredRun } from "@gossip-glomers/history";
 import type { RunLog } from "@gossip-glomers/maelstrom";

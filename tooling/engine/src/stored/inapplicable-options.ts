@@ -58,7 +58,8 @@ export function assertOptionsApply(run: StoredRun, workload: Workload | null, se
     "total",
     workload === bank ? null : "only -w bank has a total to set; a workload file has its own",
   );
-  // In a run of ours, the option still decides whether a node's violation of the protocol counts.
+  // For our own runs, `--maelstrom-compat` applies to any workload, because it decides whether protocol
+  // violations count.
   const hasTwoVerdicts = isMaelstromWorkload(name) || run.trace !== null;
   refuseIf("maelstromCompat", hasTwoVerdicts ? null : `Maelstrom has no workload ${name}, and so no verdict`);
   refuseIf("consistencyModels", explainUnsupportedModels(run, workload, settings));

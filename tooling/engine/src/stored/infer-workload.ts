@@ -43,7 +43,10 @@ function inferTxnWorkload(ops: readonly Operation[]): WorkloadName | null {
   return null;
 }
 
-/** Tests that write rows and read a table have a register's functions. A pair may be `[key value]`. */
+/**
+ * Detects tests that write rows and read a whole table, which use the same function names as a register.
+ * Excludes pairs, which may be `[key value]`.
+ */
 function isCollectionRead({ f, value }: Operation): boolean {
   if (f !== "read") return false;
   const items = itemsOf(value);

@@ -2,9 +2,9 @@
  * Our registers start at nil, but a history file does not say where its own started. Many Jepsen tests start
  * them at 0, and their correct histories would be judged invalid.
  *
- * So an invalid history is checked again if it reads a value that nobody had written, where it could have read nil,
- * and the report names the remedy. Only 0 and "" are likely enough as a start to cast doubt on the verdict, and only if
- * nil is never read. Any other such value stays an anomaly, as it is for Knossos and Elle.
+ * So if an invalid history reads an unwritten value where it could have read nil, we check it again with that
+ * initial value, and the report suggests a fix. Only 0 and "" are common enough to cast doubt on the verdict,
+ * and only if nil is never read. Any other value remains an anomaly, as in Knossos and Elle.
  */
 import { type Identity, identityOf, type Validity } from "@gossip-glomers/checkers";
 import { type Finding, historyValue, phrase, plainFinding } from "@gossip-glomers/diagnostics";
@@ -13,11 +13,11 @@ import { hasKey } from "./validate-history.ts";
 
 const COMMON_INITIAL_VALUES: readonly Datum[] = [0, ""];
 
-/** Another reading of a history, in which the registers do not start at nil. */
+/** An interpretation of a history in which the registers do not start at nil. */
 interface AlternativeStart {
   readonly initialValue: Datum;
   readonly isLikely: boolean;
-  /** A history with a nil start that is valid if and only if that reading is. */
+  /** An equivalent history whose registers start at nil, so that our checkers can judge it. */
   readonly history: readonly Operation[];
 }
 

@@ -25,7 +25,7 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     valid,
     results,
     countServerBytes,
-    // A history file records no settings, so its verdict cannot be read without what was assumed.
+    // Keep the notes about assumed settings for a history file, whose verdict makes no sense without them.
     findings: checked.isBareHistory ? findings : findings.filter(isAboutRun),
     again,
     workloadFile,

@@ -1,4 +1,4 @@
-/** Turns what Maelstrom's log has into the events that one of our runs would have recorded. */
+/** Converts Maelstrom's log to the events that one of our runs would have recorded. */
 import {
   HistorySyntaxError,
   isDefaultNodeName,
@@ -40,10 +40,11 @@ export function listLoggedOperations(log: RunLog): readonly OperationEvent[] {
   const nodes = listNodesInOrder(log);
   const events: OperationEvent[] = [];
   let at = 0;
-  // The parser takes a counter's last reads for final ones, but this run never came to those.
+  // Drop `final`. The parser marks a counter's last reads as final, but this run ended before its final
+  // reads.
   for (const [index, { final: _final, ...parsed }] of parseOperations(log).entries()) {
     const { at: loggedAt = null, worker = null, exception } = log.operations[index] ?? {};
-    // Threads may log in another order than they read the clock.
+    // Keep times monotonic, because threads may log out of order.
     if (loggedAt !== null && log.startedAt !== null)
       at = Math.max(at, milliseconds(loggedAt - log.startedAt));
     const op: Operation = {
@@ -67,7 +68,10 @@ function parseOperations({ operations }: RunLog): readonly Operation[] {
   }
 }
 
-/** Nodes start in any order, so their order in the test is known only from their default names. */
+/**
+ * Sorts nodes by their default names, because the log lists them in start order. Returns none for custom
+ * names.
+ */
 function listNodesInOrder({ nodes }: RunLog): readonly string[] {
   if (!nodes.every(isDefaultNodeName)) return [];
   return nodes.toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));

@@ -25,7 +25,7 @@ export type RecordedOptions = {
 /** Options without a version are from the releases in which clients took even turns, and a module had no latency. */
 const VERSION = 2;
 
-/** The date of every run in virtual time from the releases that recorded none. */
+/** The virtual start date used by releases that did not record one. */
 const FORMER_START_DATE = "2026-01-01";
 
 export function toRecordedOptions(options: TestOptions, seed: number): RecordedOptions {
@@ -37,7 +37,10 @@ export function toRecordedOptions(options: TestOptions, seed: number): RecordedO
   };
 }
 
-/** Returns the `startDate` of run.json, by which a later release with another default repeats the run. */
+/**
+ * Returns the `startDate` for run.json, so that a later release with a different default can still repeat the
+ * run.
+ */
 export function toRecordedStartDate({ subject, startDate }: TestOptions): string | null {
   return subject.kind === "module" ? (startDate ?? DEFAULT_START_DATE) : null;
 }
@@ -64,7 +67,10 @@ export function updateRepeatCommand(command: string, directory: string, files: F
     .join(" ");
 }
 
-/** Whether the commands that were stored with a run, also in its page, would now make another run. */
+/**
+ * Whether defaults have changed, so that the commands stored with a run and in its HTML report no longer
+ * repeat it.
+ */
 export function hasFormerDefaults(directory: string, files: Files): boolean {
   const content = readRunJson(directory, files);
   return listFormerDefaults(splitCommand(content), content).length > 0;
@@ -96,7 +102,7 @@ function readStartDate(content: unknown): string | null {
   const recorded = parseRecordedOptions(content);
   if (recorded !== null)
     return readFlag(recorded.testArguments, "--module") === null ? null : FORMER_START_DATE;
-  // An order of messages that only `explore` can repeat has no options, and is always in virtual time.
+  // `explore` runs record no options, and always use virtual time.
   const words = splitCommand(content);
   return words[findRepeatSubcommand(words)] === "explore" ? FORMER_START_DATE : null;
 }

@@ -1,4 +1,4 @@
-/** Tests for the shape of stored JSON. */
+/** Predicates that validate the shape of stored JSON. */
 
 export type Test = (value: unknown) => boolean;
 

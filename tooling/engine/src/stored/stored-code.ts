@@ -1,4 +1,4 @@
-/** Tests the content of a stored `code.json`, which anybody may have written. */
+/** Validates a stored `code.json`, which is untrusted input. */
 import type { LineFact, RunCode } from "@gossip-glomers/history";
 import { isNumber, isText, listOf, nullable, objectWith, optional, type Test } from "./shapes.ts";
 

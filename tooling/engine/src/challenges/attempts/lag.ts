@@ -1,6 +1,7 @@
 /**
- * Tells a process that has stopped spreading its updates from one that only needs more than the short recovery.
- * The same run in virtual time shows the program's pace, and is much shorter than the full recovery.
+ * Decides whether a real process has stopped replicating, or only needs more than the short recovery period.
+ * It compares the process with the same run in virtual time, which is much quicker than waiting for a full
+ * recovery.
  */
 import { describeLoggedErrors } from "@gossip-glomers/diagnostics";
 import { involvesClient, type Run, typeOf } from "@gossip-glomers/history";
@@ -8,20 +9,28 @@ import type { RunResult } from "../../run/outcome.ts";
 import { SHORT_RECOVERY_SECONDS } from "./real-time-signs.ts";
 import { findRecovery } from "./signs.ts";
 
-/** The recovery of the run in virtual time. The other half is a margin, because a process's timers have another phase. */
+/**
+ * The simulated run gets half the recovery period, as a margin for real timers that fire at different
+ * moments.
+ */
 export const PACE_RECOVERY_SECONDS: number = SHORT_RECOVERY_SECONDS / 2;
 
-/** Whether the nodes' own pace does not explain why a process with the short recovery has failed. */
+/**
+ * Whether the failed process did worse than the simulated run, so that the short recovery does not explain
+ * its failure.
+ */
 export function lagsBehind(process: Run, virtual: Pick<RunResult, "run" | "valid">): boolean {
   if (virtual.valid === true) return true;
   const virtualErrors = listErrors(virtual.run);
   if (listErrors(process).some((error) => !virtualErrors.includes(error))) return true;
-  // Whether a request is refused depends on the schedule.
+  // Ignore error replies, because they depend on the schedule.
   const sentTypes = new Set(["error", ...listSentTypes(process, Number.POSITIVE_INFINITY)]);
   return listSentTypes(virtual.run, findRecovery(virtual.run).until).some((type) => !sentTypes.has(type));
 }
 
-/** Two errors that differ only in their numbers, such as a node's id or a time, are the same. */
+/**
+ * Lists the logged errors with their numbers masked, so that node ids and times do not affect comparisons.
+ */
 function listErrors(run: Run): readonly string[] {
   return describeLoggedErrors(run).map(({ error }) => error.message.replace(/\d+/g, "0"));
 }

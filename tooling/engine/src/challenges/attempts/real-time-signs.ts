@@ -1,4 +1,7 @@
-/** Reads the signs of an attempt in real time. Its runner supplies the facts that the trace lacks. */
+/**
+ * Collects the facts about a real-time attempt that the retry rules use. The runner supplies those that the
+ * trace lacks.
+ */
 import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
 import { involvesClient, type Run, type SendEvent } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator/vocabulary";
@@ -11,7 +14,7 @@ import { type ExaminedAttempt, findRecovery, readTraceSigns } from "./signs.ts";
 
 export const SHORT_RECOVERY_SECONDS = 1;
 
-/** The clusters that run at the same time as one of a part. */
+/** Which other clusters ran at the same time as this attempt. */
 export type Overlap = "none" | "own runs" | "other parts";
 
 export interface RealTimeFacts {
@@ -20,7 +23,7 @@ export interface RealTimeFacts {
   readonly writtenFile?: string | undefined;
   /** Whether a file that cannot be hidden was read and written during the part. */
   readonly hasUsedFile?: boolean;
-  /** Whether an earlier run may have left such a file, and a short run can probe for that. */
+  /** Whether an earlier run may have left a file that we cannot hide, and a short run can check that. */
   readonly mayCarryFile?: boolean;
 }
 
@@ -43,7 +46,8 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
   };
   if (evidence.problem === null) return signs;
 
-  // A port in use keeps a node from starting. Once it has started, only a shared file can silence it.
+  // Do not blame another cluster if a node that uses no files stops replying. A port conflict would have
+  // stopped it from starting.
   const isOwnSilence = evidence.hasFallenSilent === true && writtenFile === undefined && !hasUsedFile;
   const mayTimeCure =
     !evidence.isProven && !evidence.hasFallenSilent && judged !== null && hasAnsweredRequest(judged.run);
@@ -51,7 +55,7 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
     ...signs,
     hasDelayedMessages: run.outcome.kind === "judged" && run.outcome.hasDelayedMessages === true,
     mayNeedLongerRecovery: isShort && mayTimeCure,
-    // Other parts keep writing files, so those can be hidden only once the part is alone.
+    // Other parts keep writing files, so do not try to hide old files until this part runs alone.
     writtenFile: overlap === "other parts" ? undefined : writtenFile,
     hasOverlapped: signs.hasOverlapped && !isOwnSilence,
     mayCarryFile,
@@ -60,16 +64,16 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
 }
 
 /**
- * The process run overturns a pass, and shares the processors with virtual time. So its failure is proven only if not
- * even a short delay can have caused it.
+ * Requires stronger evidence before the process run can overturn a pass. That run competes with the
+ * simulation for CPU, so its failure is proven only if not even a short delay can explain it.
  */
 function doubtProcessRun(signs: Signs, { run }: ExaminedAttempt, overlap: Overlap): Signs {
   const { outcome, machineLoad } = run;
   const mayBeDelayed = mayFollowShortDelay(run);
-  // Virtual time shares no port with it, but another part's process may.
+  // Always suspect other parts, whose processes may use the same port. Simulated runs can only cause a delay.
   const hasOverlapped =
     overlap === "other parts" || (overlap !== "none" && (!signs.isProven || mayBeDelayed));
-  // Many nodes that are slow to start can keep each other from the processors.
+  // Blame CPU load for a failed setup if the starting nodes starved each other.
   if (signs.hasSetupFailed && !signs.isProven && wasStartCrowded(machineLoad))
     return { ...signs, hasOverlapped, wait: "the nodes' start kept every processor busy" };
   const wait =
@@ -79,9 +83,9 @@ function doubtProcessRun(signs: Signs, { run }: ExaminedAttempt, overlap: Overla
 }
 
 /**
- * A node's own timeout may be very short, and it may exit or answer wrongly once that expires. So a short delay can
- * cause a failure if the nodes make calls, unless their output is malformed. Under a partition, only the calls to
- * services count, because a node must then bear any delay of its peers.
+ * Whether a short delay may have caused the failure, by triggering a node's own RPC timeout. That can explain
+ * an exit or a wrong answer, but not malformed output. In a run with a partition, only calls to services
+ * count, because nodes must then tolerate slow peers.
  */
 function mayFollowShortDelay({ outcome, options }: ExaminedAttempt["run"]): boolean {
   const hasPartition = outcome.events.some((event) => event.kind === "op" && event.op.process === "nemesis");

@@ -1,18 +1,18 @@
 /**
- * Applies the table of attempts to one run. The first unused rule whose sign shows in the attempt that counts
- * asks for another attempt. These hold for any signs, and `settle.test.ts` checks them:
+ * Decides whether to retry a run, and which attempt's result counts. The first unused rule that matches the
+ * current failure requests the next attempt. `settle.test.ts` checks these invariants:
  *
- * 1. Attempts end, because a run uses each rule at most once.
- * 2. No failure disappears without a named cause of ours, or a warning.
- * 3. A pass excuses a failure only if it got at least as far.
- * 4. Load never excuses a crash or a wrong answer, and never causes a failure.
- * 5. An attempt changes one thing.
+ * 1. Retries terminate, because a run uses each rule at most once.
+ * 2. A failure is discarded only with a known cause in the test environment, or with a warning.
+ * 3. A pass replaces a failure only if it got at least as far.
+ * 4. CPU load never excuses a crash or a wrong answer, and never fails a part.
+ * 5. Each attempt changes one condition.
  */
 import type { RealTimeNeed } from "../../options/parsers.ts";
 import type { Attempt, Cause, Conditions, Interference, Signs } from "./attempt.ts";
 import { ATTEMPT_TABLE, applyRule, type Conclusion, type Rule } from "./table.ts";
 
-/** The attempts at a run, in order. Each but the first is the one that `settle` has asked for. */
+/** The first attempt at a run, followed by the retries that `settle` requested. */
 export type Attempts<A extends Attempt> = readonly [A, ...A[]];
 
 export interface Settlement<A extends Attempt> {
@@ -27,13 +27,13 @@ export interface Settlement<A extends Attempt> {
 
 export interface Replacement<A extends Attempt> {
   readonly failed: A;
-  /** The cause that the next attempt did without. */
+  /** The suspected cause, which the retry removed. */
   readonly cause: Cause;
-  /** False if the failure may be a bug that shows only at times. The user must then be warned of it. */
+  /** False if the failure may be an intermittent bug, which the user must be warned about. */
   readonly isExplained: boolean;
 }
 
-/** The answer that a rule has got. */
+/** The result of the retry that a rule requested. */
 interface Answer {
   readonly repeat: Signs;
   readonly conclusion: Conclusion;
@@ -90,7 +90,10 @@ function findInterference(counted: Attempt, answers: ReadonlyMap<Rule, Answer>):
   return copyGap === undefined ? null : { cause: "partial copy", reason: copyGap };
 }
 
-/** A failure that the pass has not reached counts again, but its part is not judged. */
+/**
+ * If the passing retry served fewer requests than it took to trigger a failure, restores that failure and
+ * marks the part as not judged.
+ */
 function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A> {
   const { counted: pass, replaced } = settlement;
   const { requests = 0 } = pass.signs;
@@ -100,7 +103,7 @@ function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A>
   const repeat = cause === "stand-in" ? "a run as a process" : "a repeat";
   const counts = `${requests.toLocaleString("en-US")} of the ${failed.signs.failedAfter?.toLocaleString("en-US")}`;
   const reason = `${repeat} passed, but no node got more than ${counts} requests that led to the failure`;
-  // The later failures belong to the repeat, and still need their warnings.
+  // Keep the retries' own failures, which still need warnings.
   const others = replaced.filter((other) => other !== unreached);
   return {
     ...settlement,
@@ -110,16 +113,19 @@ function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A>
   };
 }
 
-/** The first run is the simplest, so if it moves to real time for any cause but the budget, its whole part moves. */
+/**
+ * Whether the whole part moves to real time. It does if its first and simplest run did, unless that run only
+ * exceeded its budget.
+ */
 export function doesPartMove(cause: RealTimeNeed["cause"] | "crash", isFirstRun: boolean): boolean {
   return isFirstRun && cause !== "budget";
 }
 
 /**
- * Returns the conditions in which the next run of a part begins. A shortcut of real time that a repeat has dropped stays
- * dropped.
+ * Returns the initial conditions of a part's next run. If a retry disabled a real-time shortcut, such as the
+ * short recovery, it stays disabled.
  *
- * @param start - the conditions in which the counted attempt's run began
+ * @param start - the initial conditions of the previous run
  */
 export function getNextConditions(start: Conditions, counted: Attempt, hasPartMoved: boolean): Conditions {
   const clock = hasPartMoved ? "real" : start.clock;

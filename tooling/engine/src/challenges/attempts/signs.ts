@@ -1,4 +1,4 @@
-/** Reads the signs that an attempt has on either clock, from its evidence and its trace. */
+/** Collects the facts about an attempt that are common to real and virtual time. */
 import { getTraits } from "@gossip-glomers/diagnostics";
 import {
   groupBy,
@@ -21,7 +21,7 @@ import { describeWait, excuseMisses } from "../machine-load.ts";
 import type { PlannedRun } from "../plan.ts";
 import type { Conditions, Signs } from "./attempt.ts";
 
-/** An attempt whose signs are yet to be read. */
+/** A finished attempt, before its `Signs` are computed. */
 export interface ExaminedAttempt {
   readonly planned: PlannedRun;
   readonly conditions: Conditions;
@@ -34,12 +34,12 @@ export interface ExaminedAttempt {
   };
 }
 
-/** Returns the signs that need no trace, which are all that a run on Maelstrom has. */
+/** Returns the facts that need no trace. Runs on Maelstrom have only these. */
 export function readSigns(part: Part, evidence: Evidence): Signs {
   const { run, status, problem, metrics, excusingWait = null, machineLoad = null } = evidence;
-  // A run with a problem has no figures that count, so only that problem needs an explanation.
+  // If the run has a problem, ignore its performance limits: only the problem needs an explanation.
   if (problem !== null) {
-    // A valid run has a problem only if a node has broken a rule.
+    // A problem in a valid run is a rule violation, so it counts as proven.
     const isProven = evidence.isProven === true || status === "valid";
     return {
       hasFailed: true,
@@ -52,13 +52,14 @@ export function readSigns(part: Part, evidence: Evidence): Signs {
     const wait = excuseMisses(machineLoad, limits.missed, new Map(metrics));
     return { hasFailed: true, wait: wait === null ? undefined : describeWait(wait) };
   }
-  // Maelstrom ignores a node after a late reply, and only an idle machine can tell whose fault that was.
+  // Count a late reply on a busy machine as a failure, so that it is retried. Maelstrom ignores a node after
+  // a late reply, and only an idle machine shows whether the node was at fault.
   if (evidence.hasExcusedDelay && machineLoad !== null)
     return { hasFailed: true, wait: `timers were up to ${Math.ceil(machineLoad.latestMs)} ms late` };
   return { hasFailed: false };
 }
 
-/** Adds the signs that need the trace. */
+/** Extends `readSigns` with facts from the trace. */
 export function readTraceSigns(
   part: Part,
   evidence: Evidence,
@@ -78,7 +79,8 @@ export function readTraceSigns(
   if (outcome.kind === "crashed") {
     const { realTimeNeed, hasExceededLimit = false, isStorm = false } = outcome;
     const crash = { ...signs, mayBeStuck: true, hasExceededLimit, isStorm };
-    // A run that has met a limit of virtual time shows no failure of the node that a repeat would have to reach.
+    // Omit `failedAfter` if the run hit a limit of virtual time. The node did not fail, so the retry need not
+    // get as far.
     return realTimeNeed === undefined ? { ...crash, failedAfter } : { ...crash, realTimeNeed };
   }
   const { run, findings } = outcome.judged;
@@ -90,14 +92,20 @@ export function readTraceSigns(
   };
 }
 
-/** A run that was too short fails no part, but one kind of its operations has never succeeded. */
+/**
+ * Names what went wrong. "too short" fails no part, but counts here, because it means that one type of
+ * operation never succeeded.
+ */
 function nameSymptom({ problem, excuse }: Evidence, outcome: RunOutcome): string | undefined {
   if (problem === null) return excuse === "too short" ? excuse : undefined;
   const [finding] = outcome.kind === "judged" ? outcome.judged.findings : [];
   return finding?.severity === "error" ? finding.kind : problem;
 }
 
-/** Returns the time between the main phase and the final operations. Without those, both ends are 0. */
+/**
+ * Returns the interval between the main phase and the final operations, or 0 to 0 if there are no final
+ * operations.
+ */
 export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; until: Nanoseconds } {
   const operations = [...operationEvents.values()].filter(({ op }) => op.process !== "nemesis");
   const finalIndex = operations.findIndex(isFinal);
@@ -105,8 +113,9 @@ export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; unt
 }
 
 /**
- * Returns undefined for a failure after the main phase. Every pass reaches the recovery and the final operations, and a
- * process seldom begins quite as many operations before those as virtual time does.
+ * Counts the requests that the busiest node received before the failure. Returns undefined for a failure
+ * after the main phase, because every passing run gets that far, although real time usually fits in slightly
+ * fewer requests.
  */
 function countRequestsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
   const requests = listMainRequests(outcome.events);
@@ -126,7 +135,10 @@ function findTimeOfFailure(outcome: RunOutcome): Nanoseconds {
   return Math.min(...times);
 }
 
-/** A total would not do: a busy machine spreads the requests more evenly, and a node crashes on those that it gets. */
+/**
+ * Counts per node, because a crash depends on the requests that one node receives. A busy machine spreads the
+ * same total more evenly.
+ */
 function countAtBusiestNode(requests: readonly SendEvent[]): number {
   const requestsByNode = groupBy(requests, ({ dest }) => dest);
   return Math.max(0, ...[...requestsByNode.values()].map(({ length }) => length));

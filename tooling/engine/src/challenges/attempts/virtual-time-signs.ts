@@ -1,4 +1,7 @@
-/** Reads the signs of an attempt in virtual time. Its runner supplies the facts that the trace lacks. */
+/**
+ * Collects the facts about a virtual-time attempt that the retry rules use. The runner supplies those that
+ * the trace lacks.
+ */
 import { judgeRecording } from "../../run/run-and-judge.ts";
 import type { Part } from "../challenges.ts";
 import { provesBug } from "../evidence.ts";
@@ -6,11 +9,11 @@ import type { Signs } from "./attempt.ts";
 import { type ExaminedAttempt, readTraceSigns } from "./signs.ts";
 
 interface VirtualTimeFacts {
-  /** Whether the run's options have a fault. */
+  /** Whether the run's options inject faults. */
   readonly hasFaults: boolean;
   /** Whether a node of this runtime can begin real I/O unnoticed. */
   readonly mayHideRealIo: boolean;
-  /** Whether the program is for another runtime than the one on which virtual time runs it, as with Deno and Bun. */
+  /** Whether virtual time emulates the program's runtime, as it does for Deno and Bun. */
   readonly isForeign: boolean;
 }
 
@@ -22,7 +25,8 @@ export async function readVirtualTimeSigns(
   const signs = readTraceSigns(part, evidence, run);
   const mayHaveMetGap =
     isForeign && signs.symptom !== undefined && !signs.hasCrashed && evidence.problem !== "storm";
-  // A gap in one handler makes a hard run too short, and that run would then test nothing.
+  // Treat a suspected shim error as a failure. Otherwise, an extra test in which one handler always fails
+  // would be excused as too short.
   if (!signs.hasFailed && !mayHaveMetGap) return signs;
   const { outcome } = run;
   const isComplete = outcome.kind === "judged" && outcome.judged.interrupted === null;
@@ -35,12 +39,13 @@ export async function readVirtualTimeSigns(
     hasUsedDisk: evidence.hasUsedIo === true,
     hasFaults: hasFaults || outcome.events.some(({ kind }) => kind === "preempt"),
     mayAwaitRealIo: mayHideRealIo && isComplete && signs.mayBeStuck === true,
-    // A hard run is stopped after its load, and is small enough to judge in passing.
+    // Check only extra tests for bugs. They are stopped after the clients finish, and are small enough to
+    // check quickly.
     hasShownBug: isOverBudget && planned.kind === "hard" && (await showsBug(run)),
   };
 }
 
-/** Judges a run that was stopped, as far as it got. */
+/** Whether the partial trace of a stopped run already proves a bug. */
 async function showsBug({ options, seed, outcome: { events } }: ExaminedAttempt["run"]): Promise<boolean> {
   const recording = { events, crash: null, stopReason: "stopped for its budget" };
   const outcome = await judgeRecording({ options, seed }, recording);
