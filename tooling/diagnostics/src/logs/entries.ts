@@ -93,6 +93,7 @@ export function listThrowingLines(run: Run, node: string): readonly SourceLocati
   return listEntries(run, node).flatMap(({ exception }) => exception?.frame ?? []);
 }
 
+/** Groups log lines into entries. Only lines without a structured exception are searched for stack traces. */
 function toEntries(lines: readonly LogEntry[]): readonly LogEntry[] {
   const entries = [...joinTraces(lines.filter(({ thrown }) => thrown === undefined))];
   for (const line of lines) {

@@ -3,9 +3,9 @@
  *
  *     Value 7 took 812 ms to reach all nodes: n24 received it after 8 hops.
  *
- * A latency is a quantile over all values, which shows no mechanism. So one value with that latency is
- * followed from node to node. A delay has three possible sources: a long path, lost messages, and a node that
- * waits.
+ * The reported latency is a quantile over all values, which does not show a cause. So this module follows one
+ * value with that latency from node to node. A delay has three possible sources: a long path, lost messages,
+ * or a node that waits.
  */
 
 import { type Nanoseconds, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
@@ -25,8 +25,8 @@ export interface SampleValue {
 const TYPICAL_QUANTILES = { from: 0.45, to: 0.55 };
 
 /**
- * The typical value is the one written closest to this time. It has other traffic around it by then, and the repeat
- * that finds its source lines is still short.
+ * The typical value is the one written closest to this time: late enough to overlap with other traffic, but
+ * early enough that the rerun that finds its source lines is short.
  */
 const TYPICAL_START_NS: Nanoseconds = 1e9;
 
@@ -70,7 +70,7 @@ export interface Propagation {
   readonly to: Nanoseconds;
   /** How each node first received it. */
   readonly arrivals: readonly Arrival[];
-  /** The messages that carried it in that time and were dropped. */
+  /** The messages with the value that were dropped between `from` and `to`. */
   readonly dropped: readonly SendEvent[];
   /** Clauses that say what delayed it. */
   readonly delays: readonly Phrase[];
@@ -79,7 +79,7 @@ export interface Propagation {
 /** Through a hub, every node is at most two hops away. So only longer paths are worth a mention. */
 const MIN_HOPS_TO_REPORT = 3;
 
-/** A wait below this fraction of the value's latency is not what made it slow, and is left out. */
+/** Waits below this fraction of the value's latency are too small to report. */
 const MIN_WAIT_FRACTION = 0.15;
 
 /** Returns null if no node received the value. */

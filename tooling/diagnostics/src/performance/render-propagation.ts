@@ -1,6 +1,6 @@
 /**
- * Renders a propagation without `render`. Every HTML report embeds this code, and the whole wording table
- * would make a small report half as large again.
+ * Renders a propagation without `render`. Every HTML report embeds this code, and the full wording table
+ * would make a small report 50% larger.
  */
 
 import type { Renderer } from "../wording/params.ts";

@@ -1,8 +1,8 @@
 /**
- * States that the nodes kept to the topology which Maelstrom suggested, and the latency that follows from it.
+ * Reports that the nodes used only Maelstrom's suggested topology, and the latency that this implies.
  *
- * A value needs as many hops as the diameter to get from one end to the other. If those alone take longer than a limit
- * allows, no change to the timers or the batches can meet it.
+ * Crossing the topology takes as many hops as its diameter. If those hops alone exceed the latency limit,
+ * tuning timers or batches cannot help.
  */
 import {
   bodyField,

@@ -46,7 +46,7 @@ function explainUnexpectedElement(run: Run, element: UnexpectedElement): Finding
     value: abbreviate(value, MAX_ELEMENT_CHARS),
     reason,
   });
-  // One drain may have both deliveries of a duplicate.
+  // Avoid showing a call twice: one drain may contain both deliveries of a duplicate.
   return buildQueueCase(run, headline, value, delivery, related === delivery ? undefined : related);
 }
 

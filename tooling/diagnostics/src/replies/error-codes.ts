@@ -73,7 +73,7 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
   });
 }
 
-/** That a node serves no request of a type matters more than the code with which it says so. */
+/** Notes if the node refused every request of this type, which matters more than the error code. */
 function describeRefusals(run: Run, reply: SendEvent): readonly Phrase[] {
   const received = clientRequests(run).filter(({ node }) => node === senderOf(reply));
   const request = Journal.of(run).requestOf(reply);

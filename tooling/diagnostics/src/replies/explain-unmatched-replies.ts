@@ -37,7 +37,7 @@ export function explainUnmatchedReplies(run: Run): readonly Finding[] {
   );
 }
 
-/** A reply whose `src` is the client comes from the asked node, which did not swap the addresses. */
+/** Returns the node that replied. If `src` is the client, the asked node forgot to swap the addresses. */
 function getReplier({ request, reply }: UnmatchedReply): string {
   return reply.src === request.src ? request.dest : reply.src;
 }

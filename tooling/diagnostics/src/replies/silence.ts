@@ -1,12 +1,13 @@
 /**
- * Explains a request without a reply by the last related message that its node handled, and by what did not follow.
+ * Explains an unanswered request by showing the last related message that the node handled, and what it then
+ * failed to do.
  *
  *     c1 → n2       add
  *     n2 → seq-kv   cas
  *     seq-kv → n2   error 22     (marked: n2 sends nothing more for that add)
  *
- * If the node went on for ever instead, the story has one round. All of this is read off the messages, so it holds for
- * any language and either clock. set-full/causes/stopped-resending.ts does the same for a value.
+ * If the node looped forever instead, the story shows one iteration. This uses only messages, so it works for
+ * any language, in real or virtual time. set-full/causes/stopped-resending.ts does the same for a value.
  */
 import {
   bodyField,
@@ -33,7 +34,10 @@ import type { Cause } from "../finding/cause.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { describeUnansweredCall } from "./failed-operation.ts";
 
-/** The last cited message is the one to mark. None is cited if the request itself is the last related one. */
+/**
+ * Returns a cause whose last cited message should be marked. It cites nothing if the request itself is the
+ * last related message.
+ */
 export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const journal = Journal.of(run);
   const timeout = clientRequests(run).find((asked) => asked.request === request)?.until;
@@ -41,7 +45,7 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const calls = traceCalls(run, request, until);
   const repeated = findRepeatedCall(run, request, calls, until);
   if (repeated !== undefined) return explainLoop(run, request, calls, repeated);
-  // A node that was still at work did not fall silent.
+  // Report no silence if the node was still making calls in the second half of the wait.
   if (calls.some(({ at }) => at > (request.at + until) / 2))
     return { facts: [], cited: listLastExchanges(run, calls) };
 
@@ -62,7 +66,8 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const cited = [...listLastExchanges(run, calls), last];
   // The reply to a call with a wrong `src` goes to another node, so the caller had nothing to react to.
   if (last.dest !== senderOf(call)) return { facts: [], cited };
-  // A message that is no call, or that came too late for the trail, may yet be the node's reaction.
+  // Do not claim that the node sent nothing. A non-request message, or one too late to be traced, may be its
+  // reaction.
   if (listSentBeforeNextInput(run, last).length > 0) return { facts: [], cited, endsInSilence: true };
   const fact = phrase("silent-after-reply", {
     ...describeCall(call),
@@ -80,7 +85,10 @@ function describeCall(call: SendEvent) {
   return { node: senderOf(call), callee: call.dest, type: typeOf(call) };
 }
 
-/** Whether the node's later messages never outnumber its later inputs, so that each can be the reaction to one. */
+/**
+ * Whether the node stopped working on the request after `input`: each later message could be a reaction to a
+ * separate later input.
+ */
 function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boolean {
   const journal = Journal.of(run);
   const start = journal.arrivalPosition(input) + 1;
@@ -91,7 +99,10 @@ function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boole
     .every((message, index) => (inputs[index]?.position ?? end) < journal.sendPosition(message));
 }
 
-/** Tells a node that hears none of a callee's replies from one that mishandles this kind. */
+/**
+ * Notes if all of the callee's replies were ignored, which suggests that they are never read, rather than
+ * that one kind is mishandled.
+ */
 function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
   const journal = Journal.of(run);
   const replies = journal
@@ -102,7 +113,7 @@ function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
   return [phrase("silent-after-every-reply", { callee: senderOf(reply), count: replies.length })];
 }
 
-/** Shows the first round that ends with `last`'s kind of call. */
+/** Explains a retry loop by showing its first iteration, up to the first call like `last`. */
 function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], last: SendEvent): Cause {
   const journal = Journal.of(run);
   const isSame = (call: SendEvent) => identifyCall(call) === identifyCall(last);
@@ -142,8 +153,8 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
 }
 
 /**
- * Explains a node that answers nothing from a request on, although it does nothing for that request, by a call that
- * never returned. The handler that made the call precedes the first request without a reply.
+ * Explains a node that stopped answering altogether, by finding an earlier call that never returned. Looks at
+ * the handler of the input just before the first unanswered request.
  */
 export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const journal = Journal.of(run);

@@ -1,4 +1,7 @@
-/** Shortens findings for one screen, which is about the user's node and has no rows for Maelstrom's behaviour. */
+/**
+ * Shortens findings for the one-screen report, which covers the user's node and has no room for Maelstrom's
+ * behaviour.
+ */
 import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { MaelstromVerdict } from "../wording/phrases/results.ts";
@@ -6,13 +9,16 @@ import { render } from "../wording/render.ts";
 import { readMaelstromVerdict } from "./disagreement.ts";
 
 interface AbridgeOptions {
-  /** The findings of a smaller run with the same failure. The first replaces that of the original run. */
+  /** The findings of a shrunk run with the same failure. Its first finding replaces the original's. */
   readonly shrunk?: readonly Finding[] | undefined;
   /** Whether the run is complete and valid, and fails only a stricter rule of its challenge. */
   readonly isValid?: boolean;
 }
 
-/** Drops the remarks on Maelstrom from the first finding. If Maelstrom's verdict differs, a few words say so. */
+/**
+ * Drops the remarks about Maelstrom from the first finding, and adds a short note if Maelstrom's verdict
+ * differs.
+ */
 export function abridgeFindings(
   findings: readonly Finding[],
   { shrunk = findings, isValid = false }: AbridgeOptions = {},

@@ -1,8 +1,8 @@
 /**
  * Adds findings to the verdict on a run. This is the entry point of the package.
  *
- * In results.edn they stand apart under `:findings`, after Maelstrom's own parts. If there are none, the
- * field is absent, and the file is exactly as Maelstrom would write it.
+ * In results.edn, findings go under `:findings`, after Maelstrom's own fields. If there are none, the field
+ * is omitted, and the file is exactly as Maelstrom would write it.
  */
 
 import {
@@ -46,8 +46,8 @@ interface DiagnoseOptions extends CheckOptions {
   /** Whether Maelstrom lacks the run's workload. */
   readonly isUnknownToMaelstrom?: boolean;
   /**
-   * Whether a complete, valid run without a failed operation goes without the warnings for which the whole trace must
-   * be indexed: those about replies, storms and anomalies that the workload tolerates.
+   * Whether to skip the warnings that require indexing the whole trace: those about replies, storms and
+   * tolerated anomalies. Applies only to a complete, valid run with no failed operations.
    */
   readonly omitsCostlyWarnings?: boolean;
 }
@@ -100,7 +100,7 @@ function isFlawless({ history }: Run, { valid }: RunVerdict): boolean {
   return valid === true && history.every((op) => op.error === undefined && op.exception === undefined);
 }
 
-/** Returns the ids of the requests that the workload's model lets wait, as for a lock that is held. */
+/** Returns the ids of the requests that the workload's model allows to block, such as on a held lock. */
 function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<number> {
   const analysis = verdict.parts.get("workload")?.analysis;
   const keys = analysis?.kind === "specification" ? analysis.keys : [];
@@ -125,7 +125,8 @@ function buildResultsDatum(
 ): DatumRecord {
   const { "valid?": validity, ...parts } = resultsDatum(withReadableError(run, verdict));
   const datum: DatumRecord = { ...parts, findings: undefined, "valid?": validity };
-  // A getter in the literal would come last: V8 puts those behind all fields that follow a spread.
+  // Define the getter afterwards to keep the field order. V8 moves a literal's getters after all fields that
+  // follow a spread.
   Object.defineProperty(datum, "findings", {
     enumerable: true,
     get: () => omitIfEmpty(getFindings().map(toFindingDatum)),
@@ -134,9 +135,9 @@ function buildResultsDatum(
 }
 
 /**
- * The verdict stands even if explaining it fails.
+ * Runs `explain`, and turns an exception into a finding so that the verdict is still reported.
  *
- * @param part the verdict that is explained; if it is not valid, its result stands in for the explanation
+ * @param part the verdict being explained. If it is not valid, its raw result is the fallback.
  */
 function explainSafely(run: Run, explain: () => readonly Finding[], part?: PartVerdict): readonly Finding[] {
   try {
@@ -157,7 +158,7 @@ function explainSafely(run: Run, explain: () => readonly Finding[], part?: PartV
 }
 
 /**
- * For an uncheckable history the checker's `:error` is only a name. results.edn has the sentences instead.
+ * For an uncheckable history, replaces the checker's `:error` name with readable sentences for results.edn.
  */
 function withReadableError(run: Run, verdict: RunVerdict): RunVerdict {
   const workload = verdict.parts.get("workload");

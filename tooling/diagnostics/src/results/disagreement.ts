@@ -51,7 +51,10 @@ function explainOverlookedFaults(run: Run, { nodeFaults, parts }: RunVerdict): r
   return explainStricterVerdict(run, phrase("maelstrom-would-mute", { node: first.node }));
 }
 
-/** Excludes the setup, which is at time 0, because a node that is muted then crashes Maelstrom's test. */
+/**
+ * Whether the fault mutes its node after setup (time 0). Muting during setup crashes Maelstrom's test
+ * instead.
+ */
 function mutesAfterSetup({ fault, at }: NodeFaultEvent): boolean {
   return MUTING_FAULTS.includes(fault.fault) && at > 0;
 }
@@ -70,7 +73,7 @@ export function dependsOnMuting({ kind, story }: Finding): boolean {
   return kind === "verdicts-differ" && story.phrases.because.some(({ id }) => id === "maelstrom-would-mute");
 }
 
-/** Confirms or withdraws an uncertain disagreement, given the result of a repeat with the node muted. */
+/** Confirms or withdraws an uncertain disagreement, given the result of a rerun with the node muted. */
 export function settleDisagreement(
   run: Run,
   findings: readonly Finding[],

@@ -1,8 +1,8 @@
 /**
  * Explains the operations that ended in an exception. Maelstrom only counts them.
  *
- * A client throws if it gets no reply in time, an error that its workload does not expect, or a malformed
- * reply. The last is one of the first questions, and is left to ../triage/malformed-reply.ts.
+ * A client throws on a timeout, an error that its workload does not expect, or a malformed reply.
+ * ../triage/malformed-reply.ts handles the last.
  */
 
 import type { ExceptionsAnalysis } from "@gossip-glomers/checkers";
@@ -26,13 +26,13 @@ import { explainMalformedReplies } from "../triage/malformed-reply.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
-/** The exception's text is the whole cause, so it may take up most of a story's words. */
+/** A generous limit, because the exception's text is the only explanation. */
 const MAX_QUOTED_WORDS = 20;
 
 export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis): readonly Finding[] {
   const isMalformed = (op: Operation) => classifyFailure(run, op) === "malformed-reply";
   const others = operations.filter((op) => !isMalformed(op));
-  // A failed read is harmless, while a failed update leaves its outcome unknown. So they are kept apart.
+  // Group by function too: a failed read is harmless, while a failed update leaves its outcome unknown.
   const groupOf = (op: Operation) => `${findReplier(run, op)} ${op.f}`;
   return [
     ...explainMalformedReplies(run, operations.filter(isMalformed)),
@@ -102,7 +102,7 @@ function explainError(run: Run, op: Operation, node: string): CaseDraft {
   };
 }
 
-/** Says what the failure means for the check. It stands in for advice if no cause is known. */
+/** Describes what the failure means for the check. Used as the advice if no cause is known. */
 function describeConsequence({ f }: Operation): Phrase | undefined {
   return f === "read" ? phrase("advice-read-cannot-be-checked") : undefined;
 }

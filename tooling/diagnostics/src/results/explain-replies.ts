@@ -11,7 +11,10 @@ import { explainUnmatchedReplies } from "../replies/explain-unmatched-replies.ts
 import { explainDuplicateReplies } from "../triage/duplicate-reply.ts";
 import { explainMissingReplies } from "../triage/no-reply.ts";
 
-/** These never affect the verdict. The costly searches run only if the history gives a reason. */
+/**
+ * Returns warnings, which never affect the verdict. The expensive searches run only if the history contains
+ * timeouts or failures.
+ */
 export function explainReplies(
   run: Run,
   { lateness = 0, maelstromCompat = false }: Partial<CheckOptions> = {},

@@ -1,4 +1,4 @@
-/** Gives a story to what fails a challenge although no checker objects to it: a breach, or a missed limit. */
+/** Explains a run that the checkers accept, but that violates a challenge requirement or misses a limit. */
 import { clientRequests, type Run } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -7,13 +7,13 @@ import { explainSkip } from "../triage/no-reply.ts";
 import { explainFirstException } from "../triage/uncaught-error.ts";
 import { phrase } from "../wording/phrase.ts";
 
-/** The challenge words its own demands, and names the messages that show one case. */
+/** A violated requirement, in the challenge's own wording, with the messages that show one example. */
 export interface Objection {
   readonly headline: string;
   readonly because: string;
   /** The id of a client's request whose reply is wrong, or missing. */
   readonly request?: number | undefined;
-  /** The ids of further messages. Beside a request, the last one is the root cause. */
+  /** The ids of further messages. If `request` is set, the last one is the root cause. */
   readonly messages: readonly number[];
 }
 
@@ -24,7 +24,7 @@ export function explainObjection(
 ): readonly Finding[] {
   const headline = phrase("challenge-unmet", { text: objection.headline });
   const demand = phrase("challenge-demand", { text: objection.because });
-  // As in any failed run, the story is that of an exception, if the nodes have thrown one.
+  // If a node threw an exception, explain that, as for any failed run.
   const exception = explainFirstException(run);
   if (exception !== undefined) {
     const because = [demand, exception.headline, ...(exception.because ?? [])];
@@ -37,7 +37,10 @@ export function explainObjection(
   ]);
 }
 
-/** Whether an objection's story is about one execution, whose lines are worth recording. A missed limit's is not. */
+/**
+ * Whether the finding is about one execution whose source lines are worth recording. A missed limit is not,
+ * unless an error was raised.
+ */
 export function hasExecution({ kind, story }: Finding): boolean {
   return kind === "disqualified" || (kind === "missed-limit" && story.failedAt !== undefined);
 }

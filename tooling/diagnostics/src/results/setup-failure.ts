@@ -1,8 +1,9 @@
 /**
- * Explains why a node has kept a test from starting, in our runs and in Maelstrom's. "n0 did not reply to init" is
- * true of a node that waits for a peer, of one whose handler threw, and of one whose reply is still in a buffer.
+ * Explains why a node prevented a test from starting, in our runs and in Maelstrom's. "n0 did not reply to
+ * init" is too vague: the node may be waiting for a peer, have thrown an exception, or have left its reply in
+ * a buffer.
  *
- * Output that is no message, and a reply that no client could match, have findings of their own.
+ * Invalid output and unmatched replies have their own findings.
  */
 import {
   findUnmatchedReplies,
@@ -33,7 +34,7 @@ interface SetupExplanation {
 
 type FailedRequest = Exclude<SetupFailure, { readonly problem: "exit" }>;
 
-/** A program whose own code never ran has logged little else. */
+/** How many trailing lines to search. A program that failed to launch logs little else. */
 const LAUNCH_ERROR_LINES = 32;
 
 /** Also matches output that is not JSON, such as Python's `'type': 'init_ok'`. */
@@ -98,13 +99,16 @@ function findLaunchError(run: Run, node: string): Phrase | null {
   return adviseOnLaunch(lines.slice(-LAUNCH_ERROR_LINES));
 }
 
-/** An exception in one of its threads leaves a node running. */
+/** Finds a logged exception from the node's own code. An exception in a thread leaves the node running. */
 function findOwnError(run: Run, node: string): Phrase | null {
   const entry = listEntries(run, node).find((each) => listOwnExceptions([each]).length > 0);
   return (entry && findCountedError(run, entry)?.sentence) ?? null;
 }
 
-/** A reply that comes as its client leaves still enters the network. Any later one is a fault. */
+/**
+ * Whether the node replied after the timeout. A reply sent just as the client leaves still enters the
+ * network, and a later one is recorded as a fault.
+ */
 function hasRepliedLate(run: Run, { node, type }: FailedRequest): boolean {
   if (findUnmatchedReplies(run).length > 0) return false;
   const journal = Journal.of(run);

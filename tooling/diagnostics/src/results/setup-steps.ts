@@ -1,4 +1,4 @@
-/** A run whose nodes could not be set up has no verdict and no findings, but its failure still has steps. */
+/** Builds the steps of a failed setup. The run then has no verdict or findings. */
 import { checkNodeFaults } from "@gossip-glomers/checkers";
 import { isClient, Journal, listCrashes, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { renderStep, type StoryStep } from "../finding/story.ts";
@@ -13,7 +13,7 @@ import { explainVerdict } from "./explain.ts";
 
 const SETUP_TYPES: readonly string[] = ["init", "topology"];
 
-/** Returns the steps of a node's fault, such as a deadlock, and then the request of the setup that failed. */
+/** Returns the steps of a node's fault, such as a deadlock, followed by the failed setup request. */
 export function listFailedSetupSteps(run: Run): readonly StoryStep[] {
   const exception = findSetupException(run);
   const thrownStep = exception && renderStep(run, { ...throwStep(exception), isGuilty: true });
@@ -26,7 +26,10 @@ export function listFailedSetupSteps(run: Run): readonly StoryStep[] {
   return [...faultSteps, { ...step, sentence: render(step.phrase) }];
 }
 
-/** Says which exception has ended the setup, and where it was thrown. Empty unless a node on our library has thrown one. */
+/**
+ * Describes the exception that ended the setup, and where it was thrown. Empty unless a node built on our
+ * library threw one.
+ */
 export function describeSetupException(run: Run): readonly Phrase[] {
   const exception = findSetupException(run);
   if (exception?.thrown === undefined) return [];
@@ -41,7 +44,7 @@ export function describeSetupException(run: Run): readonly Phrase[] {
   ];
 }
 
-/** Finds the first exception that has kept a node from starting, or from answering a request of the setup. */
+/** Finds the first exception that prevented a node from starting or from answering a setup request. */
 function findSetupException(run: Run): LogEntry | undefined {
   const entries = [...listEntriesByNode(run).values()].flat().sort((a, b) => a.position - b.position);
   return entries.find(({ thrown }) => {
@@ -66,7 +69,10 @@ export function describeRestart(run: Run, node: string): readonly Phrase[] {
   return [phrase("failed-in-restart", { node }), ...lines];
 }
 
-/** An error ends the setup at once, so that other nodes may not have had the time to reply. */
+/**
+ * Prefers a refused request to an unanswered one, because an error ends the setup before other nodes may have
+ * replied.
+ */
 function findFailedRequest(run: Run): SendEvent | undefined {
   const journal = Journal.of(run);
   const requests = [...run.messages.values()].filter(({ src }) => isClient(src));

@@ -25,7 +25,8 @@ const MAX_EXPLAINED_VALUES = 100;
 export function explainSet(run: Run, analysis: SetAnalysis): readonly Finding[] {
   const { history, outcomes, convergence } = analysis;
   const lost = outcomes.filter(({ outcome }) => outcome === "lost");
-  // Maelstrom asks only whether the read that began last has an element, and chance decides who answers that.
+  // Maelstrom checks only the read that began last, whichever node answers it. These values are missing
+  // elsewhere.
   const stale = outcomes.filter(
     ({ outcome, timeline }) => outcome !== "lost" && convergence.missing.has(identityOf(timeline.element)),
   );
@@ -62,7 +63,7 @@ function describeVanishedValue(earlier: SetRead, later: SetRead, node: string): 
 }
 
 function findVanishedValue(earlier: readonly Datum[], later: readonly Datum[]): Datum | undefined {
-  // Most nodes keep their values in order. One scan then settles it, without a set for each read.
+  // Fast path: most nodes keep their values in order, so one scan suffices without building a set.
   let matchedCount = 0;
   for (const value of later) {
     if (value === earlier[matchedCount]) matchedCount++;
@@ -86,7 +87,7 @@ function explainMissingValues(
     ...staleTimelines,
   ]);
 
-  // Each case is a function, so that only those are explained that a report shows.
+  // Cases are lazy, so only those that a report shows are explained.
   const lostCases = lostTimelines.map((timeline) => () => explain(timeline));
   const staleCases = staleTimelines.map((timeline, index) => () => {
     const explained = explain(timeline);
@@ -102,7 +103,7 @@ function explainMissingValues(
   ];
 }
 
-/** Adds to the first stale value why it is only a warning. */
+/** Adds a note to the first stale value that explains why it is only a warning. */
 function introduceStaleValues(first: FindingCase): FindingCase {
   return { ...first, because: joinPhrases(first.because, phrase("advice-maelstrom-misses-stale-reads")) };
 }

@@ -82,7 +82,7 @@ function explainFromTrace(
   return { ...built, steps: steps.map(({ gives: _, ...step }) => step) };
 }
 
-/** A node that adds a whole list to its set does show the value, but inside that list. */
+/** Detects a value that is nested in a list, because the node added the whole list to its set. */
 function describeNesting({ lackingNodes, readsAt, value }: MissingValue): HeadlinePhrase | undefined {
   for (const node of lackingNodes) {
     const elements = readsAt(node).at(-1)?.values ?? [];
@@ -118,7 +118,9 @@ function showsAllArrivals(missing: MissingValue, steps: readonly Step[]): boolea
   );
 }
 
-/** Whether nothing but the spread's messages can have brought the value to these nodes. A service could. */
+/**
+ * Whether only the spread's messages can have brought the value to these nodes. False if a service is used.
+ */
 function areAllCarriersKnown({ flow, spread }: MissingValue, nodes: readonly string[]): boolean {
   return listServiceCalls(flow.run).length === 0 && spread.listsAllCarriersTo(nodes);
 }

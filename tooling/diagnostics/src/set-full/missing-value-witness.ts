@@ -13,7 +13,7 @@ import { findLastReadWith, type MissingValue } from "./missing-value.ts";
 /** In a larger cluster, a story shows only the route to the node that dropped the value. */
 const MAX_NODES_FOR_ALL_ROUTES = 7;
 
-/** Further reads would only show the symptom again. */
+/** One read without the value and one with it. More would only repeat the symptom. */
 interface ShownReads {
   readonly without: SetRead | null | undefined;
   readonly with: SetRead | null | undefined;
@@ -37,8 +37,8 @@ export function listSetOperations(
 }
 
 /**
- * Chooses the reads of the node that the cause is about, apart from the cause's own. A read with the value shows that
- * the node has forgotten it, or that an add took effect although it was not acknowledged.
+ * Chooses the reads to show besides `cause.read`, at the node that the cause is about. A read with the value
+ * proves that the node later forgot it, or that an unacknowledged add took effect.
  */
 export function chooseReads(
   missing: MissingValue,
@@ -87,7 +87,10 @@ export function buildMissingValueWitness(
   };
 }
 
-/** Once a lost message explains the failure, the value's way to nodes that have no part in it is beside the point. */
+/**
+ * Lists extra messages to show as context. If a lost message explains the failure, omits the value's routes
+ * to uninvolved nodes.
+ */
 function listContext(
   missing: MissingValue,
   { cited = [], messages = [], rootCause = cited.at(-1), endsInSilence }: MissingValueCause,
@@ -125,13 +128,13 @@ function describeRead(
   return { operation: completion, focus: { on: "element", element }, request: null, reply };
 }
 
-/** A message that is not certain to carry the value is quoted instead. */
+/** Shows a certain carrier as delivering the value. Other messages are quoted as they are. */
 function describeCarrier({ flow, spread, lackingNodes }: MissingValue, message: SendEvent): MessageView {
   if (!spread.isCertain || !spread.messages.includes(message)) return {};
   const focus: Focus = { on: "spread", spread };
   if (!flow.run.deliveries.has(message.id)) return { focus };
   const gives = [message.dest];
-  // Why a node ignored a message may depend on the rest of its body.
+  // Quote the whole body if the receiver ignored the value, since other fields may explain why.
   return lackingNodes.includes(message.dest) ? { gives } : { focus, gives };
 }
 

@@ -36,7 +36,8 @@ export function explainUnexpectedValues(
 
   const findings: Finding[] = [];
   for (const kind of KINDS) {
-    // Clients count upwards, so a node that invents numbers also returns some that are added later.
+    // Skip these if the node invents numbers. Clients count upwards, so some invented numbers are added
+    // later.
     if (kind === "read-before-sent" && inventsNumbers) continue;
     const cases = unexpected
       .filter((found) => found.kind === kind)

@@ -1,5 +1,6 @@
 /**
- * Recognises failures that a correct node has, too: regular errors, and those that the test's faults cause.
+ * Recognises failures that a correct node would also have: ordinary errors, and those caused by injected
+ * faults.
  *
  * In a short run, every cas may find another value, or every read may go to a node that is down. Maelstrom
  * calls such a run invalid. Triage uses these predicates to keep that finding from hiding a real anomaly.
@@ -45,10 +46,10 @@ export function foundNodeDown(run: Run, failure: Operation): boolean {
   return outcome?.kind === "request-lost" && outcome.reason === "down";
 }
 
-/** Whether a finding about failed operations reports only such as a correct node would have had, too. */
+/** Whether a correct node would also have had all the failures that the finding reports. */
 export function reportsExpectedFailures(run: Run, { kind, operations: [first] }: Finding): boolean {
   const failures = listFailures(run);
-  // A test that demands availability demands it despite lost messages, so a loss is no excuse there.
+  // Lost messages are no excuse here, because an availability test requires success despite them.
   if (kind === "unavailable") return failures.every((failure) => isExpectedFailure(run, failure));
   if (kind !== "never-ok") return false;
   const name = failures.find(({ index }) => index === first)?.f;
@@ -70,7 +71,7 @@ function isExpectedFailure(run: Run, failure: Operation): boolean {
   return kills.some(({ from, to }) => from <= failure.time && to >= invokedAt);
 }
 
-/** Leaves out the crashes that are the nodes' own doing. */
+/** Lists the injected kills, excluding the nodes' own crashes. */
 export function listKillsByTest(run: Run): readonly Fault[] {
   return listCrashes(run).filter(({ startedBy }) => startedBy !== null);
 }

@@ -55,7 +55,7 @@ export function explainRejectedTypes(run: Run): readonly Finding[] {
     .filter(({ request }) => !SETUP_TYPES.has(typeOf(request)))
     .map(({ request }): Exchange => ({ request, reply: findOutcome(run, request).reply }));
   const byType = [...groupBy(exchanges, ({ request }) => typeOf(request))];
-  // If no type works, the cause is not in one handler. See findings.ts.
+  // If no type works, the bug is not in one handler. findings.ts reports that case.
   if (!byType.some(([, sameType]) => mostlySucceed(sameType))) return [];
   return byType.flatMap(([type, sameType]) => explainType(run, type, sameType));
 }
@@ -83,7 +83,7 @@ function explainType(run: Run, type: string, exchanges: readonly Exchange[]): re
       steps: listWitnessSteps(run, { messages: [last.request], symptom: last.reply }),
       at: first.request.at,
       node: null,
-      // Other findings cite the first failure, and triage recognises by it that they say the same.
+      // Include the first failure. Other findings cite it too, which lets triage detect duplicates.
       messages: [first.request.id, last.request.id, last.reply.id],
     }),
   ]);

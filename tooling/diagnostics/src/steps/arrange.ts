@@ -50,7 +50,7 @@ export function compareMoments(run: Run, a: Moment, b: Moment): number {
   return a.at - b.at || findPosition(run, a) - findPosition(run, b);
 }
 
-/** A step that is no event of the trace comes last in its instant. */
+/** Returns the step's trace position. A step without a trace event sorts last among simultaneous steps. */
 function findPosition(run: Run, { message, operation, position }: Moment): number {
   if (position !== undefined) return position;
   const sent = message === undefined ? undefined : run.messages.get(message);
@@ -60,7 +60,7 @@ function findPosition(run: Run, { message, operation, position }: Moment): numbe
   return run.events.indexOf(event, Journal.of(run).positionAt(event.at));
 }
 
-/** The ids of the phrases that contain a step's words, and add to them. */
+/** The ids of the phrases that wrap a step's phrase and add a clause. */
 type ClauseId = { [Id in PhraseId]: Params[Id] extends { step: NestedPhrase } ? Id : never }[PhraseId];
 
 export function addClause<S extends Step, Id extends ClauseId>(
@@ -90,17 +90,20 @@ function annotateOutcome<S extends Step>(run: Run, drawn: S): S {
   const message = findStepMessage(run, drawn);
   if (message === undefined || drawn.role !== "told") return drawn;
   const msgId = bodyField(message, "msg_id");
-  // The envelope may be all that tells an ignored request from an answered one.
+  // Show the `msg_id`, which may be the only difference between an ignored request and an answered one.
   const areSomeIgnored = (findMixedRow(run, message)?.ignored ?? 0) > 0;
   const step =
     areSomeIgnored && typeof msgId === "number" ? addClause(drawn, "step-with-msg-id", { msgId }) : drawn;
   const outcome = classifyOutcome(run, message);
-  // The cause has just said so.
+  // The cause already says that this reply was stale.
   if (outcome === "stale" && drawn.isGuilty) return step;
   return outcome === undefined ? step : addClause(step, "step-with-outcome", { to: message.dest, outcome });
 }
 
-/** Returns undefined if a message's body and its arrival say all there is to say. */
+/**
+ * Classifies a notable outcome: unread, stale, refused or ignored. Returns undefined for an ordinary
+ * delivery.
+ */
 export function classifyOutcome(run: Run, message: SendEvent): StepOutcome | undefined {
   if (isUnread(run, message)) return "unread";
   const call = findServiceCall(run, message);
@@ -130,7 +133,7 @@ function annotateAge<S extends Step>(run: Run, step: S): S | undefined {
 function annotateLateArrival<S extends Step>(step: S, later: readonly Step[]): S {
   const { to, arrives } = step;
   if (to === undefined || arrives === undefined) return step;
-  // A request is the client's act, although its step names the node.
+  // Skip request steps: they name the node, but it is the client that acts.
   const doesReceiverActFirst = later.some(
     (next) => next.node === to && next.role !== "request" && next.at < arrives,
   );

@@ -1,7 +1,7 @@
 /**
  * Completes the steps of every story, whichever explanation chose them and whether or not it found a cause.
  *
- * A story has room for a few steps. They go to these, in order:
+ * A story has room for only a few steps. In order of priority, it shows:
  *
  * 1. the operations, and the messages that a cause cites (witness-steps.ts);
  * 2. the lost messages and refused calls of those operations' handlers (handler-steps.ts);
@@ -32,11 +32,17 @@ import { annotateEarlyCuts, annotateUndrawnHeals, findStoryFaults } from "./stor
 interface CompletedStory {
   /** In order, and with a root cause marked. */
   readonly steps: readonly Step[];
-  /** Say what the steps cannot: a shared `msg_id`, a call that may belong to another request, and undrawn faults. */
+  /**
+   * Notes on what the steps cannot show: a shared `msg_id`, a call that may belong to another request, and
+   * omitted faults.
+   */
   readonly quotes: readonly Quote[];
 }
 
-/** The past of a reply is long. Beside a proven cause, it only says where the node's data came from. */
+/**
+ * Limits the steps from the causal past. With a proven cause, they only need to show where the node's data
+ * came from.
+ */
 const MAX_PAST_STEPS = { withoutCause: 6, withCause: 2 };
 
 export function completeStory(
@@ -72,7 +78,10 @@ export function completeStory(
   return { steps, quotes: [...quotes, ...warnOfUnprovenReplier(run, steps)] };
 }
 
-/** A headline names the `src` of the wrong reply, which need not be the node whose code is wrong. */
+/**
+ * Warns if another node may have sent the wrong reply. The headline names its `src`, which need not be the
+ * faulty node.
+ */
 function warnOfUnprovenReplier(run: Run, steps: readonly Step[]): readonly Phrase[] {
   const id = steps.find(({ isWrong }) => isWrong)?.message;
   const reply = id === undefined ? undefined : run.messages.get(id);
@@ -80,7 +89,10 @@ function warnOfUnprovenReplier(run: Run, steps: readonly Step[]): readonly Phras
   return [phrase("detail-unproven-replier", { node: reply.src, message: reply.id })];
 }
 
-/** Quotes the last such request that the node with the wrong reply had received or, failing that, sent. */
+/**
+ * Quotes the last request with an unusual outcome that the node received or, failing that, sent before its
+ * wrong reply.
+ */
 function quoteOddRequest(run: Run, ownSteps: readonly Step[], key: string | undefined): readonly Step[] {
   const wrong = ownSteps.find(({ isWrong }) => isWrong);
   if (wrong?.node === undefined || listMixedRows(run).length === 0) return [];
@@ -102,14 +114,16 @@ function quoteCausalPast(
   hasCause: boolean,
 ): readonly Step[] {
   const wrong = ownSteps.find(({ isWrong }) => isWrong);
-  // The steps of goroutines, and a step that is blamed, are a cause in themselves.
+  // Add nothing if goroutine steps or a guilty step already show the cause.
   if (ownSteps.some(({ isGuilty, isWrong, visit }) => (isGuilty && !isWrong) || visit !== undefined))
     return [];
-  // A late reply has the right content. What its node received meanwhile was for other requests.
+  // Add nothing for a late reply. Its content is correct, and the node's inputs meanwhile belong to other
+  // requests.
   if (wrong?.role === "answer" && subject.waiting !== undefined) return [];
   const drawn = [...ownSteps, ...handlerSteps];
   if (hasCause && (wrong === undefined || drawn.some(({ to }) => to === wrong.node))) return [];
-  // Any input since the read that still had the value may have erased it, and the last is no likelier than another.
+  // Add nothing for a forgotten value. Any input since it was last read may have erased it, not just the
+  // latest.
   if (subject.wasRead === true) return [];
   const limit = hasCause ? MAX_PAST_STEPS.withCause : MAX_PAST_STEPS.withoutCause;
   const past: Step[] = [];
@@ -128,13 +142,13 @@ function markRootCause(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * Warns if the node with the wrong reply made an added call while it also owed a reply to another client, unless the
- * call can be traced to one of the story's requests.
+ * Warns if a call added to the story may belong to another client's concurrent request at the same node.
+ * Skips calls that can be traced to one of the story's requests.
  */
 function warnOfOtherRequests(run: Run, steps: readonly Step[], ownSteps: readonly Step[]): readonly Phrase[] {
   const journal = Journal.of(run);
   const wrong = steps.find(({ isWrong }) => isWrong);
-  // Beside a step that is to blame, the others are only context.
+  // No warning is needed if another step is blamed, because the added steps are then only context.
   if (wrong?.operation === undefined || steps.some(({ isGuilty, isWrong }) => isGuilty && !isWrong))
     return [];
   const { node } = run.operationEvents.get(wrong.operation) ?? {};

@@ -1,4 +1,4 @@
-/** Words the operations of a model's history as the steps of a story. */
+/** Describes the operations of a model's history as story steps. */
 
 import type { DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";
@@ -27,7 +27,7 @@ export function describeCall(call: DescribedCall, reply: StepMarks = {}): Witnes
   return { operation: call.completion ?? call.invocation, focus: { on: "call", call }, reply };
 }
 
-/** Words an operation as the model prints it. Returns undefined if it is no part of `call`. */
+/** Describes an operation in the model's notation. Returns undefined if it does not belong to `call`. */
 export function describeModelCall(run: Run, operation: Operation, call: DescribedCall): Phrase | undefined {
   const params = {
     client: nameClient(run, call.invocation),

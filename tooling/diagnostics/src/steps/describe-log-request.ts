@@ -1,4 +1,4 @@
-/** Words the value of a send, a poll or a transaction of both: `send 5 to key 9 and poll`. */
+/** Describes a send, a poll or a transaction of both: `send 5 to key 9 and poll`. */
 import { type Datum, itemsOf, toName } from "@gossip-glomers/history";
 import { operand, type Phrase, phrase } from "../wording/phrase.ts";
 import type { RequestedLogOp } from "../wording/phrases/kafka.ts";
@@ -7,7 +7,7 @@ import type { RequestedLogOp } from "../wording/phrases/kafka.ts";
 const MAX_SHOWN_MICRO_OPS = 4;
 
 /**
- * Returns undefined if the value is not that of a log.
+ * Returns undefined if the value is not a list of sends and polls.
  *
  * @param isRelevant selects the sends that a long transaction must show
  */

@@ -18,7 +18,7 @@ import { describeLogRequest } from "./describe-log-request.ts";
 /** The default of --max-txn-length. The steps of a longer transaction would not fit a line. */
 const MAX_SHOWN_MICRO_OPS = 4;
 
-/** The text of an error shares its line with the rest of the step. */
+/** Leaves room on the line for the rest of the step. */
 const MAX_ERROR_WORDS = 12;
 
 /**
@@ -53,7 +53,7 @@ function describeMicroOps(value: Datum, isThirdPerson: boolean): Phrase | undefi
 }
 
 function describeOtherRequest(f: string, value: Datum, isThirdPerson: boolean): Phrase {
-  // Named arguments come from a workload file. Its operations read as calls in every finding.
+  // Named arguments come from a custom workload file, whose operations are always printed as calls.
   if (isRecord(value))
     return phrase("request-call", { call: truncateLine(printCall(f, toJson(value))), isThirdPerson });
   if (f === "generate" && value === null) return phrase("request-generate", { isThirdPerson });

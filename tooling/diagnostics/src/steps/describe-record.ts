@@ -1,5 +1,5 @@
 /**
- * Words the steps of sends, polls and transactions.
+ * Describes the steps of sends, polls and transactions.
  *
  * A poll may return hundreds of records, so its step shows only what matters for one of them, as in
  * "n1 replies to c2's poll from offset 3 with offsets 3 and 5". A history without a trace has no nodes, and
@@ -94,7 +94,7 @@ export function describePolledPair(
   });
 }
 
-/** Returns undefined for a poll, whose invocation says nothing. */
+/** Returns undefined for a poll, whose invocation has no arguments to show. */
 function describeInvocation(
   analysis: LogAnalysis,
   operation: Operation,

@@ -1,6 +1,6 @@
 /**
- * A transaction may touch several keys, and an anomaly concerns one or two. So a step shows only those: of
- * `[["r",3,null],["w",7,5]]`, a story about key 7 says "c1 writes 5 to key 7".
+ * Describes a transaction, showing only the keys that the anomaly concerns. For `[["r",3,null],["w",7,5]]`, a
+ * story about key 7 says "c1 writes 5 to key 7".
  */
 import { formatValue, type Identity, identityOf } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, type Operation, type Run, toName } from "@gossip-glomers/history";
@@ -29,7 +29,7 @@ export function describeKeys(
   );
   if (operation.type === "invoke") return phrase("step-txn-request", { client, microOps });
 
-  // A transaction that timed out may be recorded as failed, although the node never said that it aborted.
+  // Do not call a timeout an abort, even if the history records it as failed.
   if (operation.type === "info" || isTimeout(run, operation)) return undefined;
   const parties = { node: findReplyingNode(run, operation), client };
   if (operation.type === "fail") return phrase("step-txn-aborts", parties);

@@ -1,4 +1,4 @@
-/** Words what an operation or a message has of one written value, or of one key. */
+/** Describes an operation or a message in terms of one written value or key. */
 import { isSameDatum, parseElements } from "@gossip-glomers/checkers";
 import {
   type Datum,
@@ -68,7 +68,7 @@ export function describeSpread(run: Run, message: SendEvent, spread: Spread): Ph
   return appendDeliveryOutcome(run, id, carries);
 }
 
-/** A message that is too long to quote is reduced to what it carries for `key`. */
+/** Summarises a message that is too long to quote, showing only its values for `key`. */
 export function describeKeyValues(run: Run, message: SendEvent, key: string): Phrase | undefined {
   if (hasShortBody(message) || !isBetweenNodes(message)) return undefined;
   const carried = ValueFlow.of(run).carriedBy(message);

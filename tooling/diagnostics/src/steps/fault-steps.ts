@@ -12,7 +12,10 @@ import {
 import type { EventStep } from "../finding/story.ts";
 import { phrase } from "../wording/phrase.ts";
 
-/** Returns no step for a fault that affects single messages. Their own steps show it. */
+/**
+ * Draws the start of a fault. Returns no step for per-message faults, which the affected messages' steps
+ * show.
+ */
 export function drawStart(run: Run, fault: Fault): readonly EventStep[] {
   const { from: at, startedBy } = fault;
   const when = startedBy === null ? { at } : { at, operation: startedBy.operation };

@@ -1,4 +1,4 @@
-/** The parts of a message or an operation that a step can speak of. `focus.ts` words them. */
+/** The parts of a message or operation that a step can focus on. `focus.ts` describes them. */
 import type { DescribedCall, Identity, LogAnalysis } from "@gossip-glomers/checkers";
 import type { Datum, SendEvent } from "@gossip-glomers/history";
 import type { Spread } from "../evidence/value-flow.ts";
@@ -10,7 +10,7 @@ export interface RecordFocus extends LogRecord {
   readonly otherValues?: readonly Identity[];
 }
 
-/** A part of a client's operation. The history has it, so the run needs no trace. */
+/** A part of a client's operation. It comes from the history, so no trace is needed. */
 type OperationFocus =
   | { readonly on: "echo" }
   | { readonly on: "element"; readonly element: Datum }

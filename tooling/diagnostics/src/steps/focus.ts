@@ -1,6 +1,6 @@
 /**
- * Words a step for the subject of its story. An explanation passes no words and no values, only a *focus*: the
- * part of the message to speak of. What the message has there is looked up here, so the two cannot disagree.
+ * Rewords a step to fit its story. The caller passes no text or values, only a *focus*: the part of the
+ * message to describe. The values are read from the message here, so the text cannot contradict it.
  *
  *     the reply       the focus     the step
  *     [["r",0,1]]     key 0         n0 replies to c4: key 0 is 1
@@ -31,7 +31,7 @@ import type { Focus } from "./focus-kinds.ts";
 import { keyParam } from "./log-records.ts";
 import { cite } from "./steps.ts";
 
-/** A step keeps its words if what it cites has no such part. */
+/** Returns the step unchanged if the focus does not apply to its message or operation. */
 export function focusStep(run: Run, step: Step, focus: Focus | undefined): Step {
   const focused = focus && (describeOperation(run, step, focus) ?? describeMessage(run, step, focus));
   return focused === undefined ? step : cite({ ...step, phrase: focused });

@@ -15,7 +15,7 @@ import type { Step } from "../finding/story.ts";
 /** A message, a request with its immediate reply, or a fault. */
 export interface Foldable {
   readonly at: Nanoseconds;
-  /** Events may be folded only within a series, such as one type of message on one link. Null never folds. */
+  /** Events fold only within a series, such as one message type on one link. Null means never fold. */
   readonly series: string | null;
   readonly content: string;
   /** The messages whose fields make up the content. */
@@ -26,26 +26,28 @@ export interface Foldable {
   readonly isInput: boolean;
   /** Marks an input that changes no data, so that the messages before and after it may be folded together. */
   readonly isRead?: boolean;
-  /** Most events are folded, so they are worded on demand. */
+  /** Lazy, because most events are folded and never drawn. */
   readonly draw: () => Step;
 }
 
-/** An event that gets a step, and the later ones that it stands for. */
+/** An event that gets a step, and the later events folded into it. */
 export interface Fold {
   readonly first: Foldable;
   readonly repeats: readonly Foldable[];
-  /** The number of inputs, other than reads, with a step of their own so far. */
+  /** How many non-read inputs have had their own step so far. */
   readonly epoch: number;
 }
 
 /** Consecutive steps of one series that may be folded into fewer. */
 interface Stretch {
   readonly folds: readonly Fold[];
-  /** Whether the last value says nothing new: one field drifts, beside a payload that stays the same. */
+  /**
+   * Whether exactly one field drifts while the payload stays the same, so that the last message adds nothing.
+   */
   readonly isSteady: boolean;
 }
 
-/** The numbers of steps that a stretch may have, in order of preference. */
+/** The step limits per stretch to try, in order of preference. */
 const STEP_LIMITS = [Number.POSITIVE_INFINITY, 3, 2, 1];
 
 /**
@@ -86,9 +88,9 @@ function foldEqualEvents(events: readonly Foldable[]): readonly Fold[] {
   return folds;
 }
 
-/** Begins a new stretch wherever a field changes that does not drift. */
+/** Starts a new stretch wherever a non-drifting field changes. */
 function splitAtChanges(folds: readonly Fold[]): readonly Stretch[] {
-  // No field drifts if a message was repeated, and two messages do not show a drift.
+  // Detecting drift requires at least three messages, none of them repeated.
   if (folds.length <= 2 || folds.some(({ repeats }) => repeats.length > 0)) return [];
   const rows = folds.map((fold) => ({ fold, fields: flattenFields(fold.first.messages ?? []) }));
   const hasDrift = (path: string): boolean =>

@@ -1,6 +1,6 @@
 /**
- * Quotes what the handlers of a story's operations sent, and what became of it. A reader who sees that often
- * finds the mistake unaided, so a story needs no recogniser. A wrong read of 3 gains the step in the middle:
+ * Quotes the messages that the handlers of a story's operations sent, and their outcomes. That often lets the
+ * user find the bug without a dedicated recogniser. For example, a wrong read of 3 gains the middle step:
  *
  *     c1 asks n0 to read key 0
  *     lin-kv replies to n0 that key 0 is 5
@@ -36,7 +36,8 @@ import { findStepMessage, listStepMessages } from "./arrange.ts";
 import { hasFields } from "./causal-past.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
-// A handler may retry a thousand times, so its last exchanges stand for all. The wrong reply gets the most.
+// A handler may retry a thousand times, so only its last exchanges are shown. The wrong reply's handler gets
+// the most.
 const MAX_FAILURES = 3;
 const MAX_EXCHANGES_OF_WRONG_REPLY = 4;
 const MAX_OTHER_EXCHANGES = 2;
@@ -56,9 +57,9 @@ interface Handler {
 /** Each list has its most important steps first. */
 export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): HandlerSteps {
   const wrong = steps.find(({ isWrong }) => isWrong);
-  // The trace does not say which goroutine sent a message, so any that is added here might be a bystander's.
+  // Add nothing to a story about goroutines, because the trace does not say which goroutine sent a message.
   if (wrong?.visit !== undefined) return { failures: [], others: [] };
-  // A story of a silence has the calls that matter already.
+  // A story about a silence already includes the relevant calls.
   if (steps.some(({ precedesSilence }) => precedesSilence)) return { failures: [], others: [] };
   const operations = listOperations(run, wrong === undefined ? steps : [wrong, ...steps]);
   const handlers = operations.map((operation) => ({
@@ -86,7 +87,10 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
   return { failures: failureSteps, others: quoteExchanges(others) };
 }
 
-/** If an update is to blame, a call about another key is drawn only if it can be traced to the operation. */
+/**
+ * Whether to omit a call because the story blames an update to a different key, and the call cannot be traced
+ * to the operation.
+ */
 function isBesideThePoint(run: Run, call: SendEvent, operation: Operation, steps: readonly Step[]): boolean {
   const guilty = steps.find(({ isGuilty }) => isGuilty);
   const blamed = guilty && findServiceCall(run, findStepMessage(run, guilty));
@@ -95,7 +99,7 @@ function isBesideThePoint(run: Run, call: SendEvent, operation: Operation, steps
   return findTrigger(run, call) !== exchangeOf(run, operation.index).request;
 }
 
-/** Returns one event of each client's operation: its completion, if the story shows that. */
+/** Returns one event per client operation, preferring the completion if the story shows it. */
 function listOperations(run: Run, steps: readonly Step[]): readonly Operation[] {
   const byRequest = new Map<number, Operation>();
   for (const { operation } of steps) {
@@ -119,7 +123,7 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
     ) {
       return false;
     }
-    // A heartbeat may leave together with the messages that matter.
+    // Filter out heartbeats, which may be sent at the same time as the relevant messages.
     const isCall = Journal.of(run).isRequest(request);
     const matters = isCall || hasPart(request.dest, steps) || carriesWrite(request, operation);
     return matters && !wasRepaired(run, request, operation, wrong);
@@ -127,7 +131,10 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
   return keepFirst(failures, ({ request, outcome }) => `${senderOf(request)} ${request.dest} ${outcome}`);
 }
 
-/** Whether the receiver got the write anyway before the wrong reply. Only a value that is written once shows that. */
+/**
+ * Whether the receiver got the write anyway before the wrong reply. This is provable only for a value that is
+ * written once.
+ */
 function wasRepaired(run: Run, lost: SendEvent, operation: Operation, wrong: Step | undefined): boolean {
   const { value, index } = findInvocation(run, operation);
   if (wrong === undefined || value === null || !mayCarry(lost, value)) return false;
@@ -165,7 +172,7 @@ function rankExchanges(
     const isCited = steps.some(({ message }) => message === request.id);
     if (isService(request.dest) && isCited) return false;
     if (outcome === "answered") return true;
-    // The handler did not wait for this message, so it matters only for what it told its receiver.
+    // The handler did not wait for a reply, so the message matters only for its effect on the receiver.
     if (isService(request.dest)) return typeOf(request) !== "read";
     return steps.some(({ role, node, at }) => role !== "told" && node === request.dest && request.at <= at);
   });
@@ -201,7 +208,10 @@ function keepFirst<Item>(items: readonly Item[], identify: (item: Item) => strin
   return [...groupBy(items, identify).values()].flatMap((group) => group.slice(0, 1));
 }
 
-/** The step of a service's reply repeats its request, and a bare acknowledgement adds nothing to one. */
+/**
+ * Picks the messages of an exchange worth showing. Omits bare acknowledgements, and service requests that the
+ * reply's step repeats.
+ */
 function listTellingMessages({ request, reply, outcome }: HandlerExchange): readonly SendEvent[] {
   if (reply === undefined) return [request];
   if (outcome === "lost") return [request, reply];

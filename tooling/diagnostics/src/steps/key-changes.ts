@@ -1,6 +1,6 @@
 /**
- * Finds the changes of a service's key between a story's steps about it. Without them, two cas from 10 to 11 may
- * succeed in a row, and the service looks broken.
+ * Finds the updates to a service key between the story's steps about that key. Without them, a story could
+ * show two successful cas from 10 to 11 in a row, as if the service were broken.
  */
 import { groupBy, type Run } from "@gossip-glomers/history";
 import { findServiceCall, listChangesBefore, type ServiceCall } from "../evidence/service-calls.ts";
@@ -9,7 +9,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findStepMessage, MAX_STEPS } from "./arrange.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
-/** More would bury the steps that they connect, and are only counted. */
+/** If there are more changes, they are only counted, so that they do not bury the other steps. */
 const MAX_DRAWN_CHANGES = 2;
 
 /** Adds all of the changes, or none. */

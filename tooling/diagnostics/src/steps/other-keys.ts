@@ -1,5 +1,5 @@
 /**
- * Finds the traffic of a shrunk run that concerns only other keys than the failure does.
+ * Finds the messages of a shrunk run that concern only keys unrelated to the failure.
  *
  * An operation that survived shrinking is part of the cause, whatever its key. But the shrinker cannot remove single
  * operations of the final phase, which writes and reads one key for each node. Those are left out of the story here.
@@ -22,7 +22,10 @@ interface Write {
   readonly written: KeyedDatum;
 }
 
-/** Returns the ids of those operations' requests and replies, and of the messages that replicate only their writes. */
+/**
+ * Returns the ids of unrelated final-phase requests and replies, and of the messages that replicate only
+ * their writes.
+ */
 export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story): ReadonlySet<number> {
   const ids = new Set<number>();
   const { key } = findSubject(run, phrases.headline, steps);

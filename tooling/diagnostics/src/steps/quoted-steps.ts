@@ -44,7 +44,7 @@ export function quotedStep(
   return cite({ ...messageStep(run, message), phrase: appendDeliveryOutcome(run, id, quoted) });
 }
 
-/** Adds the step of a message to a story, unless it has one. */
+/** Adds a step for the message, unless the story already shows it. */
 export function addMessageStep(run: Run, steps: readonly StoryStep[], id: number): readonly StoryStep[] {
   const message = run.messages.get(id);
   if (message === undefined || steps.some((step) => step.message === id)) return steps;
@@ -68,8 +68,8 @@ export function repeatsRequest(run: Run, reply: SendEvent): boolean {
 }
 
 /**
- * The phrase of a reply repeats the request, so it can stand alone. Returns null if no service is involved,
- * or if only the message itself says what it was.
+ * Describes a service request or reply. A reply's phrase repeats the request, so it can stand alone. Returns
+ * null if no service is involved, or if the message must be quoted verbatim.
  */
 function describeServiceMessage(
   run: Run,

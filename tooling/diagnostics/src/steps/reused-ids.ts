@@ -1,4 +1,7 @@
-/** Shows a `msg_id` that a node gave to different requests. Steps leave that field out, but replies name it. */
+/**
+ * Reports a `msg_id` that a node reused for different requests. Steps omit that field, but replies are
+ * matched by it.
+ */
 import {
   bodyField,
   isClient,
@@ -14,7 +17,7 @@ import type { StepFields } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { listStepMessages } from "./arrange.ts";
 
-/** Returns a line about the first request among the steps whose reply its sender may have mistaken, or none. */
+/** Returns a note about the first request whose sender may have mistaken another reply for its own. */
 export function describeReusedId(run: Run, steps: readonly StepFields[]): readonly Phrase[] {
   const messages = listStepMessages(run, steps);
   const request = messages.find((message) => findMistakableReply(run, message) !== undefined);
@@ -24,12 +27,12 @@ export function describeReusedId(run: Run, steps: readonly StepFields[]): readon
   return [phrase("detail-msg-id-reused", { node: senderOf(request), msgId, count, messageId: request.id })];
 }
 
-/** Returns a reply to another request that was open at the same time with the same id, unless it equals this one's. */
+/** Finds a reply to a concurrent request with the same `msg_id`, if it differs from this request's reply. */
 export function findMistakableReply(run: Run, request: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
   if (!journal.isRequest(request) || isClient(request.src)) return undefined;
   const own = journal.replyTo(request);
-  // A retry may keep its id.
+  // Ignore identical requests, because a retry may keep its id.
   return listRequestsWithSameId(run, request)
     .filter((other) => identify(other) !== identify(request) && (own === undefined || other.id < own.id))
     .flatMap((other) => journal.replyTo(other) ?? [])
@@ -48,7 +51,7 @@ function identify(message: SendEvent): string {
   return `${message.dest} ${typeOf(message)} ${fingerprintFields(message)}`;
 }
 
-/** A new process counts from the start again. */
+/** Whether the sender restarted between two messages, which resets its `msg_id` counter. */
 function hasRestartedBetween(run: Run, a: SendEvent, b: SendEvent): boolean {
   return listCrashes(run, senderOf(a)).some(
     ({ from }) => Math.min(a.at, b.at) <= from && from < Math.max(a.at, b.at),

@@ -1,6 +1,6 @@
 /**
- * Turns events of a run into the steps of a story. This file has the basic ones: a client's request, its
- * reply, and a message between nodes. Each takes its words from what it cites, and the caller adds only marks:
+ * Turns a run's events into story steps. This file has the basic ones: a client's request, its reply, and a
+ * message between nodes. Each step's text is derived from the event, and the caller adds only marks:
  *
  *     const steps = [
  *       requestStep(run, add, { gives: ["n0"] }),
@@ -50,13 +50,17 @@ const UNKNOWN_NODE = "a node";
 type Mark = "gives" | "takes" | "isWrong" | "isGuilty";
 
 /**
- * The other fields come from the run. They are forbidden, so that a spread cannot overwrite them by accident.
+ * The fields that a caller may set. The others come from the run, and are forbidden so that a spread cannot
+ * overwrite them.
  */
 export type StepMarks = Partial<Pick<Step, Mark>> & {
   readonly [Field in Exclude<keyof Step, Mark>]?: never;
 };
 
-/** Vouches that the words were read from what the step cites. layers.test.ts lists the files that may. */
+/**
+ * Asserts that the step's phrase was derived from the cited event. layers.test.ts lists the files that may
+ * call this.
+ */
 export function cite(step: StepFields): Step {
   return step as Step;
 }
@@ -92,8 +96,8 @@ export function describeInvocation(run: Run, operation: Operation): Phrase {
 }
 
 /**
- * Kafka's client keeps its offsets, so only the message of a `poll` says what was asked. For an `assign`, a node
- * receives a `list_committed_offsets`.
+ * Quotes a Kafka request's message, since the history omits what was asked: the offsets of a `poll`, or the
+ * `list_committed_offsets` sent for an `assign`.
  */
 function quoteLogRequest(run: Run, { f, index }: Operation): Phrase | null {
   const { request } = exchangeOf(run, index);
@@ -113,7 +117,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   const replier = node ?? `process ${completion.process}`;
   // A history without a trace has no replies at all, so a missing reply alone does not show silence.
   const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
-  // Maelstrom's exception may show a reply to which no event links the operation.
+  // Maelstrom's exception may prove that there was a reply, even if no event links it to the operation.
   const hasRejectedReply = () => {
     const failure = classifyFailure(run, completion);
     return failure === "malformed-reply" || failure === "error-reply";
@@ -124,7 +128,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
     phrase: isUnanswered
       ? describeSilence(replier, followUp?.request, mayBeAnsweredLate(run, completion))
       : describeOutcome(run, completion, isReplierUnproven(run, reply) ? UNKNOWN_NODE : replier),
-    // The send time matters: by the time the client has the reply, the node may have learned more.
+    // Use the send time, because the node may have learned more by the time the reply arrives.
     at: reply?.at ?? completion.time,
     ...(node === undefined ? {} : { node }),
     operation: completion.index,
@@ -145,11 +149,14 @@ function describeSilence(node: string, followUp: SendEvent | undefined, isLate: 
   return phrase("step-no-reply-to-follow-up", { node, type: typeOf(followUp), isLate });
 }
 
-/** An operation without a result, such as a write, completes with the value that it was invoked with. */
+/**
+ * Whether the operation has no result, like a write. It then completes with the value that it was invoked
+ * with.
+ */
 function isAcknowledgement(run: Run, completion: Operation): boolean {
   const { f, type, value } = completion;
   if (type !== "ok" || f === "read" || value === null) return false;
-  // So does a transaction whose reads found nothing, but that is a result.
+  // Exclude transactions with reads. Reading nothing leaves the value unchanged, but is still a result.
   if (isVector(value) && value.some((microOp) => isVector(microOp) && toName(microOp[0]) === "r"))
     return false;
   return isSameDatum(findInvocation(run, completion).value, value);
@@ -171,7 +178,8 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
   }
   if (isAcknowledgement(run, completion)) return phrase("step-confirms", { node });
   const argument = findInvocation(run, completion).value;
-  // A read without a key may return a set of two elements, which looks like a register's `[key value]`.
+  // Handle keyless reads here, because `describeReply` would mistake a two-element set for a register's
+  // `[key value]`.
   if (f === "read" && argument === null)
     return phrase("step-replies", { node, reply: phrase("reply-value", { value: nodeValue(run, value) }) });
   return phrase("step-replies", { node, reply: describeReply(run, completion) });

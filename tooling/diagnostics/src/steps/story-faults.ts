@@ -30,9 +30,9 @@ const MAX_ADDED_STEPS = 4;
 const MAX_QUOTED_STEPS = 2;
 
 export interface StoryFaults {
-  /** The steps to add. They fit beside the story's own. */
+  /** The steps to add, limited to the room left in the story. */
   readonly steps: readonly Step[];
-  /** Names the faults, and the messages that they touched, which have no step in the finished story. */
+  /** Returns notes on the faults and affected messages that the finished story does not show. */
   readonly quoteOmissions: (finished: readonly Step[]) => readonly Phrase[];
 }
 
@@ -52,7 +52,7 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
     selectSteps([...own, ...steps], Number.POSITIVE_INFINITY).slice(own.length);
   const room = MAX_STEPS - own.length;
   const newStarts = listNew(starts);
-  // Once a story has blamed a kill and shown the restart, later kills would only bury it.
+  // If the story blames a kill and shows the restart, omit later kills, which would only distract.
   const blamesKill = own.some(({ role, isGuilty }) => role === "killed" && isGuilty);
   const restart = blamesKill ? own.findLast(({ role }) => role === "restarted") : undefined;
   const isLaterKill = ({ role, at }: Step): boolean =>
@@ -73,7 +73,10 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
   };
 }
 
-/** A full story has no room for the end of a cut, which would then seem to last. So its start says when it ends. */
+/**
+ * Adds the end time to a partition's step if the story has no room to show it healing. It would otherwise
+ * seem permanent.
+ */
 export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly Step[] {
   const lastAt = Math.max(...steps.map(({ at }) => at));
   const partitions = listFaults(run).filter(isPartition);
@@ -88,7 +91,10 @@ export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly
   });
 }
 
-/** A cut is drawn when the nemesis completes it, but Maelstrom's may drop messages from its invocation on. */
+/**
+ * Notes the invocation time of a partition that dropped messages before its step. It is drawn at its
+ * completion, but Maelstrom may drop messages from the invocation on.
+ */
 export function annotateEarlyCuts(run: Run, steps: readonly Step[]): readonly Step[] {
   if (!run.isReconstructed) return steps;
   const lost = listStepMessages(run, steps).filter(({ id }) => run.drops.has(id));
@@ -117,7 +123,8 @@ function listRelevantFaults(run: Run, steps: readonly Step[], span: Span): reado
   const scripted = script.filter(
     (fault) => fault.from <= span.to && (arePartitionsFew || !isPartition(fault)),
   );
-  // A node loses what it has in memory at its first kill. Of the other faults, the latest are closest to the anomaly.
+  // Prefer a node's first kill, which loses its memory, and then the latest faults, which are closest to the
+  // anomaly.
   const firstKills = [...nodes].flatMap(
     (node) => onNodes.find((fault) => fault.kind === "kill" && fault.node === node) ?? [],
   );
@@ -132,7 +139,9 @@ function listRelevantFaults(run: Run, steps: readonly Step[], span: Span): reado
   ];
 }
 
-/** Before a script's partition that the story leaves out, "partition heals" would mislead. */
+/**
+ * Draws the end of a fault. Avoids "partition heals" if a later scripted partition is omitted from the story.
+ */
 function drawEndAmong(run: Run, fault: Fault, relevant: readonly Fault[]): readonly Step[] {
   const isLeftOut = (other: Fault) =>
     isPartition(other) && isScripted(other) && other.from >= fault.to && !relevant.includes(other);
@@ -140,7 +149,10 @@ function drawEndAmong(run: Run, fault: Fault, relevant: readonly Fault[]): reado
   return drawEnd(fault).map((step) => ({ ...step, phrase: phrase("step-cut-ends") }));
 }
 
-/** A stall touches a node while its stragglers arrive there. */
+/**
+ * Whether the fault affects any of the nodes during the span. A `straggle` fault does while its delayed
+ * messages arrive.
+ */
 function touchesNodes(fault: Fault, nodes: ReadonlySet<string | undefined>, span: Span): boolean {
   const overlaps = (delay: Nanoseconds): boolean =>
     fault.from + delay <= span.to && span.from <= fault.to + delay;
@@ -158,7 +170,10 @@ function quoteUndrawn(steps: readonly Step[]): readonly Phrase[] {
   return [phrase("detail-undrawn-faults", { named, otherCount: steps.length - named.length })];
 }
 
-/** An impairment lasts for the whole main phase, and its delays leave no mark on a message. */
+/**
+ * Notes network impairments, which have no step: they last the whole main phase, and their delays are not
+ * recorded per message.
+ */
 function quoteImpairments(run: Run): readonly Phrase[] {
   return listFaults(run).flatMap((fault) =>
     fault.kind === "impairment" && fault.effects.length > 0

@@ -1,8 +1,8 @@
 /**
  * Shows the messages between nodes that faults lost, held back or repeated.
  *
- * A fault on links has no step of its own, so one of its messages stands for it. An outage may touch hundreds, so a
- * script's other messages are counted beneath the story.
+ * A link fault has no step of its own, so one affected message represents it. An outage may affect hundreds,
+ * so a scripted fault's other messages are only counted below the story.
  */
 import {
   type Fault,
@@ -32,7 +32,10 @@ export function isScripted({ kind, startedBy }: Fault): boolean {
   return kind === "links" || startedBy?.isScripted === true;
 }
 
-/** Returns a step for each of a few faults on links that the story lacks: its last message that had arrived. */
+/**
+ * Draws an example message for each of a few link faults that the story does not show yet, preferring the
+ * last that arrived.
+ */
 export function drawTouchedMessages(
   run: Run,
   faults: readonly Fault[],
@@ -66,7 +69,10 @@ function findReceiptTime(run: Run, message: SendEvent): Nanoseconds {
   return findDisturbance(run, message)?.receivedAt ?? Number.POSITIVE_INFINITY;
 }
 
-/** Counts the messages that a script's faults touched and that have no step, in one line for each kind of harm. */
+/**
+ * Counts the undrawn messages that scripted faults affected, with one line each for lost, delayed and
+ * duplicated.
+ */
 export function quoteTouchedMessages(
   run: Run,
   faults: readonly Fault[],
@@ -74,7 +80,7 @@ export function quoteTouchedMessages(
   span: Span,
 ): readonly Phrase[] {
   const undrawn = listUndrawn(run, faults, steps, span);
-  // Beside the loss that did the harm, it goes without saying that a partition loses others.
+  // If the story blames a lost message, do not count the other losses.
   const isFollowedByWait = steps.some(
     (step) => step.precedesSilence || step.phrase.id === "step-answers-late",
   );
@@ -87,7 +93,7 @@ export function quoteTouchedMessages(
       count: sameType.length,
       links: [...new Set(sameType.map((message) => `${senderOf(message)}→${message.dest}`))],
     }));
-    // Heartbeats are the most frequent, and the least likely to matter.
+    // List rare types first. The most frequent are heartbeats, which are the least likely to matter.
     groups.sort((a, b) => a.count - b.count);
     const maxAge = messages.reduce((max, message) => Math.max(max, measureAge(run, message)), 0);
     quotes.push(phrase("detail-touched-messages", { kind, groups, maxAge }));
@@ -95,7 +101,10 @@ export function quoteTouchedMessages(
   return quotes;
 }
 
-/** A random fault may have nothing to do with the failure, so only its arrivals during the story count. */
+/**
+ * Lists the messages that a fault affected. A random fault may be unrelated to the failure, so it counts only
+ * for stragglers that arrive during the story.
+ */
 function listCandidates(run: Run, fault: Fault, span: Span): readonly SendEvent[] {
   const isFromScript = isScripted(fault);
   if (!isFromScript && fault.kind !== "straggle") return [];

@@ -47,7 +47,7 @@ const MAX_STEPS_BY_VIEW = { screen: 24, "full-report": 64 };
 
 export type StoryView = keyof typeof MAX_STEPS_BY_VIEW;
 
-/** A longer trace is not searched for repeats, which would delay its report. */
+/** Longer traces are not expanded, because folding them would delay the report. */
 const MAX_EVENTS = 20_000;
 
 /** Returns the finding with the whole run as the steps of its story, or null if the run does not fit. */
@@ -55,7 +55,10 @@ export function expandToWholeRun(run: Run, finding: Finding, view: StoryView): F
   return expand(run, finding, view, new Set());
 }
 
-/** Like `expandToWholeRun`, for the screen of a shrunk run. It omits what concerns only other keys (other-keys.ts). */
+/**
+ * Like `expandToWholeRun`, for a shrunk run's short report. Omits messages that concern only other keys
+ * (other-keys.ts).
+ */
 export function expandAroundSubject(run: Run, finding: Finding): Finding | null {
   if (run.events.length > MAX_EVENTS) return null;
   return expand(run, finding, "screen", findMessagesAboutOtherKeys(run, finding.story));
@@ -90,8 +93,8 @@ function expand(run: Run, finding: Finding, view: StoryView, omitted: ReadonlySe
 }
 
 /**
- * Returns the findings of a run, the first with the whole run as its story if that fits. The steps of a proven cause
- * say more, and stay.
+ * Replaces the first finding's steps with the whole run, if that fits. A finding with a proven cause keeps
+ * its own steps, which are more informative.
  */
 export function preferWholeRun(run: Run, findings: readonly Finding[], view: StoryView): readonly Finding[] {
   const [first, ...others] = findings;
@@ -107,8 +110,8 @@ export function isUnexplained(finding: Finding): boolean {
 }
 
 /**
- * The steps that show the symptom keep their wording and their marks. They lose the marks of who has a value,
- * because the messages that are added have no such marks.
+ * Returns the steps that show the symptom. Removes their `gives` and `takes` marks, because the added
+ * messages have none.
  */
 function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[] {
   const steps: Step[] = [];
@@ -137,7 +140,7 @@ function appendRepeats(step: Step, { first, repeats }: Fold): Step {
   });
 }
 
-/** Without latency, many messages follow the failure within its instant. */
+/** Compares by trace order too, because without latency many messages share the failure's timestamp. */
 function isSentAfter(run: Run, { at, id }: SendEvent, end: Moment): boolean {
   return compareMoments(run, { at, message: id }, end) > 0;
 }
@@ -170,14 +173,14 @@ function listOperations(
     if (omitted.has(request)) continue;
     const steps = [requestStep(run, op), replyStep(run, op)].filter(isMissing);
     for (const { message } of steps) drawnIds.add(message);
-    // The request of a cited reply says when that operation began, so it is not folded.
+    // Do not fold a cited reply's request, which shows when the operation began.
     if (citedIndices.has(op.index)) events.push(...steps.map(toUnfoldable));
     else if (!isIdleRead(run, event, end))
       events.push(
         ...joinRequestAndReply(run, event, steps).map((step) => toOperationFoldable(run, event, step)),
       );
   }
-  // Operations of one instant complete in any order, and a step counts only the repeats that follow it.
+  // Sort first, because simultaneous operations complete in any order, and a step counts only later repeats.
   events.sort((a, b) => compareMoments(run, a.draw(), b.draw()));
   // An operation may make further calls, such as the commit after a poll.
   // Calls before the first operation are the setup.
@@ -191,7 +194,10 @@ function listOperations(
   return events;
 }
 
-/** Final reads go to all nodes at once. Without its answer, such a request tells the reader nothing. */
+/**
+ * Whether this is a read at another node that sends nothing before the failure. Final reads go to all nodes
+ * at once, and are useless to show without their replies.
+ */
 function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean {
   const { request, reply } = exchangeOf(run, op.index);
   if (!isReadOnly(op) || request === undefined || request.dest === end.node) return false;
@@ -205,7 +211,7 @@ function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean 
   return sent.every((message) => isSentAfter(run, message, end));
 }
 
-/** A write is never folded: the messages that it causes would seem to belong to the earlier one. */
+/** Only reads may fold. If a write did, its messages would seem to belong to the earlier write. */
 function toOperationFoldable(run: Run, { op, node, client }: OperationEvent, step: Step): Foldable {
   const { request, reply } = exchangeOf(run, op.index);
   if (!isReadOnly(op) || request === undefined) return toUnfoldable(step);
@@ -225,7 +231,7 @@ function describeContent(message: SendEvent): string {
   return `${typeOf(message)} ${fingerprintFields(message)}`;
 }
 
-/** One step is enough for both, unless the node sent or received anything in between. */
+/** Merges a request and its reply into one step, unless the node sent or received anything in between. */
 function joinRequestAndReply(run: Run, { op }: OperationEvent, steps: readonly Step[]): readonly Step[] {
   const { request, reply } = exchangeOf(run, op.index);
   const [asked, answered] = steps;

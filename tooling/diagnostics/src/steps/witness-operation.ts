@@ -7,7 +7,7 @@ export interface WitnessOperation {
   /** The completion, or the invocation if there is no reply to show. */
   readonly operation: Operation;
   readonly focus?: Focus;
-  /** Null if the reply's step says all that the request's would. */
+  /** Null omits the request's step, if the reply's makes it redundant. */
   readonly request?: StepMarks | null;
   readonly reply?: StepMarks;
 }

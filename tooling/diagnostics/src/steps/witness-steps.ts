@@ -1,9 +1,9 @@
 /**
  * Builds the steps of a story from a witness, for every workload.
  *
- * A workload names the operations that contradict each other, and may word them in its own terms. This adds how
- * each was forwarded, and the messages and faults that a cause rests on. A crash, a storm or a race has no such
- * operations, and names messages and events instead. complete-story.ts then adds what the handlers sent.
+ * A workload supplies the operations that contradict each other, optionally in its own terms. This module
+ * adds how each was forwarded, and the messages and faults that the cause cites. Crashes, storms and races
+ * supply messages and events instead of operations. complete-story.ts then adds what the handlers sent.
  */
 
 import { exchangeOf, isClient, Journal, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
@@ -25,7 +25,7 @@ export interface Witness {
   readonly operations?: readonly WitnessOperation[];
   /** Events inside a node, which no message shows. Simultaneous ones keep their order. */
   readonly events?: readonly Step[];
-  /** The message or the event that is wrong, if it is no reply of `operations`. */
+  /** The wrong message or event, unless it is a reply to one of `operations`. */
   readonly symptom?: SendEvent | Step | undefined;
   readonly cause?: CauseWithFaults | undefined;
   /** Further messages, which are shown if there is room. */
@@ -68,7 +68,9 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
   return steps.map((step) => nameConfirmedClient(run, step, operationSteps));
 }
 
-/** If another client's step comes between a request and its reply, "n0 replies ok" would not say which. */
+/**
+ * Adds the client's name to "n0 replies ok" if another client's step comes between the request and the reply.
+ */
 function nameConfirmedClient(run: Run, step: Step, operationSteps: readonly Step[]): Step {
   if (step.phrase.id !== "step-confirms" || step.operation === undefined) return step;
   const { request, reply } = exchangeOf(run, step.operation);
@@ -93,7 +95,10 @@ function listOperationSteps(
   return steps;
 }
 
-/** A client is never to blame. Its request stands for the handler, whose reply is marked instead. */
+/**
+ * Picks the message to mark as guilty. A client is never at fault, so its request is replaced by the
+ * handler's reply.
+ */
 function findRootCause(run: Run, { cause, rootCause }: Witness, cited: readonly SendEvent[]) {
   const blamed = rootCause ?? (cause?.isInternal ? undefined : cited.at(-1));
   if (blamed === undefined || cause?.endsInSilence) return blamed;

@@ -1,4 +1,7 @@
-/** Words an exception in Jepsen's or Maelstrom's own code. Its readers need not know Clojure, so none is quoted. */
+/**
+ * Summarises an exception in Jepsen's or Maelstrom's own code. Omits Clojure syntax, which users need not
+ * know.
+ */
 import { firstWords } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
@@ -7,12 +10,12 @@ const MAX_REASON_WORDS = 20;
 /** Jepsen runs its checkers as futures, which wrap what they throw. */
 const WRAPPERS = /^(java\.util\.concurrent\.ExecutionException: )+/;
 const CLASS_AND_MESSAGE = /^(?:[\w$]+\.)*([\w$]*)(?:: (?:Assert failed: )?)?(.*)/;
-/** A name of Clojure's, a keyword, or a function with its namespace. */
+/** Matches a Clojure name, keyword or namespaced function. */
 const CLOJURE = /clojure|throw\+|(^|[\s([{]):\w|^\(|\bjepsen\.[\w.-]+\//;
-/** Each version of Java has its own words for the system's error. */
+/** Strips the OS error text, which differs between Java versions. */
 const START_ERROR = /^(Cannot run program "[^"]*").*/;
 
-/** Returns the exception's message, or the name of its class if the message is for those who know Jepsen's code. */
+/** Returns the exception's message, or just its class name if the message contains Jepsen internals. */
 export function summarizeException(exception: string): string {
   const [firstLine = ""] = exception.trim().split("\n", 1);
   const [, name = "", text = ""] = CLASS_AND_MESSAGE.exec(firstLine.replace(WRAPPERS, "")) ?? [];
@@ -21,7 +24,10 @@ export function summarizeException(exception: string): string {
   return message === "" || CLOJURE.test(text) ? name : `${name}: ${message}`;
 }
 
-/** Jepsen and Maelstrom throw one class for everything, so only the words before their data say what happened. */
+/**
+ * Keeps the words before any Clojure data. Jepsen and Maelstrom throw one class for everything, so the class
+ * name is no help.
+ */
 function cutAtClojure(message: string): string {
   const words = message.split(" ");
   const end = words.findIndex((word) => CLOJURE.test(word));

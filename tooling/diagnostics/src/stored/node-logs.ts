@@ -1,4 +1,6 @@
-/** Turns the logs of Maelstrom's nodes into events. They have no times, so no explanation may show one. */
+/**
+ * Turns Maelstrom's node logs into events. The lines have no timestamps, so explanations must not show `at`.
+ */
 import {
   type LogEvent,
   type Nanoseconds,

@@ -30,7 +30,7 @@ interface Silence {
 
 /**
  * @param faultyNodes - the nodes whose silence is already explained
- * @param messages - have the times that the report shows. The journal's clock starts earlier.
+ * @param messages - the source of the times in the report, since the journal's clock starts earlier
  */
 export function findSilentNodes(
   { journal, nodeLogs }: Pick<StoredRun, "journal" | "nodeLogs">,
@@ -69,7 +69,7 @@ function findFinalSilences(
 }
 
 function explainSilence(node: string, { since, unanswered }: Silence, log: readonly string[]): Finding {
-  // Maelstrom's log names only one of the nodes that exited.
+  // Look for errors in the node's log, because Maelstrom names only one of the nodes that exited.
   const errors = [
     ...describeErrorsInLogs(new Map([[node, log]])).slice(0, 1),
     ...describeLastError(node, log),

@@ -38,7 +38,7 @@ export class TransactionContext {
     this.order = order;
   }
 
-  /** Whether the requested models oblige `reader` to see `writer` merely because that came earlier. */
+  /** Whether the requested models require `reader` to see `writer` just because `writer` came earlier. */
   mustSee(reader: Transaction, writer: Transaction): boolean {
     return precedes(this.order, writer, reader);
   }
@@ -48,7 +48,7 @@ export class TransactionContext {
     return nameHandler(this.run, completion);
   }
 
-  /** Finds the write, committed or not, by which a client asked for `value` in the key of `step`. */
+  /** Finds the requested write, committed or not, of `value` to the micro-operation's key. */
   findWrite({ keyIdentity }: MicroOperation, value: Datum): TransactionAccess | undefined {
     return this.#indexWrites().get(keyIdentity)?.get(identityOf(value));
   }

@@ -45,7 +45,7 @@ import { describeIntermediateRead, describeInternalAnomaly, describeStaleRead } 
 
 /** Converts an edge of Elle's graph to the form that the complete checks use. */
 export function toDependency({ relation, from, to, fromStep, toStep }: CycleEdge): Dependency {
-  // An edge without steps rests on time alone.
+  // An edge without steps is a real-time or process ordering.
   if (fromStep === undefined || toStep === undefined) {
     return { type: relation === REALTIME ? "realtime" : "process", from, to };
   }

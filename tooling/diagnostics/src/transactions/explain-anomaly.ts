@@ -22,7 +22,8 @@ import {
 import { describeTransaction, labelRequests } from "./steps.ts";
 
 /**
- * A longer cycle does not fit the diagram, so its dependencies would name transactions that are not shown.
+ * A longer cycle's dependencies are not listed, because they would name transactions that do not fit the
+ * diagram.
  */
 const MAX_LISTED_DEPENDENCIES = 6;
 
@@ -76,7 +77,10 @@ function classifyWitness(context: TransactionContext, witness: Witness): Anomaly
   }
 }
 
-/** The checker believes a reply even about writes, so any anomaly around an altered reply is an artefact. */
+/**
+ * Finds the first altered reply. The checker trusts replies even about writes, so any related anomaly is an
+ * artefact.
+ */
 export function findAlteredReplyAmong(
   context: TransactionContext,
   transactions: readonly Transaction[],
@@ -84,7 +88,7 @@ export function findAlteredReplyAmong(
   return transactions.map((txn) => findAlteredReply(context, txn)).find((anomaly) => anomaly !== undefined);
 }
 
-/** A future read distorts the order of versions that Elle infers, and so appears as a cycle. */
+/** Finds the first future read. It distorts the version order that Elle infers, and so appears as a cycle. */
 function findFutureReadAmong(context: TransactionContext, transactions: readonly Transaction[]) {
   return transactions.map((txn) => findFutureRead(context, txn)).find((anomaly) => anomaly !== undefined);
 }

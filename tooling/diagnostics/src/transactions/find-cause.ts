@@ -1,6 +1,6 @@
 /**
- * Asks the shared causes about an anomaly. Almost every anomaly contains a *miss*: a read that did not see some
- * write. Many need no cause, because the story shows the messages and calls of their transactions.
+ * Tries the shared recognisers (../causes) on an anomaly. Almost every anomaly contains a *miss*: a read that
+ * did not see some write. Many need no cause, because the story shows their transactions' messages and calls.
  */
 import { isFromPeer, type SendEvent } from "@gossip-glomers/history";
 import { explainMissedWrite } from "../causes/missed-write.ts";

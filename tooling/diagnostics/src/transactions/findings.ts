@@ -45,7 +45,7 @@ const SELF_EXPLANATORY: ReadonlySet<Witness["kind"]> = new Set([
 /** Elle's names for cycles, such as G0, G1c, G-single-item, G2-item and PL-1-cycle-exists. */
 const CYCLE_NAME = /^G(0|1c|-|2)|-cycle-exists$/;
 
-/** A witness that may lead the finding. */
+/** A witness that may become the finding's first case. */
 interface Candidate {
   readonly witness: Witness;
   /** Elle's names for the anomalies of the witness's group. */
@@ -83,8 +83,7 @@ function explainReportedAnomalies(
 ): readonly Finding[] {
   const groups = listWitnessGroups(analysis);
   const candidates = groups.flatMap((group) => listCandidates(context, group));
-  // The witness that is easiest to act on leads: one whose cause is evident, or else one with a familiar
-  // name.
+  // Show the most actionable witness first: one with an evident cause, or else one with a familiar name.
   const lead =
     candidates.find(({ witness, explain }) => SELF_EXPLANATORY.has(witness.kind) || explain().hasCause) ??
     candidates.find(({ explain }) => explain().hasCommonName) ??
@@ -113,7 +112,10 @@ function listCandidates(context: TransactionContext, { names, witnesses }: Witne
     .map((witness) => ({ witness, names, explain: lazily(() => explainWitness(context, witness)) }));
 }
 
-/** Elle's own cycles are often long. They are used only if no cycle of two and no other anomaly exists. */
+/**
+ * Groups the witnesses by anomaly. Elle's own cycles are often long, so they are used only if there is no
+ * two-transaction cycle or other anomaly.
+ */
 function listWitnessGroups({ found, reported, prohibited }: TransactionAnalysis): readonly WitnessGroup[] {
   const longCycles: WitnessGroup[] = [];
   const groups: WitnessGroup[] = [];

@@ -13,8 +13,8 @@
  *     reordered appends     T1 appends 5 and then 6. T2 reads [6,5].
  *     incompatible order    T1 reads [4,5]. T2 reads [4,6].
  *
- * A `describe…` function words a witness that the checker found. A `find…` function looks for a mistake that
- * the checker reports under another name, or not at all.
+ * A `describe…` function describes a witness that the checker found. A `find…` function looks for a mistake
+ * that the checker reports under another name, or not at all.
  */
 import {
   completedBefore,
@@ -142,7 +142,7 @@ export function describeIncompatibleOrder(
   const miss = findMissedAppend(context, { transaction: reader, step }, otherStep);
   // If the reader lacks an element that it had to see, "stale read" is the simpler explanation.
   if (miss !== undefined && context.mustSee(reader, miss.to)) return describeStaleRead(context, miss);
-  // A concurrent append may be missed without a mistake, so only an earlier one is searched for a cause.
+  // Look for a cause only if the append completed earlier. Missing a concurrent append is allowed.
   const missedWrites = miss !== undefined && completedBefore(miss.to, reader) ? [miss] : [];
   return {
     phenomenon: "incompatible-order",

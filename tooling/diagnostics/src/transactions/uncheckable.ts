@@ -16,7 +16,7 @@ import { replyStep, requestStep } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 
-/** Elle has names for more models than it has anomalies, and calls every history valid under the others. */
+/** Warns about models that Elle knows by name but has no anomalies for, so that it accepts every history. */
 export function explainUncheckedModels(run: Run, models: readonly string[]): readonly Finding[] {
   if (models.length === 0) return [];
   return buildFindings(run, "unchecked-model", "warning", [
@@ -124,8 +124,8 @@ interface AlteredWrite {
 }
 
 /**
- * Elle believes a reply even about writes, so a node can make a write appear twice. Finds a write in a reply
- * that is not the step which the client requested.
+ * Finds a write in a reply that differs from the requested one. Elle trusts replies even about writes, so
+ * this can look like a duplicate write.
  */
 function findAlteredWrite(run: Run, reason: UncheckableReason): AlteredWrite | undefined {
   if (reason.kind !== "duplicate-append" && reason.kind !== "duplicate-write") return undefined;

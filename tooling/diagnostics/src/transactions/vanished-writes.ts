@@ -38,7 +38,7 @@ import { toReadResult } from "../wording/read-result.ts";
 import type { TransactionContext } from "./context.ts";
 import { describeTransaction } from "./steps.ts";
 
-/** One key on one node, as the committed transactions of the node's own clients used it. */
+/** The accesses to one key by the committed transactions sent to one node. */
 interface Register {
   readonly node: string;
   /** Each transaction's final write, in the order of their confirmations. */

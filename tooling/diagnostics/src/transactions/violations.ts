@@ -32,7 +32,7 @@ import { describeTransaction, labelRequests } from "./steps.ts";
 /** A violation that concerns the order of several transactions, and not one impossible read. */
 type OrderViolation = Exclude<Violation, ReadViolation>;
 
-/** Each inferred edge rests on a cycle of its own, so a whole proof may have hundreds of lines. */
+/** Each inferred edge is justified by another cycle, so a full proof may have hundreds of lines. */
 const MAX_PROOF_LINES = 40;
 
 export function explainViolation(
@@ -49,7 +49,10 @@ export function explainViolation(
   return buildFindings(context.run, name, "error", [explain]);
 }
 
-/** Elle finds most kinds of impossible read too, under stronger models, so they share their explanations. */
+/**
+ * Reuses the explanations of Elle's witnesses, since Elle finds most of these reads too under stronger
+ * models.
+ */
 function explainRead(context: TransactionContext, violation: ReadViolation): FindingCase {
   const { transaction: reader, step } = violation.read;
   switch (violation.kind) {
@@ -125,7 +128,8 @@ function explainOrder(context: TransactionContext, violation: OrderViolation, mo
 }
 
 /**
- * An inferred cycle is only one of several ways in which the history fails, so it cannot name the anomaly.
+ * Explains the cycle unless it is inferred. An inferred cycle is only one of several ways the history fails,
+ * so it cannot name the anomaly.
  */
 function explainCertainCycle(
   context: TransactionContext,

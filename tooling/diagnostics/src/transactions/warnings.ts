@@ -19,7 +19,7 @@ import { explainAnomaly, explainWitness } from "./explain-anomaly.ts";
 import { describeGarbageRead, findAlteredReply } from "./read-anomalies.ts";
 import { warnOfVanishedWrites } from "./vanished-writes.ts";
 
-/** Anomalies that no author intends, even under a model that allows them. */
+/** Anomalies that no user intends, even under a model that allows them. */
 const UNINTENDED_ANOMALIES = ["internal", "G1a", "G1b"] as const;
 
 /** Returns the findings of the first check that has any, because the later ones may follow from it. */
@@ -38,7 +38,7 @@ export function findWarnings(context: TransactionContext, analysis: TransactionA
   return [];
 }
 
-/** Elle ignores a register's value if no transaction wrote it. */
+/** Warns about reads of register values that no transaction wrote, which Elle ignores. */
 export function findUnwrittenValues(context: TransactionContext): readonly Finding[] {
   if (context.isList) return [];
   const cases = context
@@ -48,7 +48,10 @@ export function findUnwrittenValues(context: TransactionContext): readonly Findi
   return buildFindings(context.run, "unwritten-value", "warning", cases);
 }
 
-/** These are only warnings in a bare history, and under Maelstrom's verdict. */
+/**
+ * Explains replies that change or omit a requested step. They are only warnings in a bare history and under
+ * Maelstrom's verdict.
+ */
 export function explainAlteredReplies(
   context: TransactionContext,
   severity: Finding["severity"],
@@ -86,7 +89,7 @@ function warnOfUnintendedAnomalies(
     if (witness === null || reported.has(kind)) continue;
     const explained = explainWitness(context, witness);
     const details = [phrase("detail-allowed-by-model")];
-    // Elle also overlooks a read that misses its own transaction's write, but no model means to allow that.
+    // Do not call a missed own write "allowed". Elle overlooks it, but no model intends to permit it.
     const isAllowed = kind !== "internal" || explained.phenomenon === "non-repeatable-read";
     const because = [...(explained.because ?? []), ...(isAllowed ? [phrase("anomaly-allowed")] : [])];
     const warning = { ...explained, because, details, quotes: [...(explained.quotes ?? []), ...details] };

@@ -6,8 +6,9 @@
  *     n0 → n1   push      values [0, 1]
  *     n1 → n0   push_ok
  *
- * They are all equal, so they are the most repeated message of a storm that the requests drive. The order tells the two
- * apart, whatever their names and fields: the nth acknowledgement always leaves after the nth request has arrived.
+ * The acknowledgements are identical, so they are a storm's most repeated message, even though the requests
+ * drive it. Ordering distinguishes them, whatever their names and fields: the nth acknowledgement is always
+ * sent after the nth request arrives.
  */
 import { groupBy, Journal, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
 

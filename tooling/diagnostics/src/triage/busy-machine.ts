@@ -1,13 +1,13 @@
 /**
- * A first question: was the machine too slow to tell?
+ * Detects timeouts that an overloaded machine may have caused.
  *
  *     c1 → n0   read
  *     (the workbench's own timers fire 4 s late)
  *     (c1 times out after 5 s)
  *
- * The evidence is the workbench's own timers, since nothing that a node does can be trusted to show it. If
- * they fired late by much of a client's timeout, then a node may have had no turn either, or its punctual
- * reply may have been read too late. `lateness` is the longest such delay of a run.
+ * The evidence comes from the workbench's own timers, since a node's behaviour cannot prove overload. If they
+ * fired late by a large part of a client's timeout, the node may have been starved of CPU too, or its timely
+ * reply may have been read too late. `lateness` is the run's longest timer delay.
  */
 
 import { findLateRequest } from "@gossip-glomers/checkers";
@@ -28,7 +28,7 @@ import { phrase } from "../wording/phrase.ts";
 import { findDuplicateReplies } from "./duplicate-reply.ts";
 import { isTypeNeverAnswered } from "./unanswered-types.ts";
 
-/** After a shorter stall the node still had most of the wait, far more than a reply takes. */
+/** A stall must cover this share of a client's wait. A shorter one leaves the node ample time to reply. */
 const MIN_STALL_FRACTION = 0.5;
 
 /** Whether a stall of the machine can explain why a client waited for so long. */
@@ -45,7 +45,7 @@ export function explainBusyMachine(
   excused: ReadonlySet<NodeFaultEvent>,
   lateness: Nanoseconds,
 ): readonly Finding[] {
-  // A second reply finds its client gone on an idle machine, too.
+  // Skip duplicate replies, which would be late on an idle machine too.
   const lateReplies = [...excused].filter((fault) =>
     findDuplicateReplies(run).every(({ second }) => second !== fault),
   );
@@ -72,8 +72,8 @@ function timedOutInStall(run: Run, op: Operation, lateness: Nanoseconds): boolea
   const wait = op.time - findInvocation(run, op).time;
   if (!mayBeDueToStall(wait, lateness)) return false;
 
-  // On an idle machine too, a request times out if it is lost, its reply is unusable, its type has no working
-  // handler, or its node has exited.
+  // Exclude requests that would time out on an idle machine too: lost, answered with an unusable reply, of a
+  // type with no working handler, or sent to a node that has exited.
   const { request } = findLastExchange(run, op);
   if (request === undefined) return true;
   const { kind } = findOutcome(run, request);

@@ -1,5 +1,5 @@
 /**
- * A first question: did a node reply twice to one request?
+ * Detects a node that replies twice to one request.
  *
  *     c1 → n0   cas      msg_id 4
  *     n0 → c1   error    in_reply_to 4
@@ -8,7 +8,8 @@
  * The client takes the first reply and drops the second, so the history never shows it. The usual cause is a
  * handler that sends an error and then carries on, and so changes state that the client believes unchanged.
  *
- * The client of init leaves with the first reply. A second one that comes after that makes Maelstrom ignore the node.
+ * The client that sends `init` disconnects after the first reply. A second reply after that makes Maelstrom
+ * ignore the node.
  */
 
 import { findLateRequest } from "@gossip-glomers/checkers";
@@ -44,7 +45,7 @@ export interface DuplicateReply {
 
 /** @param mutesNodes whether the run ignored a node after a reply to a client that had left, as Maelstrom does */
 export function explainDuplicateReplies(run: Run, mutesNodes = false): readonly Finding[] {
-  // A mere repetition does no harm, so the others are shown first.
+  // Show harmful duplicates before mere repetitions.
   const isHarmful = (duplicate: DuplicateReply) =>
     isContradictory(duplicate) || (mutesNodes && duplicate.second.kind === "fault");
   const duplicates = findDuplicateReplies(run).toSorted(
@@ -89,7 +90,7 @@ function findDeliveredDuplicates(run: Run): DuplicateReply[] {
 }
 
 /**
- * A reply with the wrong msg_id or receiver only looks like a second reply. Its own request then has none.
+ * Whether the second reply may be meant for another, unanswered request, but has the wrong id or receiver.
  */
 function mayBeMisaddressed(run: Run, { request, second }: DuplicateReply): boolean {
   if (findUnmatchedReplies(run).some(({ reply }) => reply === second)) return true;
@@ -130,7 +131,10 @@ function explainDuplicate(run: Run, duplicate: DuplicateReply, mutesNodes: boole
   });
 }
 
-/** After a contradiction, the history says that an operation failed which took effect, or the reverse. */
+/**
+ * Contradictory replies can cause any anomaly, because the history records a success as a failure, or the
+ * reverse.
+ */
 function findReach(duplicate: DuplicateReply): OwnTraits | undefined {
   return isContradictory(duplicate) ? { reach: "anything" } : undefined;
 }

@@ -28,19 +28,22 @@ import { fingerprintFields, fingerprintPayload } from "../evidence/message-body.
 import { maxBy } from "../performance/max-by.ts";
 import { type Hop, HopCounter } from "./hop-counter.ts";
 
-/** Retries and fan-out explain fewer copies of one message on one link. */
+/** Fewer copies of a message on one link could be due to retries or fan-out. */
 export const MIN_REPEATS = 20;
 
-/** An endless loop is still running this shortly before the end of the run. */
+/** A loop counts as endless if it is still running within this time of the run's end. */
 const FINAL_PERIOD_NS: Nanoseconds = 1e9;
 
-/** Every run is examined, so only this many of its last messages are compared. */
+/** Limits the cost of this check, which every run pays. */
 const MAX_SAMPLED_MESSAGES = 1_000;
 
-/** The first value that a node forwards is sought among this many requests. */
+/** How many requests to search for the first value that a node forwards. */
 const MAX_SAMPLED_REQUESTS = 50;
 
-/** Values go round equally fast, so the most frequent one at the end may be too young to have many copies. */
+/**
+ * Several values are examined, because all circulate equally fast and the most frequent at the end may be too
+ * recent to have many copies.
+ */
 const MAX_EXAMINED_VALUES = 5;
 
 /**
@@ -79,7 +82,7 @@ export function findReplyChain(run: Run, sample: readonly SendEvent[]): readonly
 
 /** Requests that trigger each other, and whose fields may change at every hop. */
 export interface ForwardingLoop {
-  /** The run's first lap, or as much of it as the trace proves. */
+  /** The first trip around the loop, or as much of it as the trace proves. */
   readonly lap: readonly SendEvent[];
   /** The most hops of any request in the sample. */
   readonly hopCount: number;
@@ -103,7 +106,7 @@ export function findForwardingLoop(run: Run, sample: readonly SendEvent[]): Forw
   return { lap, hopCount: longest.count };
 }
 
-/** Follows the certain causes of a hop back, and lists the requests until a node sends its second. */
+/** Follows a hop's proven causes backwards, then lists the requests in order until a sender repeats. */
 function listFirstLap(last: Hop | undefined): readonly SendEvent[] {
   const requests: SendEvent[] = [];
   for (let hop = last; hop !== undefined; hop = hop.previous) requests.push(hop.request);
@@ -144,7 +147,8 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
   );
   // A value passes some links more often than others, so the busiest one decides.
   const busiest = copiesByLink.toSorted((a, b) => b.length - a.length)[0] ?? [];
-  // Many clients may send equal requests, such as adds of 1, and each is rightly forwarded.
+  // Scale the threshold, because clients may send identical requests, such as adds of 1, and each is
+  // legitimately forwarded.
   if (busiest.length < MIN_REPEATS * originCount) return null;
 
   const isDrivenByReceipts = copiesByLink.every((copies) => areReactions(run, copies, isCopy));
@@ -153,9 +157,10 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
 }
 
 /**
- * Whether the first value that a node passed on had to wait. If a timer's period is just above the latency,
- * each copy leaves right after one has arrived, and looks like a reaction. But the first client does not keep
- * the timer's pace. Later requests may, because they queue behind the copies on their way to a node.
+ * Whether nodes forward on a timer, judging by the delay of the first forwarded value. If a timer's period is
+ * just above the latency, each copy leaves right after another arrives, and looks like a reaction. The first
+ * client request is not synchronised with the timer, but later ones may be, because they queue behind the
+ * copies.
  */
 function waitsForTimer(run: Run, maxReactionDelay: Nanoseconds): boolean {
   const journal = Journal.of(run);
@@ -190,8 +195,8 @@ function doAllSendersReceive(copies: readonly SendEvent[]): boolean {
 }
 
 /**
- * Whether nearly all copies on a link left right after the sender had received one. A timer that resends
- * values keeps its own pace instead. Links with few copies prove nothing, and pass.
+ * Whether nearly all copies on a link were sent right after the sender received one, rather than on a timer.
+ * Also true for links with too few copies to tell.
  */
 function areReactions(
   run: Run,

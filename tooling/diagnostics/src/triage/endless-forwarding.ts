@@ -1,15 +1,17 @@
 /**
  * Recognises nodes that forward every value which they receive, however slowly. storm.ts reports that.
  *
- * endless-exchange.ts knows a reaction by how soon it follows a receipt. But a slow node has a queue, in which a copy
- * waits as long as it would for a timer. So this file compares no times, and only counts. On every link a → b:
+ * endless-exchange.ts recognises a reaction by how soon it follows a receipt. But in a slow node, a copy can
+ * wait in the queue as long as it would for a timer. So this file uses counts instead of times. On every link
+ * a → b:
  *
  * 1. Each copy has a cause of its own: a has received the value, from a client or from a node other than b. Periodic
  *    gossip breaks this rule, because it sends a value again without having received it again.
  * 2. When a acknowledges a client's value, it has sent as many copies as it had received values before that one. A node
  *    that ignores known values breaks this rule, and so does one that keeps values for its next tick.
  *
- * Such nodes never stop once a value has gone round. It has, if the causes of a copy lead back to its own link.
+ * Such nodes never stop once a value has completed a cycle, that is, once a copy's causes lead back to its
+ * own link.
  */
 
 import {
@@ -45,7 +47,7 @@ interface Cause {
 export function findEndlessForwarding(run: Run, sample: readonly SendEvent[]): SendEvent | null {
   if (sample.every((message) => readSoleNumber(message) === undefined)) return null;
   const valueRequests = clientRequests(run).filter(({ request }) => readSoleNumber(request) !== undefined);
-  // Rule 2 says nothing about a run with few acknowledgements.
+  // Rule 2 needs enough acknowledgements to be meaningful.
   if (valueRequests.filter(({ reply }) => reply !== undefined).length < MIN_REPEATS) return null;
   const clientValues = new Set(valueRequests.map(({ request }) => readSoleNumber(request)));
   const readValue: ValueReader = (message) => {
@@ -110,7 +112,7 @@ function forwardsInTurn(
   return acknowledgementCount > 0 && inTurnCount >= acknowledgementCount * MIN_REACTION_SHARE;
 }
 
-/** Follows the causes of a copy back. Returns the latest copy on a link that they pass twice, or null. */
+/** Follows a copy's causes backwards until a link repeats. Returns the latest copy on that link, or null. */
 function findCopyOnCycle(last: SendEvent, causes: ReadonlyMap<SendEvent, Cause>): SendEvent | null {
   const latestByLink = new Map<string, SendEvent>();
   let copy: SendEvent | undefined = last;
@@ -127,7 +129,10 @@ function nameLink({ src, dest }: SendEvent): string {
   return `${src} ${dest}`;
 }
 
-/** A node may forward `{"message": 5}` as `{"value": 5}` or `{"messages": [5]}`. */
+/**
+ * Returns a message's only number. A node may forward `{"message": 5}` as `{"value": 5}` or
+ * `{"messages": [5]}`.
+ */
 function readSoleNumber({ body }: SendEvent): number | undefined {
   if (!isExactRecord(body)) return undefined;
   const [name, ...otherNames] = Object.keys(body).filter((field) => !ENVELOPE_FIELDS.includes(field));

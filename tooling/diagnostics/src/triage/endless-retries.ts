@@ -29,7 +29,7 @@ const MIN_PILE_SIZE = 5;
 /** Jitter lets the delays before the first retries differ by up to this factor. */
 const MAX_JITTER_FACTOR = 2;
 
-/** A link that is silent for this share of a period gets its messages from one timer. */
+/** If a link is silent for this share of a period, its messages are attributed to one shared timer. */
 const MIN_SILENT_SHARE = 3 / 4;
 
 /** The copies of one request, oldest first. */
@@ -38,7 +38,7 @@ type Copies = readonly SendEvent[];
 /** The requests of one type on one link, all of which were still being resent when the run ended. */
 export interface EndlessRetries {
   readonly requestCount: number;
-  /** The first two copies of the oldest request that arrived. */
+  /** The first two delivered copies of the oldest request. */
   readonly first: SendEvent;
   readonly second: SendEvent;
 }
@@ -72,7 +72,7 @@ function examineLink(run: Run, sent: readonly SendEvent[]): EndlessRetries | nul
   const pile = [...groupBy(sent, fingerprintMessage).values()];
   const [oldest = []] = pile;
   if (pile.length < MIN_PILE_SIZE || oldest.length < MIN_PILE_SIZE) return null;
-  // Copies that were lost say nothing about their receiver.
+  // Use only delivered copies, since the receiver could not have answered lost ones.
   const [first, second] = oldest.filter(({ id }) => run.deliveries.has(id));
   if (first === undefined || second === undefined) return null;
 

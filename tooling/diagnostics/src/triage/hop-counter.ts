@@ -2,9 +2,9 @@
  * Counts how often a request has been forwarded, in virtual time. Comparing bodies is not enough, because each node
  * may put its own name, a hop count or a timestamp in the request.
  *
- * A node *forwards* a request if it sends one of the same type as soon as it has received it. It may call a service in
- * between. A retry is no forward, because it follows a reply or a timer. A request with more hops than there are
- * nodes has been sent twice by the same node, so it is in a loop.
+ * A node *forwards* a request if it sends one of the same type immediately after receiving it, perhaps with a
+ * service call in between. Retries do not count, because they follow a reply or a timer. A request with more
+ * hops than there are nodes has passed some node twice, so it is in a loop.
  *
  * If the trace allows several causes for a request, the count errs on the low side.
  */
@@ -28,7 +28,7 @@ export interface Hop {
   readonly count: number;
 }
 
-/** What a message gives its receiver: a request to handle, or the reply to a request of its own. */
+/** A delivered message: either a request to handle, or the reply to the receiver's own request. */
 type Input = { readonly received: Hop } | { readonly answered: Hop };
 
 /** The messages that a node receives at one instant before it sends any. It may read them all at once. */
@@ -63,7 +63,10 @@ class Batch {
     if (hop.count < getOrAdd(this.shortestByType, type, () => hop).count) this.shortestByType.set(type, hop);
   }
 
-  /** Returns undefined if the request forwards none of this batch, or if one of another type may be its cause. */
+  /**
+   * Returns the hop if `request` forwards one of this batch. Returns undefined if not, or if a request of
+   * another type may be its cause.
+   */
   findNextHop(request: SendEvent): Hop | undefined {
     const previous = this.shortestByType.get(typeOf(request));
     if (previous === undefined || this.shortestByType.size > 1) return undefined;
@@ -91,7 +94,7 @@ export class HopCounter {
   readonly #nodeCount: number;
   readonly #isResuming: IsResuming;
   readonly #inFlight = new Map<number, { readonly dest: string; readonly input: Input }>();
-  /** What the reply to each open request will give its sender, by that sender and the `msg_id`. */
+  /** The input that each open request's reply will become, keyed by sender and `msg_id`. */
   readonly #openRequests = new Map<string, Input>();
   readonly #batchesByNode = new Map<string, Batch>();
   readonly #latestHopByReceiver = new Map<string, Hop>();
@@ -111,7 +114,7 @@ export class HopCounter {
     if (event.kind !== "send") return undefined;
     const hop = this.#noteSend(event);
     if (hop === undefined || hop.count <= this.#nodeCount) return undefined;
-    // A token that collects the clients' requests is making progress.
+    // Do not report a hop that may carry new client requests, as a circulating token does. That is progress.
     const mayCarryNewInput = hop.request === event && this.#nodesWithClientInput.delete(event.src);
     return mayCarryNewInput ? undefined : hop;
   }
@@ -158,13 +161,18 @@ export class HopCounter {
     return batch.size > 1 || this.#latestReceiver === src ? batch : undefined;
   }
 
-  /** A preemption separates a forward from its cause. That pause is ours, so it must not restart the count. */
+  /**
+   * Returns the hop count of a request with no known cause. Keeps the previous count if an injected
+   * preemption separated the forward from its cause.
+   */
   #countWithoutCause(request: SendEvent): number {
     const latest = this.#isResuming(request) ? this.#latestHopByReceiver.get(request.src) : undefined;
     return latest !== undefined && typeOf(latest.request) === typeOf(request) ? latest.count : 1;
   }
 
-  /** The service's reply resumes the handler of a peer's request, if that made the call. */
+  /**
+   * If the handler of a peer's request made the call, treats the service's reply as resuming that request.
+   */
   #noteServiceCall(call: SendEvent, batch: Batch | undefined): void {
     const [handled] = batch?.shortestByType.values() ?? [];
     const isForPeer = handled !== undefined && handled.count > 0;

@@ -1,11 +1,12 @@
 /**
- * A first question: is a reply malformed? Quotes it beside the expected shape.
+ * Explains a malformed reply by quoting it beside the expected shape.
  *
  *     reply:      {"type": "poll_ok", "msgs": {"k": [1, 2, 3]}}
  *     expected:   {"type": "poll_ok", "msgs": {key: [[offset, value], …]}}
  *
- * Maelstrom treats such a reply as no reply, and says nothing about it as long as other operations succeed.
- * The client has already rejected the reply. schema-violation.ts finds out why, and this file words that.
+ * Maelstrom treats such a reply as missing, and does not mention it as long as other operations succeed. The
+ * client has already rejected the reply. schema-violation.ts determines why, and this file describes the
+ * result.
  */
 
 import {
@@ -56,7 +57,8 @@ function explainFromTrace(
   reply: SendEvent,
   invalid: InvalidReply,
 ): FindingCase {
-  // An operation can have another name than its request: Kafka's `assign` sends `list_committed_offsets`.
+  // Show the request's type if it differs from the operation's name: Kafka's `assign` sends
+  // `list_committed_offsets`.
   const viewMessage = (message: SendEvent): MessageView =>
     message === request && typeOf(request) !== op.f ? { focus: { on: "type" } } : {};
   return buildCase({
@@ -64,7 +66,7 @@ function explainFromTrace(
     facts: describeExtraField(invalid),
     advice: [
       ...adviseOnViolation(invalid),
-      // Only a user's own workload brings its replies along, and Maelstrom does not know that workload.
+      // `run.replies` is set only for custom workloads, to which advice about Maelstrom does not apply.
       run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
     ],
     steps: listWitnessSteps(run, { messages: [request], symptom: reply, viewMessage }),
@@ -165,7 +167,7 @@ function adviseOnValue(value: ExactJson, sketch: string): readonly Phrase[] {
   return [phrase("advice-field-shape", { text: sketch })];
 }
 
-/** Without the messages, all that is known is the exception in the history. */
+/** Explains the reply from the history's exception, when the messages are unavailable. */
 function explainFromHistory(run: Run, op: Operation): FindingCase {
   const { reply } = findLastExchange(run, op);
   const node = findReplier(run, op);

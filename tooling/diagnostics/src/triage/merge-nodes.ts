@@ -43,7 +43,7 @@ function merge(first: Finding, second: Finding): Finding {
     steps: story.steps,
     phrases: { label: story.phrases.headline, headline: null, because: story.phrases.because },
   };
-  // Two checkers may find the same on one node.
+  // Two checkers may report the same problem on one node.
   const isNewNode = node !== first.node && !alsoAt.includes(node);
   return {
     ...first,

@@ -1,10 +1,10 @@
 /**
  * Finds out what a node did instead of replying to a request, from its stderr and its other messages.
  *
- * Everything here holds always or never within an interval that the trace itself delimits, such as the time
- * for which a client waited. So no node is blamed for being slow, or for a slow machine.
+ * Each check tests something that holds always or never within an interval taken from the trace, such as a
+ * client's wait. So no node is blamed for being slow, or for a slow machine.
  *
- * Each `find…` function returns null without its evidence. no-reply.ts decides their order.
+ * Each `find…` function returns null if its evidence is absent. no-reply.ts decides their order.
  */
 
 import {
@@ -26,9 +26,9 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "traits"> {
   readonly facts: readonly Phrase[];
-  /** Set if the evidence says more than that a reply is missing. That then becomes the first fact. */
+  /** A more specific headline. The missing reply is then stated as a fact instead. */
   readonly headline?: HeadlinePhrase;
-  /** Set if it would be unjust to say that the reply never came. */
+  /** Replaces the default headline if it would be unfair to say that the reply never came. */
   readonly replacesPattern?: HeadlinePhrase;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
@@ -36,7 +36,7 @@ export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "trait
   readonly fatalMessage?: SendEvent | undefined;
 }
 
-/** A node that calls a service less often is not working without a pause, even on a busy machine. */
+/** The longest gap between service calls that still counts as continuous work, even on a busy machine. */
 const MAX_WORK_PAUSE_NS: Nanoseconds = 1e9;
 
 /**
@@ -61,7 +61,7 @@ export function findError(
   const text = abbreviateError(error);
   const thrown = describeThrownError(node, error);
   const isEarlier = entry.at < request.at;
-  // Only an input of the same instant is sure to be related: a timer can raise an error, too.
+  // Blame only an input from the same instant, because a timer can also raise an error.
   const journal = Journal.of(run);
   const input = journal.deliveriesBetween(node, journal.positionAt(entry.at), entry.position).at(-1);
   return {
@@ -77,8 +77,9 @@ function readRuntimeError({ exception, line }: LogEntry): LoggedError | null {
 }
 
 /**
- * Recognises a request that is slow, and not dropped: it came after the recovery, when a node has little else to
- * do, and the node called services from then until the run ended. A poll that fetches each message does that.
+ * Recognises a request that is slow rather than dropped: it arrived in the final phase, when the node is
+ * otherwise idle, and the node kept calling services until the run ended. An example is a poll that fetches
+ * each message separately.
  */
 export function findWorkUntilEnd(run: Run, { node, request, at }: ClientRequest): Evidence | null {
   const finalStart = run.history.find(({ final, seekToBeginning }) => final || seekToBeginning)?.time;

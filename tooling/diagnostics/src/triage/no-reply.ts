@@ -1,5 +1,5 @@
 /**
- * A first question: does a running node fail to reply? Maelstrom's results cannot tell that from slowness.
+ * Explains why a running node failed to reply. In Maelstrom's results, that looks the same as slowness.
  *
  * unanswered-requests.ts finds the requests for which only their node can be to blame. There are two
  * patterns:
@@ -49,7 +49,7 @@ const MAX_ERROR_DELAY_NS: Nanoseconds = 1e9;
 
 /**
  * @param lateness the longest delay of the workbench's own timers
- * @param waiting the ids of the requests that the workload's model lets wait
+ * @param waiting the ids of the requests that the workload's model allows to block
  */
 export function explainMissingReplies(
   run: Run,
@@ -116,7 +116,7 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
 }
 
 function describeSilence({ node, lastReply, first, requests }: Silence): HeadlinePhrase {
-  // If no later request came, the node may well have been able to serve one.
+  // One unanswered request does not show that the node stopped replying altogether.
   if (requests.length === 1) {
     const { src: client } = first.request;
     return phrase("request-unanswered", { node, type: typeOf(first.request), client });

@@ -5,8 +5,8 @@
  *       File "node.py", line 121, in gossip
  *     NameError: name 'peers' is not defined
  *
- * An exception in a task or a thread ends only that task. The run may even be valid, so nothing else would
- * make the author read the node's stderr. A node that catches the error may log it without a stack trace:
+ * An exception in a task or thread ends only that task. The run may even be valid, so the user would have no
+ * other reason to read stderr. A node that catches the error may log it without a stack trace:
  *
  *     retrying after TypeError: this.send is not a function
  *
@@ -30,15 +30,15 @@ import type { Evidence } from "./no-reply-evidence.ts";
 /** An error that occurs once or twice may come from the start or the end of the run. */
 const MIN_OCCURRENCES = 3;
 
-/** Further errors of a node often follow from the first ones. */
+/** Kept small, because a node's later errors often follow from its first. */
 const MAX_ERRORS_PER_NODE = 3;
 
 /** The error is quoted in a headline. */
 const MAX_ERROR_WORDS = 10;
 
 /**
- * The errors that count without a frame in the author's code. A program may raise and catch a `KeyError` or a
- * `ValueError` on purpose, but hardly one of these.
+ * Errors that count even without a frame in user code. A program may raise and catch a `KeyError` or
+ * `ValueError` on purpose, but rarely one of these.
  */
 const CERTAIN_MISTAKE = /\b((Attribute|Name|Reference|Type|UnboundLocal)Error|NullPointerException): .*/;
 
@@ -131,7 +131,7 @@ function pickRepeated(errors: readonly LoggedError[]): readonly LoggedError[] {
   return groups.filter((group) => group.length >= MIN_OCCURRENCES).flatMap((group) => group.slice(0, 1));
 }
 
-/** Lists the lines that name a certain mistake, unless the same mistake also has a stack trace. */
+/** Lists the lines that match `CERTAIN_MISTAKE`, unless the same error also has a stack trace. */
 function listUntracedErrors(
   lines: readonly string[],
   traced: readonly LoggedError[],
@@ -154,7 +154,7 @@ function listUntracedErrors(
   return errors;
 }
 
-/** An error without a stack trace has only one line. */
+/** Returns the log line with the error's message, or the only line of an error without a stack trace. */
 function findMessageLine({ message, excerpt }: LoggedError): string {
   return excerpt.findLast((line) => line.includes(message)) ?? excerpt[0] ?? "";
 }

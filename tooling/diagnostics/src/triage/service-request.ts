@@ -1,5 +1,5 @@
 /**
- * A first question: did the services understand the nodes' requests? They never say so if they did not.
+ * Detects malformed requests to services, which the services themselves never report.
  *
  *     n0 → seq-kv   {"type":"compare_and_swap", …}     gets no reply
  *     n0 → seq-kv   {"type":"write","key":1,"val":5}   stores null
@@ -71,7 +71,7 @@ function checkRequest(run: Run, request: SendEvent): MalformedRequest | null {
   const rpcs = RPCS_BY_SERVICE.get(request.dest);
   if (rpcs === undefined) return null;
   const type = typeOf(request);
-  // A dispatcher may answer a service's reply. That is harmless, and no request.
+  // Ignore replies: a dispatcher may answer a service's reply, which is harmless.
   if (type === "error" || type.endsWith("_ok")) return null;
   const body = readBody(request);
   const rpc = rpcs.find((known) => known.type === type) ?? findClosestRpc(rpcs, body);
@@ -82,7 +82,8 @@ function checkRequest(run: Run, request: SendEvent): MalformedRequest | null {
   // A cas that only creates its key expects no value, and may leave `from` out.
   const isCreation = body[CREATE_FIELD] === true && unknownFields.length === 0;
   const missingFields = absent.filter((name) => !(isCreation && name === "from"));
-  // An optional field is misnamed if an unknown flag stands in its place, and the key was not created.
+  // Assume that `create_if_not_exists` is misspelt if the cas has an unknown flag instead, and failed on a
+  // missing key.
   const hasUnknownFlag = unknownFields.some((name) => body[name] === true);
   if (
     rpc.type === "cas" &&
@@ -112,7 +113,10 @@ function wasKeyMissing(run: Run, request: SendEvent): boolean {
   return reply !== undefined && bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
 }
 
-/** The closest request has the most fields in common with the body, and as many others as it has unknown ones. */
+/**
+ * Guesses the intended RPC: the one that shares the most required fields with the body, and whose remaining
+ * fields best match the number of unknown ones.
+ */
 function findClosestRpc(rpcs: readonly RpcReference[], body: ExactRecord): RpcReference | undefined {
   const score = (rpc: RpcReference): number => {
     const required = listRequiredFields(rpc);
@@ -153,7 +157,7 @@ function explainRequest(run: Run, malformed: MalformedRequest): FindingCase {
   });
 }
 
-/** Keeps the node's values. An ellipsis stands for a value that the request lacks, or has under one of several names. */
+/** Prints a corrected request with the node's own values. An ellipsis marks a missing or ambiguous value. */
 function correctRequest({ request, rpc, missingFields }: MalformedRequest): string {
   const body = readBody(request);
   const unknownFields = listUnknownFields(body);

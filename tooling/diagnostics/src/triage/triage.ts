@@ -1,8 +1,8 @@
 /**
- * Orders findings as a teacher would look for the bug.
+ * Orders findings so that the likely root cause comes first.
  *
- * Most real bugs are not mistakes of consistency, and an anomaly is only their late symptom. So the same
- * questions come first for every workload, and the first yes leads the report:
+ * Most real bugs are not consistency mistakes, and an anomaly is only a late symptom. So every workload is
+ * first checked for the same basic problems (`QUESTIONS`), and the first one found leads the report:
  *
  *     n0 crashed at 2 s.              leads
  *     No read ever succeeded.         is dropped, because it says nothing new
@@ -20,7 +20,7 @@ import { listKillsByTest, reportsExpectedFailures } from "../stats/expected-fail
 import { mergeAcrossNodes } from "./merge-nodes.ts";
 import { isRefusedReply, showsException } from "./uncaught-error.ts";
 
-/** These come between the first questions and the anomalies. Each says more about a failure than the next. */
+/** These rank after the `QUESTIONS` and before the anomalies, from most to least informative. */
 const FAILURE_KINDS: readonly FindingKind[] = [
   "unexpected-exception",
   "never-ok",
@@ -52,11 +52,12 @@ export function triage(
 }
 
 /**
- * An exception is a certain mistake with a known line, so the first one leads the report of a failure, as a crash would.
- * But the node went on, and nothing proves that the failure follows from it. So every error stays as it is.
+ * Adds uncaught exceptions to the findings. The first leads a failure report, as a crash would, because it is
+ * a definite bug with a known line. All other errors are kept, because the node continued and the failure may
+ * be unrelated.
  *
- * A reply that the library has refused ranks as if it had been sent: its value may come from anywhere, so a storm leads.
- * A timeout under a fault stays a warning, because correct nodes get those too.
+ * There are two special cases. A storm still precedes a reply that the library refused to send, whose bad
+ * value may come from anywhere. A timeout under a fault stays a warning, because correct nodes get those too.
  */
 function addExceptions(
   findings: readonly Finding[],
@@ -78,14 +79,14 @@ function addExceptions(
   return yieldsToStorm ? [lead, error, ...rest, ...later] : [error, ...kept, ...later];
 }
 
-/** Whether a finding is only about the log of an exception, or about the error reply that stands for it. */
+/** Whether a finding only reports the exception's log output or the error reply that it caused. */
 function restates(finding: Finding, exception: Finding): boolean {
   if (finding.kind !== "repeated-error" && finding.kind !== "unexpected-exception") return false;
   if (finding.signature === exception.signature) return true;
   return exception.messages.some((id) => finding.messages.includes(id));
 }
 
-/** Lists the errors beside the lead that neither follow from an error before them, nor restate one. */
+/** Lists the errors other than `lead` that neither follow from an earlier error nor restate one. */
 export function listIndependentErrors(lead: Finding, findings: readonly Finding[]): readonly Finding[] {
   const earlier = [lead];
   const independent: Finding[] = [];
@@ -97,7 +98,10 @@ export function listIndependentErrors(lead: Finding, findings: readonly Finding[
   return independent;
 }
 
-/** The lead of a screen has the first five already. The others are about the test, and not about a node. */
+/**
+ * Warnings that the short report does not list. It already mentions the first five with the lead finding, and
+ * the rest concern the test rather than a node.
+ */
 const UNLISTED_WARNINGS: readonly FindingKind[] = [
   "data-race",
   "linearizable-without-cas",
@@ -128,7 +132,7 @@ export function listNodeWarnings(run: Run, lead: Finding, findings: readonly Fin
 
 function accountsFor(first: Finding, second: Finding): boolean {
   if (first.kind === "uncaught-error") {
-    // A refused reply has said already that its requests failed.
+    // The finding about a refused reply already says that its requests failed.
     const isAboutRefusals = classifyFailure(second) === "failed-requests" && sharesEvidence(first, second);
     return restates(second, first) || (isRefusedReply(first) && isAboutRefusals);
   }
@@ -137,12 +141,12 @@ function accountsFor(first: Finding, second: Finding): boolean {
   if (isStormFinding(first)) return getTraits(second).mayBeDueToLoad;
   // All nodes run one program, so the mistake that failed some requests may fail the others too.
   if (getTraits(first).reach !== null && classifyFailure(second) === "failed-requests") return true;
-  // An update that was acknowledged is not missing because its request failed.
+  // A failed request cannot explain the loss of an acknowledged update.
   if (getTraits(first).reach === "requests" && getTraits(second).absence === "update") return false;
   return mayCause(first, second);
 }
 
-/** One bug usually shows as several findings of a class, such as G1a and G1c, or a lost and a stale value. */
+/** Groups findings that usually come from one bug, such as G1a and G1c, or a lost and a stale value. */
 function classifyFailure(
   finding: Finding,
 ): FindingKind | "failed-requests" | "wrong-answer" | "missing-update" {
@@ -153,7 +157,10 @@ function classifyFailure(
   return violatesSafety(finding) ? "wrong-answer" : "missing-update";
 }
 
-/** Other findings may only reflect that a run is incomplete, but a storm is certain, and may be why it is. */
+/**
+ * Puts storms first in a run that was cut short. A storm is certain and may have ended the run, while other
+ * findings may be artefacts of the early end.
+ */
 function leadWithStorm(findings: readonly Finding[]): readonly Finding[] {
   return [...findings.filter(isStormFinding), ...findings.filter((finding) => !isStormFinding(finding))];
 }
@@ -166,7 +173,7 @@ function rank(finding: Finding): number {
   return index < 0 ? ANOMALY_RANK : QUESTIONS.length + index;
 }
 
-/** Answers to the same question are ordered by time. Anomalies keep the order of their checkers. */
+/** Sorts by rank, then by time. Anomalies keep their checkers' order. */
 function compareByQuestion(a: Finding, b: Finding): number {
   if (rank(a) !== rank(b)) return rank(a) - rank(b);
   return rank(a) === ANOMALY_RANK ? 0 : (a.at ?? 0) - (b.at ?? 0);
@@ -184,7 +191,10 @@ function isRedundant(finding: Finding, findings: readonly Finding[]): boolean {
   return false;
 }
 
-/** Works from the last finding to the first, so that severity passes along a chain of causes. */
+/**
+ * Drops findings that their cause replaces, and promotes the cause of an error to an error. Works backwards,
+ * so that severity propagates along a chain of causes.
+ */
 function dropSymptoms(ordered: readonly Finding[]): readonly Finding[] {
   const kept = new Set(ordered);
   const errors = new Set(ordered.filter(({ severity }) => severity === "error"));
@@ -194,17 +204,17 @@ function dropSymptoms(ordered: readonly Finding[]): readonly Finding[] {
     const replacement = causes.find((cause) => replaces(cause, effect));
     const lead = replacement ?? causes[0];
     if (lead !== undefined && errors.has(effect)) errors.add(lead);
-    // "Nothing checked" says why a run has no verdict, which a mere warning does not.
+    // Only an error may replace "nothing checked", because a warning does not explain the missing verdict.
     if (replacement !== undefined && (errors.has(replacement) || !isNothingChecked(effect)))
       kept.delete(effect);
   }
-  // A copy would explain all further cases of a finding, so only those that change are copied.
+  // Copy only the findings that change, because a spread evaluates their lazy cases.
   return [...kept].map((finding) =>
     errors.has(finding) && finding.severity !== "error" ? { ...finding, severity: "error" } : finding,
   );
 }
 
-/** Whether the effect is within the reach of the cause. */
+/** Whether `cause` may have led to `effect`, according to its `reach` trait. */
 function mayCause(cause: Finding, effect: Finding): boolean {
   const { reach, question } = getTraits(cause);
   if (reach === null || rank(cause) >= rank(effect)) return false;
@@ -212,7 +222,7 @@ function mayCause(cause: Finding, effect: Finding): boolean {
   if (reach === "anything" && isLater) return true;
   const { absence, mayBeDueToLoad } = getTraits(effect);
   if (question === null) return absence === "success" && sharesEvidence(cause, effect);
-  // "Nothing checked" cites no evidence, and says less than any first question.
+  // "Nothing checked" cites no evidence, so any of the `QUESTIONS` counts as its cause.
   if (absence === "read") return true;
   const isLateOrMissing = absence !== null || mayBeDueToLoad;
   // A node that has begun to hang fails later requests too.
@@ -239,19 +249,19 @@ function sharesEvidence(cause: Finding, { operations, messages }: Finding): bool
   return messages.length === 0 && causeCitesOnlyMessages;
 }
 
-/** Whether a finding should come after the anomalies, although its question comes before them. */
+/** Whether a finding should come after the anomalies, despite ranking before them. */
 function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Finding[]): boolean {
   // A race need not have caused the anomaly, and must not hide it. Reports name the race beneath.
   if (finding.kind === "data-race") return anomalies.length > 0;
   if (finding.kind === "late-reply") {
-    // An anomaly cannot follow from a reply that was late only afterwards.
+    // A late reply cannot have caused an earlier anomaly.
     const repliedAt = finding.at ?? 0;
     return anomalies.some(({ at }) => at !== undefined && at < repliedAt);
   }
   const { absence } = getTraits(finding);
   // An operation that failed or got no reply never excuses a wrong answer.
   if ((absence === "success" || absence === "reply") && anomalies.some(violatesSafety)) return true;
-  // A missing reply does not explain why the node had refused the same question before.
+  // A missing reply does not explain why the node had refused the same request earlier.
   if (absence === "reply" && anomalies.some((anomaly) => wasRefusedBefore(anomaly, finding))) return true;
   // Faults may excuse failed operations, but not a node that stays dead after them.
   const staysDead = anomalies.some(({ kind }) => kind === "no-final-answer");
@@ -272,7 +282,10 @@ function violatesSafety(anomaly: Finding): boolean {
   return absence === null && !mayBeDueToLoad && unavailability === null;
 }
 
-/** A cluster that never worked, and was never killed, is better explained by its first failure. */
+/**
+ * Whether a fault may have stopped the cluster. If it never worked and was never killed, its first failure is
+ * the better explanation.
+ */
 function mayHaveDiedOfFault(run: Run): boolean {
   if (listKillsByTest(run).length > 0) return true;
   return hasFaults(run) && run.history.some(({ type }) => type === "ok");

@@ -1,9 +1,9 @@
 /**
  * Finds the requests that a running node never replied to, and for which only that node can be to blame.
  *
- * No network lies between clients and nodes. But a node may have been down or paused, may have waited for a
- * peer that was cut off, or for a slow service. Such requests are left out, even if that only may have been
- * the reason: to miss a bug is better than to accuse a correct node. no-reply.ts explains the others.
+ * Network faults do not affect clients. But a node may have been down or paused, or have waited for a
+ * partitioned peer or a slow service. Requests with any such possible excuse are omitted, because missing a
+ * bug is better than blaming a correct node. no-reply.ts explains the rest.
  */
 
 import { isAskedAgain } from "@gossip-glomers/checkers";
@@ -31,7 +31,7 @@ import { listReactions } from "../evidence/handler-activity.ts";
 import { MAX_KILL_DELAY_NS } from "../replies/failed-operation.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
-/** A handler may wait for a lost message for as long as a client waits for the handler. */
+/** How long a handler may wait for a lost message. It equals the client timeout. */
 const MAX_PEER_WAIT_NS: Nanoseconds = 5e9;
 
 /** A peer or service that takes longer to reply is slow enough to explain a client's timeout. */
@@ -62,7 +62,8 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.
     if (first === undefined || !requests.some((request) => request.hasTimedOut)) continue;
-    // A node is asked again only for the types that hang, so it may well still answer the others.
+    // Skip a silence that starts with the repeated requests. Only the types that hang are repeated, so the
+    // node may still answer others.
     if (first.request.at >= askedAgainAt) continue;
     const isStoppedAtEnd = listStops(run, node).some(({ to }) => to === Number.POSITIVE_INFINITY);
     if (isStoppedAtEnd || isBlockedByNetwork(run, first)) continue;
@@ -71,7 +72,9 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
   return silences;
 });
 
-/** Returns the position of the node's last sign of life towards a client, or null if it gave none. */
+/**
+ * Returns the position of the node's last reply to a client, even an invalid one, or null if there is none.
+ */
 function findLastReply(run: Run, node: string, received: readonly ClientRequest[]): TracePosition | null {
   const replies = new Set(received.map(({ request }) => findOutcome(run, request).reply));
   const position = run.events.findLastIndex((event) => {
@@ -84,7 +87,9 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
   return position < 0 ? null : position;
 }
 
-/** Whether the network lost or still holds the node's call for this request, or it kept retrying after a later loss. */
+/**
+ * Whether the node's call for this request was lost or delayed, or the node kept sending after a later loss.
+ */
 function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean {
   if (listReactions(run, request).some((call) => wasHindered(findOutcome(run, call)))) return true;
 

@@ -25,7 +25,7 @@ import { hasUnusableReply } from "./unanswered-requests.ts";
 /** One unanswered request does not show that its type is the reason. */
 const MIN_REQUESTS_OF_TYPE = 2;
 
-/** Returns a headline, or null unless the request is of such a type. */
+/** Returns a headline if no request of this type was ever answered, and otherwise null. */
 export function findTypePattern(run: Run, { node, request }: ClientRequest): HeadlinePhrase | null {
   const type = typeOf(request);
   const tally = tallyRequests(run).get(type);

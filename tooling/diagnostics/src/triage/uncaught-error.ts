@@ -1,13 +1,13 @@
 /**
- * Shows the exceptions that a node on our library has not caught. The library lets such a node go on, so its run may be
- * valid, or fail much later and elsewhere:
+ * Reports uncaught exceptions in nodes built on our library. The library keeps the node running, so the run
+ * may be valid, or fail much later and elsewhere:
  *
  *     n0 and n1 threw 84 errors like "TypeError: …", from gossiper.ts:14.
  *
  * The story is the execution that threw. Nothing here claims that the exception has caused a failure.
  *
- * In virtual time, the library hands each exception to its host. Of a process, and of a program with an earlier release
- * of the library, there is only the log, in which this finds the errors of callbacks.
+ * In virtual time, the library passes each exception to the host as structured data. For a real process, or
+ * an older library release, this module parses callback errors from the log instead.
  */
 import { groupBy, Journal, type Run, type SendEvent, type ThrownException } from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
@@ -27,7 +27,7 @@ import { describeInvalidReply, type ViolationPhrase } from "./malformed-reply.ts
 
 const UNCAUGHT = /^(?:\S+ )?ERROR Uncaught exception; the node keeps running: (.*)/;
 
-/** Further errors often follow from the first ones. */
+/** Kept small, because later errors often follow from the first. */
 const MAX_FINDINGS = 3;
 
 /** The error is quoted in a headline. */
@@ -37,7 +37,10 @@ interface UncaughtError extends LogEntry {
   readonly error: LoggedError;
 }
 
-/** Returns a warning for each of the first mistakes, in the order of time. Timeouts under faults come last. */
+/**
+ * Returns a warning for each of the first few distinct errors, in time order. Timeouts under faults come
+ * last.
+ */
 export function explainUncaughtErrors(run: Run): readonly Finding[] {
   const groups = groupMistakes(run);
   const timeouts = groups.filter(([first]) => first !== undefined && isTimeoutUnderFault(run, first));
@@ -47,7 +50,7 @@ export function explainUncaughtErrors(run: Run): readonly Finding[] {
   return cases.flatMap((explanation) => buildFindings(run, "uncaught-error", "warning", [explanation]));
 }
 
-/** Explains the first exception that came as data. */
+/** Explains the first exception that the library reported as structured data. */
 export function explainFirstException(run: Run): FindingCase | undefined {
   const group = groupMistakes(run).find(([first]) => first?.thrown !== undefined);
   return group && explainGroup(run, group);
@@ -59,17 +62,17 @@ function groupMistakes(run: Run): readonly (readonly UncaughtError[])[] {
   return [...groupBy(errors, ({ error }) => identifyError(error)).values()];
 }
 
-/** Whether a finding is about an exception that came as data, so that it has the execution that threw. */
+/** Whether a finding is about a structured exception, and so shows the execution that threw. */
 export function showsException({ kind, story }: Finding): boolean {
   return kind === "uncaught-error" && story.steps.length > 0;
 }
 
-/** Whether an exception stands for a reply that the library has refused to send. */
+/** Whether the finding is about a reply that the library refused to send. */
 export function isRefusedReply({ story }: Finding): boolean {
   return Object.hasOwn(story.phrases.headline.params ?? {}, "isUnsent");
 }
 
-/** Whether the library has reported an exception of this node, which shows that the node runs on it. */
+/** Whether our library reported an exception in this node, which proves that the node uses the library. */
 export function hasUncaughtError(run: Run, node: string): boolean {
   return listEntries(run, node).some((entry) => readUncaughtError(entry).length > 0);
 }
@@ -115,7 +118,7 @@ function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException
   const markedThrow = { events: [{ ...step, isGuilty: true }], messages: exchange };
   if (step.visit !== undefined) return { steps: listWitnessSteps(run, markedThrow) };
 
-  // Without a line of the author's on the stack, a message leads to the execution.
+  // The stack contains no user code, so use a message to locate the execution.
   if (request !== undefined && reply !== undefined) {
     const steps = listWitnessSteps(run, { messages: [request], symptom: reply });
     const lines = reply.source === undefined ? [] : [reply.source];
@@ -132,7 +135,7 @@ function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException
   };
 }
 
-/** The step has the line that threw, if the stack has one of the author's. */
+/** Builds the step for an exception, with the line that threw if the stack contains user code. */
 export function throwStep({ node, at, position, thrown }: LogEntry): EventStep {
   const step: EventStep = { role: "silence", phrase: phrase("step-throws", { node }), at, position, node };
   const [frame] = thrown?.frames ?? [];

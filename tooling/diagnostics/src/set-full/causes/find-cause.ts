@@ -1,6 +1,6 @@
 /**
- * Says why a node's last read lacks a value, from the fates of the value at the lacking nodes. They are tried
- * backwards from the read to the client, since a node that drops a value also fails to pass it on.
+ * Explains why a node's last read lacks a value. Causes are tried backwards, from the read to the client,
+ * because a node that drops a value also fails to forward it.
  */
 import { isClient, type SendEvent, senderOf, typeOf } from "@gossip-glomers/history";
 import { explainLoss } from "../../causes/lost-write.ts";
@@ -28,7 +28,10 @@ export function findCause(missing: MissingValue): MissingValueCause {
   );
 }
 
-/** The last copy was lost by the node that kept the value longest, among those that once returned it. */
+/**
+ * Explains a value that nodes returned and later lost. Blames the node that returned it last, which held the
+ * last copy.
+ */
 function explainForgotten(missing: MissingValue): MissingValueCause | undefined {
   const holders = missing.lackingNodes.flatMap((node) => findLastReadWith(missing, node) ?? []);
   const lastReadWith = holders.sort((a, b) => a.completion.time - b.completion.time).at(-1);
@@ -42,7 +45,10 @@ function explainForgotten(missing: MissingValue): MissingValueCause | undefined 
   return { ...cause, suspects: listInputsBetween(missing, lastReadWith, read) };
 }
 
-/** Any input between two reads may have erased a value. To show only some would be a guess, so it is all or none. */
+/**
+ * Lists the inputs between two reads, any of which may have erased the value. Returns none if they do not all
+ * fit, since choosing some would be a guess.
+ */
 function listInputsBetween(
   { flow }: MissingValue,
   first: TracedRead,
@@ -52,11 +58,13 @@ function listInputsBetween(
     .deliveriesBetween(first.request.dest, first.requestPosition, second.replyPosition)
     .map(({ message }) => message)
     .filter((message) => message !== first.request && message !== second.request);
-  // The add, the two reads and the value's route need the other half of a story.
+  // Reserve half of the steps for the add, the two reads and the value's route.
   return inputs.length <= MAX_STEPS / 2 ? inputs : [];
 }
 
-/** The first lacking node that received the value may have kept it from the others. */
+/**
+ * Blames the first node that received the value but lacks it, since it may also have failed to forward it.
+ */
 function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
   const { flow, losses } = missing;
   const receipts = losses.flatMap((loss) => (loss.fate.kind === "received" ? { loss, ...loss.fate } : []));
@@ -65,7 +73,8 @@ function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
   );
   if (first === undefined) return undefined;
   const { loss, carrier } = first;
-  // A follower may return its own client's value only once the leader has sent it back.
+  // Do not blame the client's node if a message was lost. A follower may need the leader to send the value
+  // back.
   if (isClient(carrier.src) && losses.some(({ fate }) => fate.kind === "lost")) return undefined;
   const node = carrier.dest;
   const cause = {
@@ -81,7 +90,10 @@ function explainLateMessage({ losses }: MissingValue): MissingValueCause | undef
   return loss?.fate.kind === "late" ? { ...explainLoss(loss), node: senderOf(loss.fate.carrier) } : undefined;
 }
 
-/** If all nodes ignore their peers, no read shows which messages carry values. Then they only contain numbers. */
+/**
+ * Reports that a message containing the value's number arrived. If all nodes ignore their peers, no read
+ * proves which messages carry values.
+ */
 function explainPossibleReceipt(missing: MissingValue): MissingValueCause | undefined {
   const { value, lackingNodes, arrivals } = missing;
   const [message] = lackingNodes.flatMap((node) => arrivals.get(node) ?? []);

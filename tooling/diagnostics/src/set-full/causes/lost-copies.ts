@@ -1,6 +1,6 @@
 /**
- * Finds the kills that destroyed the copies of a value. A kill after which its node sent or received the value again
- * has done no harm.
+ * Finds the kills that destroyed the copies of a value. Ignores a kill if the node sent or received the value
+ * again afterwards.
  */
 import { listCrashes, type Nanoseconds, senderOf } from "@gossip-glomers/history";
 import { explainRestart } from "../../causes/restart.ts";
@@ -10,7 +10,9 @@ import { phrase } from "../../wording/phrase.ts";
 import { findLastReadWith, listHolders, type MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
-/** A kill is the cause if the node lacked the value only afterwards. */
+/**
+ * Adds kills to the cause, if the node was killed between last having the value and the read that lacks it.
+ */
 export function addKills(
   missing: MissingValue,
   heldAt: Nanoseconds,

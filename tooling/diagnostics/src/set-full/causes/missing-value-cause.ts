@@ -11,7 +11,7 @@ export interface MissingValueCause extends CauseWithFaults {
   readonly read?: TracedRead | undefined;
   /** Further messages to show. Those that are cited are shown anyway. */
   readonly messages?: readonly SendEvent[];
-  /** All that the node received between its last read with the value and its first without. */
+  /** The messages that the node received between its last read with the value and its first without. */
   readonly suspects?: readonly SendEvent[];
   /** A message that could have carried the value to a node which lacks it, and did not. */
   readonly omission?: SendEvent | undefined;

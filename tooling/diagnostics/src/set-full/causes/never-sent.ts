@@ -40,7 +40,7 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   if (omission === undefined || !mayBeForOtherValue(flow, omission))
     return { ...silence, node: senderOf(omission) ?? origin, omission, rootCause: omission ?? request };
 
-  // A message for another value has done nothing wrong. The handler that was given this one is to blame.
+  // A message meant for another value is not at fault, so blame the handler that received the missing value.
   const { dest: to } = omission;
   const node = senderOf(omission);
   const arrival = arrivals.get(node);
@@ -54,7 +54,10 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   };
 }
 
-/** A short run does not prove which fields carry values. But a body without a collection has no room for a second. */
+/**
+ * Whether the message has room for only one value. If the run is too short to prove which fields carry
+ * values, checks that the body has no collection.
+ */
 function mayBeForOtherValue(flow: ValueFlow, message: SendEvent): boolean {
   if (flow.hasCarrierType(message)) return flow.isForOneValue(message);
   const fields = isExactRecord(message.body) ? Object.values(message.body) : [];
@@ -62,7 +65,10 @@ function mayBeForOtherValue(flow: ValueFlow, message: SendEvent): boolean {
   return !hasCollection && flow.possiblyIn(message).length === 1;
 }
 
-/** Finds the first message to a lacking node from one that had the value. A type that carries values is best. */
+/**
+ * Finds the first message from a node that had the value to one that lacks it. Prefers message types that
+ * carry values.
+ */
 function findOmission(missing: MissingValue): SendEvent | undefined {
   const { flow, lackingNodes } = missing;
   const later = listHolders(missing).flatMap((node) =>
@@ -83,8 +89,8 @@ function explainIsolation(missing: MissingValue): Cause | undefined {
   const withError = addLoggedError(missing, isolation);
   if (withError !== undefined) return withError;
 
-  // The run cannot show whether the node never tries to send, or has nobody to send to. So the cause only
-  // says where its peers are named: the broadcast workload sends a topology, but the g-set workload does not.
+  // The trace cannot show whether the node never tries to send, or knows no peers. So just say where to find
+  // the peers: in the `topology` message for broadcast, or in `init` for g-set.
   const neighbours = describeNeighbours(missing);
   if (neighbours === undefined) return { ...isolation, advice: phrase("advice-init-names-nodes") };
   return joinCauses(isolation, { facts: [neighbours] });
@@ -100,8 +106,8 @@ function describeNeighbours({ flow, origin }: MissingValue): Phrase | undefined 
 }
 
 /**
- * A background task that dies leaves the node running but silent. Returns
- * undefined unless the node logged an error after its last request to a peer.
+ * Adds an error that the node logged after its last request to a peer, or returns undefined if there is none.
+ * A crashed background task leaves the node running but silent.
  */
 function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause | undefined {
   const { run, journal } = flow;
@@ -111,7 +117,7 @@ function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause |
   const laterLogs = (run.logs.get(origin) ?? []).filter(({ at }) => at >= (lastRequest?.at ?? 0));
   const error = findLoggedError(laterLogs.map(({ line }) => line));
   if (error === null) return undefined;
-  // Python begins a warning with the full path of the file.
+  // Strip the directory, because Python begins a warning with the file's full path.
   const withoutDirectory = error.message.replace(/^\/\S*\//, "");
   const text = firstWords(withoutDirectory, MAX_QUOTED_LOG_WORDS);
   const { facts, lines } = describeFrame(origin, error);

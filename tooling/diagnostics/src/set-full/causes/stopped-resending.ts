@@ -1,11 +1,13 @@
 /**
- * Explains a retry that ended too soon, by a related message that the sender handled before the next was due.
+ * Explains retries that stopped too soon, by finding a related message that the sender handled before the
+ * next retry was due.
  *
  *     n1 → n0   gossip   msg_id 5   (lost, as its resend is)
  *     c1 → n1   read     msg_id 5   (marked: n1 never sends that gossip again)
  *
- * The program must have retried another message more often, and while its receiver was still cut off. Otherwise it may
- * have no retries, have used them up, or retry only when it hears from the receiver.
+ * This applies only if the program retried some other message more often, while its receiver was still
+ * unreachable. Otherwise the program may have no retries, may have used them up, or may retry only when it
+ * hears from the receiver.
  *
  * A busy node receives related messages all the time. So a kind of message is ruled out if the sender ever resent after
  * receiving one. If two kinds remain that fit equally well, there is no explanation.
@@ -27,7 +29,10 @@ import { phrase } from "../../wording/phrase.ts";
 import type { Relation } from "../../wording/phrases/set-full.ts";
 import type { MissingValue } from "../missing-value.ts";
 
-/** A reply about another value counts for more if it comes from the lost message's receiver. */
+/**
+ * `same-receiver` is a reply about another value from the lost message's receiver, which is stronger evidence
+ * than one from elsewhere.
+ */
 type InputKind = Relation | "same-receiver";
 
 /** The stronger evidence comes first. Clients and nodes all count from 1, so an equal `msg_id` is weak evidence. */
@@ -55,7 +60,7 @@ export function explainStoppedResending(
   const retries = series.find(isLongerRetry);
   if (lost === undefined || retries === undefined) return undefined;
 
-  // A periodic timer shortens the first pause, so the pause after it is looked at too.
+  // Use the longer of two retry intervals, because a periodic timer shortens the first.
   const times = retries.slice(attempts.length - 1, attempts.length + 2).map(({ at }) => at);
   const pause = Math.max(...times.map((at, index) => at - (times[index - 1] ?? at)));
   const inputs = journal
@@ -86,7 +91,10 @@ export function explainStoppedResending(
   };
 }
 
-/** Of several inputs of one kind, this returns the first, because the others found the retry already cancelled. */
+/**
+ * Picks the input most likely to have cancelled the retry. Among inputs of the same kind, the first must have
+ * done so.
+ */
 function chooseSuspect(
   { flow, spread }: MissingValue,
   lost: SendEvent,
@@ -149,7 +157,10 @@ function findHarmlessKinds(flow: ValueFlow, node: string): ReadonlySet<InputKind
   return kinds;
 }
 
-/** Groups the messages on each link by their first value, which a batch keeps while it grows. A heartbeat has none. */
+/**
+ * Groups each link's messages by their first value, which stays the same as a batch grows. Skips messages
+ * without values, such as heartbeats.
+ */
 const listSeries = perRun((run): readonly (readonly SendEvent[])[] => {
   const flow = ValueFlow.of(run);
   const carriers = [...run.messages.values()].filter(
