@@ -1,5 +1,5 @@
 /** `node.log` accepts any values, however its methods are reached, and Vitest's mocks can replace it. */
-import type { Node } from "@gossip-glomers/protocol";
+import type { Logger, Node } from "@gossip-glomers/protocol";
 import { vi } from "vitest";
 
 declare const node: Node;
@@ -16,6 +16,17 @@ void Promise.resolve(1).then(node.log.info, node.log.error).finally(node.log.deb
 
 export const logWithDefault = (owner?: Node) => (owner?.log ?? console).error("failed:", error);
 export const logEither = (log: Node["log"] | Console) => log.error("failed:", error);
+
+declare const isVerbose: boolean;
+declare const ownLogger: Logger;
+declare function wrap<Values extends unknown[]>(log: (...values: Values) => void): typeof log;
+(isVerbose ? node.log.info : undefined)?.("failed:", error);
+(isVerbose ? node.log : ownLogger).info("failed:", error);
+wrap(node.log.info)("failed:", error);
+
+export const withNestedCallback: Pick<Node, "log"> = {
+  log: { ...node.log, info: (text) => text.split("\n").map((line) => line.trim()) },
+};
 
 // The assignment must not narrow the method to one parameter.
 node.log.warn = printWithFields;
