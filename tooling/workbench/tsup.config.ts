@@ -44,7 +44,7 @@ export const commandLine: Options = {
   }),
   splitting: true,
   esbuildOptions(options) {
-    // The package's main file is UMD, whose calls of `require` a bundler cannot follow.
+    // Use the ESM build, because the bundler cannot follow the `require` calls in the default UMD build.
     options.alias = { "jsonc-parser": "jsonc-parser/lib/esm/main.js" };
   },
   esbuildPlugins: [lazyBuiltins, licenceNotices],
@@ -59,12 +59,18 @@ export const commandLine: Options = {
   },
 };
 
-/** The fonts of the HTML reports. The task `judge` omits them, so a change of font does not repeat the runs on Maelstrom. */
+/**
+ * The fonts for HTML reports. The `judge` task omits them, so that changing a font does not rerun the
+ * Maelstrom tests.
+ */
 function readFontFaces(): string {
   return readFileSync(new URL(import.meta.resolve("@gossip-glomers/playground/inter.css")), "utf8");
 }
 
-/** TypeScript's compiler is loaded with `require`, and only for a file that needs it. Its names are half of its size. */
+/**
+ * A separate bundle for the TypeScript compiler, which is loaded on demand with `require`. Fully minified,
+ * because identifiers are half its size.
+ */
 const compiler: Options = {
   ...bin({
     "typescript-compiler":
@@ -77,7 +83,7 @@ const compiler: Options = {
 
 const configureMain = (): Options => ({
   ...commandLine,
-  // Both builds write to one folder concurrently, and the task `build` adds the playground.
+  // Keep the output of the concurrent compiler build, and the playground that the `build` task adds.
   clean: ["!typescript-compiler.cjs", "!playground.html.br"],
   define: { BUILT_FONT_FACES: JSON.stringify(readFontFaces()) },
 });

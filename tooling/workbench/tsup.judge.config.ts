@@ -1,6 +1,6 @@
 /**
- * The command line without the playground, as the judge of the solutions' task `maelstrom`. The playground
- * contains all six solutions, so with the full build, a change to one would repeat the runs of the others.
+ * Builds the CLI without the playground, for the solutions' `maelstrom` task. The playground contains all six
+ * solutions, so with the full build, changing one would rerun the tests of all the others.
  */
 import { defineConfig } from "tsup";
 import { commandLine } from "./tsup.config.ts";

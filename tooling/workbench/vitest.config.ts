@@ -13,7 +13,7 @@ export default defineConfig(({ mode }) => {
       ...preset.test,
       ...tier,
       env: { ...tier.env, PATH: pathWithPython() },
-      // This package has most of the long tests, so they outlast those of the others.
+      // Use all cores for long tests, because this package has most of them and finishes last.
       maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
       pool: "forks",
       globalSetup: [globalSetup, "test/utils/copy-fixtures.ts"],

@@ -40,7 +40,7 @@ export class ProgramRunner {
   readonly #watcher: InputWatcher;
   readonly #shutdown: AbortSignal;
   #latestRun: ActiveRun | null = null;
-  /** The latest program that has loaded, which serves all runs until the files change. */
+  /** The last program that loaded successfully. It is reused until its files change. */
   #loaded: { readonly snapshot: string; readonly program: Program } | null = null;
 
   private constructor(subject: Subject, directory: string, watcher: InputWatcher, shutdown: AbortSignal) {

@@ -6,7 +6,10 @@ import { readHead, readTail } from "../files.ts";
 import { findCurrentRun } from "../store/find-runs.ts";
 import { isPageOutdated, PAGE_FILE } from "../store/write-page.ts";
 
-/** A run whose history has not grown for this long was killed. A recovery phase is silent for 10 s. */
+/**
+ * Assume that a run was killed if its history has not grown for this long. This must exceed the 10 s recovery
+ * phase.
+ */
 const MAX_SILENCE_MS = 15_000;
 
 /** Enough of a file's start or end to contain a page's title, or a history's last operation. */

@@ -55,12 +55,13 @@ function loadPage(directory: string): string {
   const isStored = existsSync(path) && lstatSync(path).isFile();
   const render = (): string => renderRunPage(directory, readJudgedRun(directory, disk));
   if (!isStored) return render();
-  // The command on an older release's page would now make another run.
+  // Re-render outdated pages, and those from releases with different defaults, whose command would no longer
+  // repeat the run.
   if (!hasFormerDefaults(directory, disk) && !isPageOutdated(directory)) return readFileSync(path, "utf8");
   try {
     return render();
   } catch {
-    // The page has its own copy of the trace, and outlasts damage to the run's other files.
+    // Fall back to the stored page, which embeds the trace and so works even if other files are corrupt.
     return readFileSync(path, "utf8");
   }
 }

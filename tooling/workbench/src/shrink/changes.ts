@@ -66,7 +66,7 @@ export function withoutIdleClients(options: TestOptions): TestOptions {
   return withScript(options, { faults, operations: renumbered });
 }
 
-/** Ends the main phase at a time. In virtual time, everything before it happens as it did. */
+/** Ends the main phase at `end`. In virtual time, earlier events are unaffected. */
 export function withEndAt(options: TestOptions, end: Nanoseconds): TestOptions {
   const { script, timeLimitSeconds } = options;
   const isEndless = getScript(options).operations.length === 0;
@@ -74,7 +74,7 @@ export function withEndAt(options: TestOptions, end: Nanoseconds): TestOptions {
   if (script === null) return { ...options, timeLimitSeconds: limit };
   const faults = script.faults.filter(({ from }) => from < end);
   const operations = script.operations.filter(({ at }) => at < end);
-  // Without its last operation, a script would get random ones.
+  // If no operations remain, go through `withScript`, so that the run does not get random ones.
   if (!isEndless && operations.length === 0)
     return withEndAt(withScript(options, { faults, operations }), end);
   return { ...options, timeLimitSeconds: limit, script: { faults, operations } };
@@ -91,7 +91,9 @@ export function withReliableNetwork(options: TestOptions): TestOptions {
   return { ...options, ...RELIABLE_NETWORK };
 }
 
-/** Whether the network draws a random number for each message, so that one message less changes all later ones. */
+/**
+ * Whether the network draws a random number per message, so that removing one message affects all later ones.
+ */
 export function hasRandomNetwork(options: TestOptions): boolean {
   const { loss, duplicate, reorderMs } = options;
   return loss > 0 || duplicate > 0 || reorderMs > 0 || hasRandomLatency(options);
@@ -159,7 +161,7 @@ export function withShorterGaps(options: TestOptions, maxGapSeconds: number): Te
   return mapTimes(options, (time) => moved.get(time) ?? time);
 }
 
-/** Moves the whole script forward, so that its first event is no later than `startSeconds`. */
+/** Shifts the whole script earlier, so that its first event is no later than `startSeconds`. */
 export function withEarlierStart(options: TestOptions, startSeconds: number): TestOptions {
   const idle = (listEventTimes(options)[0] ?? 0) - seconds(startSeconds);
   return idle > 0 ? mapTimes(options, (time) => time - idle) : options;

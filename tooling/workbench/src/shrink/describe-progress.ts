@@ -1,4 +1,4 @@
-/** Words what shrinking achieved, and how to go on if it ran out of time. */
+/** Describes what shrinking achieved, and how to continue if it ran out of time. */
 import { formatRunSize, hasShrunk, type RunSize } from "./size.ts";
 
 export interface ShrinkProgress {

@@ -1,6 +1,6 @@
 /**
- * Gives the operations of a script values that a reader can follow. The generators count from 0 for each key, so a
- * small run is full of zeros and ones, and an add of 0 that is lost looks like one that is not.
+ * Gives a script's operations distinct values that are easy to follow. Generators count from 0 for each key,
+ * so a small run is full of zeros and ones, and losing an add of 0 is invisible.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
 import { type Datum, isVector, toName } from "@gossip-glomers/history";
@@ -10,12 +10,17 @@ import { getScript } from "./changes.ts";
 /** Written values are multiples of this, so that they do not look like keys, offsets or terms. */
 const VALUE_STEP = 10;
 
-/** Deltas are powers of two, so that a sum says which adds it has. More would be hard to read. */
+/**
+ * Deltas are powers of two, so that a sum reveals which adds it includes. More than this many would be hard
+ * to read.
+ */
 const MAX_DELTAS = 12;
 
 const WRITING_MICRO_OPS: ReadonlySet<unknown> = new Set(["w", "append", "send"]);
 
-/** @param owner - a value with the same owner, such as a key, is the same value */
+/**
+ * @param owner - the value's scope, such as its key. Equal values in the same scope get the same replacement.
+ */
 type Rename = (value: number, owner: Datum) => number;
 
 /** Changes nothing if the values are distinct and not zero already, or if a workload file defines their meaning. */

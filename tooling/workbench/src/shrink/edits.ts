@@ -1,5 +1,5 @@
 /**
- * Lists the edits that the shrinker tries, the boldest first.
+ * Lists the edits that the shrinker tries, most aggressive first.
  *
  * An edit names what it removes by identity, not by position. So it still applies after other edits have
  * been accepted, and does nothing if its target is gone.
@@ -24,12 +24,14 @@ import { findCitedTimes, findFailureTime } from "./extract-script.ts";
 export type Edit = (options: TestOptions) => TestOptions;
 
 /**
- * A report cites the last case of a failure as readily as the first, so earlier ends are tried too. Together they
- * cost less than one whole run.
+ * The report may cite a late occurrence of the failure, so also try ending the run earlier. Together, these
+ * trials cost less than one full run.
  */
 const END_FRACTIONS = [1 / 16, 1 / 8, 1 / 4, 1 / 2];
 
-/** A failure often needs some of the operations just before it. These fractions of them are tried. */
+/**
+ * The fractions of uncited operations to keep, because a failure often needs the operations just before it.
+ */
 const KEPT_FRACTIONS = [0, 1 / 16, 1 / 4];
 
 const LINK_VERBS: ReadonlySet<ScriptedFault["verb"]> = new Set(["lose", "repeat", "delay"]);
@@ -94,7 +96,7 @@ export function listRemovals(run: CompletedRun): readonly Edit[] {
     ...listNetworkEdits(),
     (options) => withLatency(options, 0),
     ...faults.flatMap(listTargetRemovals),
-    // The nodes after a removed one are renumbered, so the last goes first.
+    // Remove the last node first, because removing a node renumbers the later ones.
     ...run.options.nodes.toReversed().map(
       (node): Edit =>
         (options) =>
@@ -128,7 +130,9 @@ export const TIDYING_EDITS: readonly (readonly Edit[])[] = [
   ),
 ];
 
-/** The operations that the finding cites are often enough, and seldom needless. So they go last. */
+/**
+ * Lists operation removals by chunk size. Cited operations come last, because the failure usually needs them.
+ */
 function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
   const { operations } = getScript(run.options);
   const { cited, others } = partitionOperations(run);
@@ -149,8 +153,9 @@ function partitionOperations(run: CompletedRun): Record<"cited" | "others", read
 }
 
 /**
- * Lists levels of merges for each verb of faults on links. A stalled node has a line for each link, and a pinned
- * network one for each message. A failure may need every one of them, and yet one line can say it.
+ * Lists edits that merge link faults with the same verb, by chunk size. A stalled node produces a script line
+ * per link, and a pinned network a line per message. Even if the failure needs them all, one merged line may
+ * suffice.
  */
 function listMergeLevels(faults: readonly ScriptedFault[]): readonly (readonly (readonly Edit[])[])[] {
   const onLinks = faults.filter(({ verb, targets }) => LINK_VERBS.has(verb) && targets.every(isLink));

@@ -56,7 +56,8 @@ export function extractScript(
   return {
     faults: [
       ...extractNemesisFaults(run, end, nodes),
-      // The history has overlapping faults on links only as their sum, so they are copied from the script.
+      // Copy link faults from the script, because the history records only the combined effect of overlapping
+      // ones.
       ...(script?.faults ?? []).filter(
         ({ verb }) => verb === "lose" || verb === "delay" || verb === "repeat",
       ),
@@ -112,7 +113,7 @@ function extractNemesisFaults(
 ): readonly ScriptedFault[] {
   const injected = listFaults(run).filter(({ from, startedBy }) => startedBy !== null && from < end);
   const scripted: ScriptedFault[] = [];
-  // The nodes that one operation has stopped share a line of the script.
+  // Nodes that the same nemesis operation affected share one script line.
   for (const group of groupBy(injected, ({ startedBy }) => startedBy?.operation).values()) {
     const [first] = group;
     if (first === undefined) continue;
@@ -121,7 +122,7 @@ function extractNemesisFaults(
     const to = healedAt < end ? healedAt : Number.POSITIVE_INFINITY;
     if (to <= from) continue;
     for (const line of mergeTargets(group.flatMap((fault) => toUntimedLines(fault, nodes)))) {
-      // A kill at an event has to be waiting when the instant of that event begins.
+      // Start an event-triggered kill 1 ns early, so that it is armed when the event occurs.
       const lead = line.point === undefined ? 0 : Math.min(1, from);
       scripted.push({ ...line, from: from - lead, to: to - lead });
     }
@@ -141,7 +142,10 @@ function mergeTargets(lines: readonly UntimedLine[]): readonly UntimedLine[] {
   return [...merged.values()];
 }
 
-/** A pause that a kill has ended gets no end of its own: a resumed node would handle its waiting messages. */
+/**
+ * Returns when the faults ended. A pause that ended in a kill stays open, because resuming would let the node
+ * handle its queued messages.
+ */
 function findHealingTime(group: readonly Fault[]): Nanoseconds {
   const healed = group.find(({ endedBy }) => endedBy !== null);
   if (healed?.endedBy) return healed.endedBy.invokedAt;
@@ -149,7 +153,7 @@ function findHealingTime(group: readonly Fault[]): Nanoseconds {
   return replaced?.to ?? Number.POSITIVE_INFINITY;
 }
 
-/** Returns no line for a fault that a script gets in another way. */
+/** Converts a fault to script lines. Returns none for faults that are reproduced by other means. */
 function toUntimedLines(fault: Fault, nodes: readonly string[]): readonly UntimedLine[] {
   switch (fault.kind) {
     case "partition":

@@ -33,7 +33,7 @@ export interface FailureRecord {
 /** Summarises a run that is known to have failed. */
 export function describeFailure({ outcome, options, again }: CompletedRun): FailureRecord {
   const isCrash = outcome.kind === "crashed";
-  // The run counts as a failure, so faults are no excuse for it here.
+  // The run is known to have failed, so do not let injected faults excuse it.
   const cause = failureCause(outcome, false) ?? "";
   const symptom = isCrash ? undefined : outcome.judged.findings.find(({ kind }) => kind === cause)?.symptom;
   const signature = findCrashSignature(outcome);

@@ -1,9 +1,10 @@
 /**
- * Narrows the faults that make messages arrive late, until a story can draw the few that the failure needs.
+ * Narrows `delay` and `repeat` faults to the few messages that the failure needs, so that the report can draw
+ * them.
  *
- * A replay of two seconds repeats dozens of heartbeats, and one request that matters. Each end of its interval is
- * moved inwards by a binary search over the times of those messages. Outages keep their length: in a brief one,
- * a single retry would pass the regression test without fixing the bug.
+ * For example, a two-second `repeat` may duplicate dozens of heartbeats and only one relevant request. We
+ * move each end of the interval inwards by binary search over the message times. Outages keep their length:
+ * with a brief outage, a single retry would pass the regression test without fixing the bug.
  */
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { expandToLinks, milliseconds, type ScriptedFault } from "@gossip-glomers/simulator";
@@ -32,7 +33,11 @@ export async function narrowFaults(search: Search): Promise<void> {
   }
 }
 
-/** @param edits - from the mildest to the boldest; each replaces the effect of those before it */
+/**
+ * Binary-searches for the most aggressive edit that still fails.
+ *
+ * @param edits - mildest first; each supersedes the earlier ones
+ */
 async function applyBoldest(search: Search, edits: readonly Edit[]): Promise<void> {
   const middle = Math.floor(edits.length / 2);
   const edit = edits[middle];

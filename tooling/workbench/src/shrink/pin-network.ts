@@ -1,9 +1,10 @@
 /**
  * Replaces the random draws of a run's network by scripted faults.
  *
- * The network draws for each message in turn, so without one operation, all later messages would get other
- * latencies and losses. A pinned network draws nothing: on each link, a message gets the fate of the one that
- * was sent closest to that time in the original run. The shrinker can then remove these faults like any others.
+ * The network draws random numbers message by message, so removing one operation would change every later
+ * latency and loss. A pinned network is not random: each message is delayed, lost or duplicated like the
+ * original message that was closest in time on the same link. The shrinker can then remove these faults like
+ * any others.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
 import {
@@ -17,14 +18,14 @@ import {
 import { milliseconds, type ScriptedFault } from "@gossip-glomers/simulator";
 import { getScript, withLatency, withScript } from "./changes.ts";
 
-/** The fate of a message also holds for this long before and after it, unless another message is closer. */
+/** A message's pinned fault covers this much time on either side of it, unless another message is closer. */
 const REACH_NS = milliseconds(50);
 
 type Effect = Pick<ScriptedFault, "verb" | "delayMs">;
 
-/** @param options - those of `run`, with a script */
+/** @param options - the options of `run`, converted to a script */
 export function pinNetwork(run: Run, options: TestOptions): TestOptions {
-  // A fault can only add to the latency, so a random one is replaced as a whole.
+  // Faults can only add latency, so replace a random latency with 0 plus scripted delays.
   const latencyMs = options.latencyDistribution === "constant" ? options.latencyMs : 0;
   const calm = { ...withLatency(options, latencyMs), loss: 0, duplicate: 0, reorderMs: 0 };
   const end = findEndOfMainPhase(run, options);

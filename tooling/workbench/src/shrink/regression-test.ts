@@ -6,7 +6,9 @@ export const REGRESSION_TEST_FILE = "bug.mjs";
 /** The accepted probability that every run passes although the bug is still there. */
 const MISS_PROBABILITY = 0.001;
 
-/** A shrunk run has so few operations that other seeds would seldom preempt the right line, either. */
+/**
+ * Adding seeds would not help: a shrunk run has too few operations for them to preempt the right line often.
+ */
 const PREEMPTION_CAVEAT = "Any edit moves the pauses, so a pass proves little. Confirm a fix with a sweep.";
 
 /** @param isPreempted - whether the failure depends on where the program is preempted */

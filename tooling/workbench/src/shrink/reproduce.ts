@@ -11,7 +11,7 @@ const REAL_TIME_RUNS_PER_ROUND = 8;
  * Reruns a stored test and returns a failing run, or null if none fails. Real time is not deterministic, so
  * it gets several rounds of concurrent runs.
  *
- * @param diagnosis - the stored run's leading error. A run with another is returned only if none has this one.
+ * @param diagnosis - the stored run's first error. Runs with the same error are preferred.
  */
 export async function reproduceFailure(
   stored: Test,

@@ -8,7 +8,7 @@ import type { CompletedRun } from "../run/run-test.ts";
 
 const SCRIPT_FILE = "script.txt";
 
-/** A command up to this length fits a line of a report, and is best read with its script in view. */
+/** A command up to this length fits on one report line, so its script stays inline. */
 const MAX_COMMAND_CHARS = 120;
 
 /** A longer script would push the report off the screen. */

@@ -5,10 +5,10 @@ import { countLines, hasNetworkFaults, hasRandomNetwork } from "./changes.ts";
 import type { Edit } from "./edits.ts";
 import type { Trials } from "./trials.ts";
 
-/** A random network is as hard to understand as this many faults on single messages. */
+/** When comparing run sizes, a random network counts as this many single-message faults. */
 const RANDOM_NETWORK_SIZE = 4;
 
-/** Each holds a whole trace, and only the last few are of use. */
+/** Keep only the last few improvements, because each holds a whole trace. */
 const MAX_KEPT_IMPROVEMENTS = 3;
 
 /** The most copies of one candidate in a batch. */
@@ -76,7 +76,8 @@ export class Search {
       );
       if (smallest === undefined) continue;
       this.accept(smallest.run);
-      // The others have worked on the previous run, so they probably work on this one, and even all together.
+      // Retry the other successful edits next, combined and then singly, because they probably work on the
+      // new run too.
       const promising = others.map(({ edit }) => edit);
       if (promising.length > 0) queue.unshift(...listAttempts([combine(promising), ...promising], 1));
     }
@@ -115,7 +116,7 @@ export class Search {
       this.#tried.add(key);
       batch.push({ edit, options, seed });
     }
-    // In real time a failure may need luck, so the places that are left in a batch go to further copies.
+    // Fill spare batch slots with copies, because real-time failures may be intermittent.
     const copies = Math.min(MAX_COPIES, Math.floor(batchSize / batch.length));
     const successes: (Success | null)[] = await Promise.all(
       batch.map(async ({ edit, options, seed }) => {

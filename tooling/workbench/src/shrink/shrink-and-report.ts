@@ -62,7 +62,7 @@ export async function shrinkAndReport(
   // The stored command and the regression test keep the whole script, so that they work wherever they move.
   const folder = storeRun(shrunk, { root, version });
   const record = describeFailure(shrunk);
-  // A summary groups failures by cause, and the small run belongs with its original.
+  // Record the original's cause, so that summaries group the two runs together.
   const { cause } = describeFailure(found);
   writeFailureRecord(folder, { ...record, cause, shrunkFrom: found.again });
   const { headline } = record;
@@ -94,7 +94,10 @@ export async function shrinkAndReport(
   return { ...shrunk, folder };
 }
 
-/** Real time allows no experiment. But the shrinker has tried to remove each fault that it kept. */
+/**
+ * Notes the unofficial faults that remain. We cannot run controlled experiments in real time, but the
+ * shrinker has already tried to remove each one.
+ */
 function noteUnofficialFaults({ options }: CompletedRun): readonly string[] {
   const faults = selectUnofficial(options, listFaultNames(options));
   return faults.length === 0
@@ -110,7 +113,10 @@ function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSec
   return [getCliName(), ...words.map(shellQuote)].join(" ");
 }
 
-/** A cause that only the small run suggests may fit by coincidence, so it must not keep the run from being told in full. */
+/**
+ * Shows the whole shrunk run if it suggests a cause that the original did not, because that cause may be a
+ * coincidence.
+ */
 function withWholeStory(shrunk: CompletedRun, found: CompletedRun): CompletedRun {
   const { outcome } = shrunk;
   if (outcome.kind === "crashed" || found.outcome.kind === "crashed") return shrunk;

@@ -1,8 +1,8 @@
 /**
- * Shrinks a failure without a proven cause for a few seconds, so that its report can show a whole run. A failure that
- * needs no fault is told from a run without any, because a reader would blame the faults that the story shows.
+ * Spends a few seconds shrinking a failure with no proven cause, so that the report can show a whole run. If
+ * the failure needs no faults, uses a run without them, so that the reader does not blame the faults.
  *
- * The budget is an amount of work, so a seed gives the same report on all but a very slow machine.
+ * The budget counts work rather than time, so a seed gives the same report on all but very slow machines.
  */
 
 import { renameSync, rmSync } from "node:fs";
@@ -25,15 +25,15 @@ import { shrink } from "./shrink.ts";
 import { hasShrunk, measureRun } from "./size.ts";
 import { Trials } from "./trials.ts";
 
-/** The work takes a few seconds. The time ends it only on a machine that is many times slower. */
+/** These events take a few seconds. The time limit is a backstop for much slower machines. */
 const BUDGET = { events: 100_000, ms: 30_000 };
 
 interface Surroundings {
   readonly signal: AbortSignal;
   readonly version: string;
-  /** Is called if there is anything to wait for. */
+  /** Called only if shrinking is needed. */
   readonly onStart: () => void;
-  /** Is called after a trial. The search may end before its budget does. */
+  /** Called after each trial. The search may finish before it has used the whole budget. */
   readonly onBudgetUsed?: (fraction: number) => void;
 }
 
@@ -71,7 +71,10 @@ async function shrinkAndExplain(
   return small && withExperiments(await withSourceLines(small, { signal }), signal);
 }
 
-/** The experiment has borrowed the latencies of the original. This run has its own, so that a command can repeat it. */
+/**
+ * Reruns the test without faults. Unlike the earlier experiment, which reused the original latencies, this
+ * run can be repeated from a command.
+ */
 async function repeatWithoutFaults(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
   if (found.failsWithoutFaults !== true) return null;
   const options = withoutFaults(found.options, listFaultNames(found.options));
@@ -89,20 +92,21 @@ async function findSmallRun(
     return showsSameFailure(found.outcome, outcome);
   }
   const trials = new Trials(judgeTrial, found, BUDGET, { signal, mutesOutput: true });
-  // Other seeds seldom make a run much shorter, so they are tried only if even the page could not show it.
+  // Other seeds rarely help much, so try them only if the run is too large even for the HTML report.
   const { run } = await shrink(found, trials, (candidate) => fits(candidate, "full-report"));
   const isSmaller = hasShrunk(
     measureRun(getRun(found.outcome), found.options),
     measureRun(getRun(run.outcome), run.options),
   );
-  // Even a run that does not fit has fewer faults to read, and a shorter causal past.
+  // A smaller run helps even if it does not fit the short report, because fewer faults and events lead up to
+  // the failure.
   const isClearer = isSmaller || (fits(run, "screen") && !fits(found, "screen"));
   return isClearer && !signal.aborted ? run : null;
 }
 
 function needsSmallRun(found: CompletedRun): boolean {
   const first = findLeadingError(found.outcome);
-  // Nobody takes a fault for the cause of an error at a line of code.
+  // Ignore faults if the error points to a line of code, because readers will not blame them then.
   const showsFault =
     first !== null && first.story.failedAt === undefined && involvesFault(getRun(found.outcome), first.story);
   return (showsFault && found.failsWithoutFaults === true) || lacksCause(found);

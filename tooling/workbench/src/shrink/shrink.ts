@@ -18,7 +18,7 @@ import type { Trials } from "./trials.ts";
 /** The number of small failing runs to simplify. */
 const MAX_STARTING_RUNS = 8;
 
-/** A run this small, such as two requests to one node, is not worth the wait for other starting points. */
+/** Skip other starting points for a run this small, such as two requests to one node. */
 const TRIVIAL_PART_COUNT = 3;
 
 /** In real time, each of the last results is repeated this often. */
@@ -33,7 +33,7 @@ interface ShrinkResult {
 /**
  * Returns the smallest run found with the same cause. It has no more nodes, operations or faults than the original.
  *
- * @param isSmallEnough - spares other seeds and other starting points, which take most of the time
+ * @param isSmallEnough - once this holds, skips other seeds and starting points, which take most of the time
  */
 export async function shrink(
   found: CompletedRun,
@@ -67,7 +67,7 @@ export async function shrink(
   return { run: smallest, failures: null };
 }
 
-/** Whether a run has a final phase, and no node has left a question of it open. */
+/** Whether the run has a final phase whose own check passed. */
 function mayFailWithoutFinalPhase({ outcome }: CompletedRun): boolean {
   const finalPhase = outcome.results["final-phase"];
   return isRecord(finalPhase) && finalPhase["valid?"] === true;
@@ -98,7 +98,7 @@ function countParts({ outcome, options }: CompletedRun): number {
   return nodes + operations + faults;
 }
 
-/** A line of the script takes the reader's attention. Of the messages, a report shows only those that matter. */
+/** This many messages weigh as much as one script line, because a report shows only the relevant messages. */
 const MESSAGES_PER_LINE = 5;
 
 /** A measure of how much there is to read. */

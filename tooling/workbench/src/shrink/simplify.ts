@@ -14,8 +14,9 @@
  * 6. Round the times, and make the values distinct (distinct-values.ts).
  * 7. Narrow the delays and repeats to the messages that matter (narrow-faults.ts).
  *
- * A node draws its random numbers in turn, so with one request less, another node may win an election, and the
- * script's faults miss it. No script can prevent that. So once step 5 is stuck, it tries other seeds too.
+ * Nodes draw random numbers sequentially, so removing a request may let a different node win an election,
+ * which the scripted faults then miss. No script can prevent that, so step 5 also tries other seeds once it
+ * is stuck.
  *
  * The recovery time stays: a shorter one would make a slow node look like one that loses data.
  */
@@ -50,10 +51,13 @@ import { formatCommand, measureSize, Search } from "./search.ts";
 import { isWithinSize, measureRun, type RunSize } from "./size.ts";
 import type { Trials } from "./trials.ts";
 
-/** The script becomes part of the replay command. Beyond this size, the original seed is more practical. */
+/**
+ * The script becomes part of the replay command. Beyond this size, replaying the original seed is more
+ * practical.
+ */
 const MAX_SCRIPT_LINES = 300;
 
-/** A larger script would take longer to run than the nodes. */
+/** With a larger script, applying the faults would take longer than running the nodes. */
 const MAX_PINNED_LINES = 3000;
 
 /** Any latency above 0 separates the messages of a causal chain in time. */
@@ -62,7 +66,7 @@ const SMALL_LATENCY_MS = 10;
 /** Most clusters have elected a leader by then. */
 const WARM_UP_SECONDS = 1;
 
-/** With this many seeds, a given node of three wins an election at least once in nine cases of ten. */
+/** With this many seeds, a given node out of three has a 90% chance of winning at least one election. */
 const SEEDS_PER_EDIT = 6;
 
 /** Removals can use up any budget. They stop at this fraction of it, so that the last steps are reached. */
@@ -102,7 +106,8 @@ export async function simplify(
   const untidy = search.best;
   await search.applyFirst([withDistinctValues]);
   await search.applyFirst(listTimeCuts(search.best));
-  // Without latency, a request and all its consequences are sent at one instant, and would share one fate.
+  // Add some latency before pinning. Otherwise a request and all its effects are sent at the same instant,
+  // and faults cannot target them separately.
   if (hasRandomNetwork(search.best.options)) {
     if (search.best.options.latencyMs === 0)
       await search.applyFirst([(options) => withLatency(options, SMALL_LATENCY_MS)]);
@@ -110,19 +115,19 @@ export async function simplify(
   }
   for (const edits of TIDYING_EDITS) await search.applyFirst(edits);
   await narrowFaults(search);
-  // With other values, or with operations that now coincide, fewer of them may do.
+  // Try removing operations again, because new values or times may have made some unnecessary.
   if (search.best !== untidy) await search.repeatUntilMinimal(listOperationRemovals);
   await search.applyFirst([withoutIdleClients]);
   const results = isTooLong(search.best, found) ? [unscripted] : [search.best, unscripted];
   return results.find((run) => isWithinSize(run, limit)) ?? found;
 }
 
-/** Returns the last few failing runs in real time on the way to the simplest, which is the last. */
+/** Simplifies a real-time failure. Returns the last few failing runs, ending with the simplest. */
 export async function listSimplifications(
   found: CompletedRun,
   trials: Trials,
 ): Promise<readonly CompletedRun[]> {
-  // A trial of the whole script would take a large part of the budget, and prove little.
+  // Assume that the full script fails. Running it would use much of the budget, and prove little.
   const search = new Search({ ...found, options: toScriptedOptions(found) }, trials);
   if (mayDropFinalPhase(found)) await search.applyFirst([withoutFinalPhase]);
   await search.repeatUntilMinimal((run) => [...listTimeCuts(run), ...listRemovals(run)]);
@@ -149,7 +154,10 @@ function listFirstCuts(found: CompletedRun): readonly Edit[] {
   return [...cutsWithoutFinalPhase, withoutFinalPhase, ...cuts];
 }
 
-/** The final phase adds operations to every candidate, and seconds in real time. It stays if the failure needs it. */
+/**
+ * Whether the failure seems independent of the final phase, which adds operations to every candidate, and
+ * seconds in real time.
+ */
 function mayDropFinalPhase({ options, outcome }: CompletedRun): boolean {
   if (!options.finalPhase || outcome.kind === "crashed") return false;
   const { run, findings } = outcome.judged;
@@ -172,7 +180,8 @@ async function convertToScript(search: Search): Promise<boolean> {
   const exact = toScriptedOptions(search.best);
   if (formatCommand(exact) === formatCommand(search.best.options)) return true;
   const { faults, operations } = getScript(exact);
-  // An aimed fault starts after the event that it waited for, but a scripted one may start before, at that instant.
+  // Also try starting faults 1 ns later. An aimed fault follows its trigger event, but a scripted fault at
+  // the same instant may precede it.
   const late = withScript(exact, { operations, faults: faults.map(startAfterInstant) });
   return search.applyFirst([() => exact, () => late]);
 }

@@ -32,7 +32,7 @@ export function isWithinSize({ outcome, options }: CompletedRun, limit: RunSize)
   return nodes <= limit.nodes && operations <= limit.operations && faults <= limit.faults;
 }
 
-/** As in `isWithinSize`, the number of messages is no measure. */
+/** Ignores the message count, as `isWithinSize` does. */
 export function hasShrunk(before: RunSize, after: RunSize): boolean {
   return after.nodes < before.nodes || after.operations < before.operations || after.faults < before.faults;
 }

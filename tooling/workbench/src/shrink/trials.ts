@@ -19,7 +19,7 @@ const MAX_REAL_TIME_BATCH_SIZE = 24;
  */
 const MAX_NODE_PROCESSES = 150;
 
-// Captured at load time, because events are counted within the handlers of nodes, where the global throws.
+// Captured at load time, because we count events inside node handlers, where the global clock throws.
 const readClock = performance.now.bind(performance);
 
 /** Starting a node takes about as long as this many events. */
@@ -52,7 +52,7 @@ export class Trials {
   #deadlineFraction = 1;
   /** The number of runs so far. */
   count = 0;
-  /** Whether a step of the search wanted to go on when its time had run out. */
+  /** Whether the budget ran out while the search still had candidates to try. */
   hasRunOutOfTime = false;
 
   /** @param budget - once it is used up, `tryCandidate` rejects every candidate without running it */
@@ -138,7 +138,7 @@ export class Trials {
     }
   }
 
-  /** A single candidate may cost more than the whole budget, if its nodes flood each other. Then it is abandoned. */
+  /** Aborts a run that overruns the budget, which a single candidate can do if its nodes flood each other. */
   async #runWithinBudget(test: Test): Promise<CompletedRun | null> {
     this.#eventCount += EVENTS_PER_NODE * test.options.nodes.length;
     const overrun = new AbortController();
@@ -163,7 +163,8 @@ export class Trials {
     const timer = setInterval(abortIfOverdue, BUDGET_CHECK_INTERVAL_MS);
     try {
       const run = await runForVerdict(test, { ...this.#controls, signal, trace: { write }, beforeJudging });
-      // A node that hangs has few events, but takes longer than all other trials together.
+      // Charge the whole budget for a hung node, which emits few events but takes longer than all other
+      // trials combined.
       if (run.outcome.kind === "crashed" && run.outcome.hasExceededLimit)
         this.#eventCount += this.#budget.events ?? 0;
       return signal.aborted ? null : run;

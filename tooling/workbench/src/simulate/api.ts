@@ -47,7 +47,7 @@ export interface Violation {
   readonly messages: readonly ObservedMessage[];
 }
 
-/** By name. Each function is called once for a run, and returns the function that sees the run's events. */
+/** Invariants by name. Each function is called once per run, and returns a listener for that run's events. */
 export type Invariants = { readonly [name: string]: () => (event: Observation) => Violation | undefined };
 
 export interface SimulateOptions<Workload extends AnyWorkload = WorkloadName> {

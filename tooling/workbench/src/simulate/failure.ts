@@ -33,7 +33,7 @@ export function appendSeed(error: unknown, result: CompletedRun): unknown {
   const extended = `${message}\n\n${storeAndDescribe(result)}`;
   // The message of a DOMException has no setter.
   Object.defineProperty(error, "message", { value: extended, writable: true, configurable: true });
-  // Node's test runner prints only the stack, which has a copy of the message.
+  // Update the stack's copy of the message too, because Node's test runner prints only the stack.
   if (stack !== undefined && message !== "") error.stack = stack.replace(message, () => extended);
   return error;
 }

@@ -29,7 +29,10 @@ import { toSimulatedRun } from "./simulated-run.ts";
 
 type Options = api.SimulateOptions<api.AnyWorkload>;
 
-/** Stands for the file in the stored command. The test imported the workload, so its path is not known. */
+/**
+ * Replaces the workload file in the stored command. The test imported the workload, so we do not know its
+ * path.
+ */
 const WORKLOAD_PLACEHOLDER = "./WORKLOAD";
 
 const OPTION_NAMES: readonly (keyof Options)[] = [
@@ -91,12 +94,15 @@ async function explainRun(run: CompletedRun, uncaughtError?: unknown): Promise<E
   return error;
 }
 
-/** RPCs time out, get error replies and are aborted in any correct cluster, so that alone fails no test. */
+/**
+ * Timeouts, error replies and aborts happen in correct clusters too, so an uncaught one does not fail the
+ * test.
+ */
 function isFailedRpc(error: unknown): boolean {
   return isRpcError(error) || Object(error).name === "AbortError";
 }
 
-/** Only an error has a message that the seed can be added to. */
+/** Wraps a thrown value in an `Error` if necessary, so that the seed can be appended to its message. */
 function toError(thrown: unknown): Error {
   return thrown instanceof Error
     ? thrown
@@ -104,7 +110,8 @@ function toError(thrown: unknown): Error {
 }
 
 /**
- * Most test runners do not check types. A misspelled fault would never be injected, and the test would pass.
+ * Validates at run time, because most test runners do not check types. A misspelled fault would never be
+ * injected, and the test would pass.
  */
 function validateOptions(options: Options): void {
   const assertKnown = (noun: string, names: readonly string[], known: readonly string[]): void => {

@@ -6,8 +6,8 @@ import { getCliName } from "../cli/cli-name.ts";
 /**
  * Returns the node that the first finding blames, or null.
  *
- * The node that replied wrongly often only shows another's mistake. So the subject of the explanation comes
- * first: the `node` param of the first reason that has one.
+ * A wrong reply often only exposes another node's mistake. So prefer the node that the explanation is about:
+ * the `node` param of the first reason that has one.
  */
 export function findBlamedNode([finding]: readonly Finding[], nodes: readonly string[]): string | null {
   if (finding === undefined) return null;

@@ -1,4 +1,4 @@
-/** Checks a run with those of the options that apply to it. */
+/** Checks a run, ignoring the options that do not apply to it. */
 import type { SearchMonitor } from "@gossip-glomers/checkers";
 import {
   type CheckedRun,
@@ -16,8 +16,8 @@ export interface LenientCheck {
 }
 
 /**
- * An option without effect is no error, as in `test`. A script may pass the same options for every workload, and
- * in a store of many, `--consistency-models serializable` is meant for the transactions.
+ * As in `test`, an inapplicable option is not an error. A script may pass the same options for every
+ * workload, and in a mixed store, `--consistency-models serializable` is meant only for the transaction runs.
  */
 export function checkWithApplicableOptions(
   path: string,

@@ -10,11 +10,11 @@ export function writeCodeFile(folder: string, code: RunCode): void {
   try {
     writeFileSync(join(folder, CODE_FILE), `${JSON.stringify(code)}\n`);
   } catch {
-    // The disk is full. The run still gets its verdict.
+    // Ignore write errors, such as a full disk, so that the run still gets its verdict.
   }
 }
 
-/** Earlier releases marked a call that had failed every time. Their listings open without that mark. */
+/** Drops the `call-always-fails` fact that earlier releases stored, so that their listings still open. */
 function omitRetiredFacts(key: string, value: unknown): unknown {
   if (key !== "facts" || !Array.isArray(value)) return value;
   return value.filter((fact: unknown) => Object(fact).kind !== "call-always-fails");

@@ -27,8 +27,8 @@ export function findLatestRun(link: string, displayName: string): string {
 }
 
 /**
- * Maelstrom moves `store/latest` only once it has started the nodes, and not if it is killed. Returns
- * `store/current` if `path` is that link, and the newest run has no history and is another one.
+ * If `path` is `store/latest`, returns `store/current` when that is a different run without a history.
+ * Maelstrom updates `latest` only after starting the nodes, and not if it is killed.
  */
 export function findNewerAbortedRun(path: string): string | null {
   const current = join(dirname(path), "current");
@@ -46,7 +46,7 @@ export function replaceMissingLink(path: string): string {
   return (hasLinks ? findNewerAbortedRun(path) : findNewestRun(store)) ?? path;
 }
 
-/** A run's folder is named after its start time, whatever its workload. */
+/** Sorts by folder name, which is the start time for every workload. */
 function findNewestRun(store: string): string | undefined {
   return findRuns(store)
     .toSorted((a, b) => basename(a).localeCompare(basename(b), "en"))
@@ -87,9 +87,10 @@ function findHistoryFiles(folder: string): readonly string[] {
 }
 
 /**
- * Follows symbolic links, as the option `recursive` does, which Node 20.0 ignores.
+ * Lists files recursively, following symbolic links. Node 20.0 ignores the `recursive` option of
+ * `readdirSync`.
  *
- * @param ancestors - the real paths of the folders above, to which a link may lead back
+ * @param ancestors - the real paths of the parent folders, for detecting link cycles
  */
 function listPaths(folder: string, ancestors: readonly string[] = []): readonly string[] {
   const realPath = realpathSync(folder);

@@ -7,6 +7,6 @@ export function writePartFile(folder: string, part: StoredPart): void {
   try {
     writeFileSync(join(folder, PART_FILE), `${JSON.stringify(part)}\n`);
   } catch {
-    // The disk is full. The part still gets its verdict.
+    // Ignore write errors, such as a full disk, so that the part still gets its verdict.
   }
 }

@@ -21,7 +21,7 @@ import { readCodeFile } from "./code-file.ts";
 
 export const PAGE_FILE = "page.html";
 
-/** The folder, within that of a run, of a smaller run with the same failure. */
+/** The subfolder of a run that contains its shrunk version. */
 export const SHRUNK_FOLDER = "shrunk";
 
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
@@ -65,7 +65,10 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
   }
 }
 
-/** The command of an older release's run has gained options that only this release knows. */
+/**
+ * Points an older run's command at this copy of `glomers`, because we added options that the older release
+ * does not know.
+ */
 function withCurrentCommand(runPath: string, judged: JudgedRun): JudgedRun {
   if (judged.again === null || !hasFormerDefaults(runPath, disk)) return judged;
   return { ...judged, again: startWithThisCopy(judged.again) };
@@ -79,7 +82,7 @@ function loadShrunkRun(runPath: string): Pick<PageData, "shrunk"> {
       shrunk: buildShrunkPage(withCurrentCommand(folder, readJudgedRun(folder, disk)), readCodeFile(folder)),
     };
   } catch {
-    // The original run keeps its page, whatever has happened to this one.
+    // An unreadable shrunk run must not break the original run's page.
     return {};
   }
 }

@@ -1,10 +1,11 @@
 /**
- * Learns which networks leave a program dead, so that a sweep spends few seeds on them.
+ * Learns which network settings make a run "dead" (almost no operations succeed), so that a sweep spends few
+ * seeds on them.
  *
- * A Raft whose election timeout is below the round-trip time never keeps a leader, and such a run tests nothing.
- * We do not know the program's timeouts, so we count the dead runs of each setting, such as `--latency 100`.
- * Runs are then drawn by rejection sampling: the deadlier a run's worst setting, the more likely it is drawn
- * again. A program that never dies gets the first draw of every seed.
+ * For example, Raft never keeps a leader if its election timeout is below the round-trip time, and such a run
+ * tests nothing. We do not know the program's timeouts, so we count dead runs per setting, such as
+ * `--latency 100`. We then use rejection sampling: the more dead runs a draw's worst setting has caused, the
+ * more likely we are to redraw. Without dead runs, every seed keeps its first draw.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
 import { Random } from "@gossip-glomers/simulator";
@@ -21,7 +22,7 @@ export interface SettingRecord {
   readonly deadRuns: number;
 }
 
-/** No setting is given up: some bugs need a network on which the cluster barely works. */
+/** Never exclude a setting entirely, because some bugs need a network on which the cluster barely works. */
 const MIN_ACCEPTANCE = 0.05;
 /** A setting that kills every other run is drawn an eighth as often as a harmless one. */
 const SURVIVAL_EXPONENT = 3;
@@ -61,12 +62,12 @@ export class NetworkSurvival {
   }
 }
 
-/** One imagined live run keeps a single dead one from condemning all of its settings. */
+/** Adds one live run as a prior, so that a single dead run does not rule out all its settings. */
 function estimateSurvival({ runs, deadRuns }: SettingRecord): number {
   return 1 - deadRuns / (runs + 1);
 }
 
-/** A single kind of outage is no setting, because every kind must get its turn. */
+/** Only combinations of outages count as a setting, so that each kind is still tested on its own. */
 function listOutageSettings({ nemesis, faults, nemesisIntervalSeconds }: Network): readonly string[] {
   const outages = [...nemesis, ...faults].filter((kind) => kind !== "clock");
   return outages.length > 1 ? [`${outages.length} kinds of fault every ${nemesisIntervalSeconds} s`] : [];

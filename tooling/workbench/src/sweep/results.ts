@@ -64,7 +64,7 @@ export class SweepResults {
     if (outcome.kind === "crashed") this.tally.add(status, new Map(), 0);
     else this.tally.add(status, readReportedMetrics(outcome.judged.results), outcome.judged.duration);
 
-    // One inconclusive run is enough to show why they are.
+    // Print only the first inconclusive run, as an example.
     const isFirstUnknown = isUnknown && this.tally.count("unknown") === 1;
     if (cause === null) {
       this.#addWarnings(notableWarnings(outcome), run.again);

@@ -22,14 +22,17 @@ import { delayOptimization } from "./delay-optimization.ts";
 /** Processes in real time are mostly idle. */
 const PROCESS_RUNS_PER_PROCESSOR = 6;
 
-/** Batches of guests' runs double in size: small ones learn early, and large ones keep all processors busy. */
+/**
+ * Virtual-time batches double in size. Small early batches adapt the draws quickly, and large ones keep all
+ * cores busy.
+ */
 const FIRST_BATCH_SIZE = 12;
 const MAX_BATCH_SIZE = 384;
 
 export interface SeedCase extends TestCase {
   /**
-   * A further run, which is made unless the first one fails. It cannot replace the first, because the sweep draws
-   * later seeds from what it learns there.
+   * Options for a second run, which is skipped if the first fails. The first run is always needed, because
+   * its result guides later draws.
    */
   readonly secondOptions: TestOptions | null;
 }
@@ -94,7 +97,7 @@ export async function runSeeds(
       return screenAs(fallback, { options, seed }, cancellation);
     }
     const run = { ...test, ...result, again, longLogs, omitsSourceLines };
-    // An invalid run that its faults excuse is not worth a repeat.
+    // Repeat the run for source lines only if it may be reported.
     const mayBeReported = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
     return mayBeReported ? withSourceLines(run, controls) : run;
   }

@@ -58,8 +58,8 @@ const FAULT_PROBABILITIES: {
 };
 
 /**
- * The faults that take messages or nodes away, and can therefore mask each other. The kinds of a family lead to
- * similar states, so they share one turn as a run's main fault. `duplicate` and `clock` take nothing away.
+ * Faults that disrupt messages or nodes, and can therefore mask each other. Faults in a family lead to
+ * similar states, so they share one turn as a run's main fault. `duplicate` and `clock` are not disruptive.
  */
 const DISRUPTIVE_FAMILIES: readonly (readonly SweepFault[])[] = [
   ["partition", "one-way"],
@@ -85,13 +85,15 @@ const PARTITION_SECONDS = [3, 5];
 const REORDER_MS = [5, 50, 500];
 const SLOW_MS = [50, 200, 500];
 const MAX_DUPLICATE = 0.2;
-/** Short pauses are many, which suits a busy node. On a quiet one, only a long pause meets another request. */
+/**
+ * Frequent short pauses suit a busy node. On a quiet node, only a long pause overlaps with another request.
+ */
 const PREEMPT_MS = [20, 100, 300];
 
 /** A short sweep should not spend its few runs on a single node, which most faults cannot touch. */
 const LAST_EARLY_SEED = 8;
 
-/** These workloads are usually solved without electing a leader, so a cut would have nobody to follow. */
+/** These workloads get no moving cut, because their solutions usually have no leader to isolate. */
 const LEADERLESS_WORKLOADS: ReadonlySet<string> = new Set([
   "echo",
   "unique-ids",
@@ -107,8 +109,9 @@ const LEADERLESS_WORKLOADS: ReadonlySet<string> = new Set([
 const MOVING_CUT_SHARE = 0.4;
 
 /**
- * Under a moving cut, most clients wait for a timeout, so only many of them keep up the rate. They also use more
- * keys, where a lost write is seldom overwritten before the final reads. But few of them read before that.
+ * Clients per node under a moving cut. Most clients are waiting for a timeout, so we need many to sustain the
+ * rate. Many clients also use more keys, so a lost write usually survives until the final reads. The drawback
+ * is that few of them read before then.
  */
 const MOVING_CUT_LIN_KV_CLIENTS = [2, 20, 20, 20];
 
@@ -127,11 +130,11 @@ export interface SweepRange {
   /** The value of `-w`: a name, or the path of a file. */
   readonly workload: string;
   readonly subject: Subject;
-  /** Whether the subject is a Go program in virtual time. */
+  /** Whether the subject runs in virtual time and has goroutines or threads to preempt. */
   readonly isPreemptible?: boolean;
   /**
-   * Whether early seeds have several nodes, and many runs in virtual time aim their faults, and all have a main
-   * one. `simulate` goes without, because its users' tests name seeds.
+   * Enables the bug-finding heuristics: early seeds use several nodes, and virtual-time runs get a main fault
+   * and often aim their faults. `simulate` leaves this off, because users' tests depend on specific seeds.
    */
   readonly isTargeted?: boolean;
   readonly nodeCounts: readonly number[];
@@ -142,7 +145,7 @@ export interface SweepRange {
   readonly rates: readonly number[];
   readonly timeLimitSeconds: number;
   readonly recoverySeconds: number;
-  /** Arguments of `glomers test` that hold for every run. No option among them is drawn. */
+  /** Arguments of `glomers test` for every run. These options are never randomized. */
   readonly testArguments: readonly string[];
 }
 
@@ -215,13 +218,16 @@ export class Swarm {
     return {
       ...cluster,
       ...changes,
-      // `--nemesis` and `--faults` each accept faults of the other.
+      // Merge with the user's faults, because `--nemesis` and `--faults` accept each other's values.
       nemesis: [...new Set([...cluster.nemesis, ...(changes.nemesis ?? [])])],
       faults: [...new Set([...cluster.faults, ...(changes.faults ?? [])])],
     };
   }
 
-  /** Early seeds go to the plain faults, whose failures are easier to read. */
+  /**
+   * Whether this seed uses a moving cut. Early seeds do not, because failures under plain faults are easier
+   * to read.
+   */
   #drawMovingCut(seed: number): boolean {
     const { isTargeted, subject, faults, workload } = this.#range;
     if (isTargeted !== true || subject.kind !== "module" || !faults.includes("partition")) return false;
@@ -317,15 +323,15 @@ function drawMovingCutFaults(range: SweepRange, seed: number, swarm: Random): Se
 }
 
 /**
- * The families take turns, and so do the kinds of each, since independent draws can leave one out for dozens of
- * seeds. Returns undefined if no fault is disruptive.
+ * Rotates through the families, and through the faults in each, because independent draws could skip one for
+ * dozens of seeds. Returns undefined if no fault is disruptive.
  */
 function drawMainFault(faults: readonly SweepFault[], seed: number): SweepFault | undefined {
   const families = DISRUPTIVE_FAMILIES.map((family) => family.filter((fault) => faults.includes(fault)));
   const enabledFamilies = families.filter((family) => family.length > 0);
   if (enabledFamilies.length === 0) return undefined;
   const round = Math.floor(seed / enabledFamilies.length);
-  // In a fixed order, a shard could get the same family in every turn.
+  // Shuffle each round, or a shard could always get the same family.
   const order = Random.fromSeed(round).split("families").shuffle(enabledFamilies);
   const family = order[seed % order.length];
   return family?.[round % family.length];

@@ -114,7 +114,7 @@ export async function runSweep(
     if (interruption.cause !== null) return;
     const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;
     if (service !== null) {
-      // A moving cut leaves little time to serve on any network.
+      // Do not learn from moving-cut runs, in which few operations succeed on any network.
       if (!result.options.movingCut) survival.add(result.options, isDead(service));
       tally.addService(service);
     }

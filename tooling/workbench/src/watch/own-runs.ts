@@ -1,8 +1,8 @@
 /**
- * Replaces the runs that a watch has stored, because one round can store tens of megabytes.
+ * Deletes the runs of earlier watch rounds, because one round can store tens of megabytes.
  *
- * It deletes only folders that its own rounds have reported. Passes do not depend on them: `passed.json` has all
- * that `--list` and the comparison of 5c with 5b need.
+ * Only folders that this watch created are deleted. Stored passes are unaffected: `passed.json` contains
+ * everything needed for `--list` and for comparing 5c with 5b.
  */
 import { existsSync, realpathSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -13,7 +13,7 @@ export class OwnRuns {
 
   /** Keeps this round's runs, and those of the latest round that was not cancelled, whose page may be open. */
   addRound(folders: readonly string[], { isCancelled }: { readonly isCancelled: boolean }): void {
-    // After a compile error, the earlier runs are still the newest.
+    // Keep the earlier runs if this round stored none, for example after a compile error.
     if (folders.length === 0) return;
     if (!isCancelled) this.#latestCompleted = folders;
     for (const folder of this.#folders) {
@@ -25,7 +25,7 @@ export class OwnRuns {
   }
 }
 
-/** A round that ends early may not reach each workload, whose link `latest` must still lead to a run. */
+/** Protects the target of a workload's `latest` link, which a round that ends early may not have updated. */
 function isLatestOfWorkload(folder: string): boolean {
   const link = join(dirname(folder), "latest");
   return existsSync(link) && existsSync(folder) && realpathSync(link) === realpathSync(folder);

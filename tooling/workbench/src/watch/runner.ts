@@ -1,8 +1,8 @@
 /**
- * A watch's handle on its runner, the child process that makes its rounds.
+ * Manages the runner, the child process that executes watch rounds.
  *
- * A runner is kept for as long as it can be, with its worker thread and the code that V8 has optimized. One that
- * cannot make another round is replaced at once, so that the next has started by the time the user saves.
+ * We reuse a runner when possible, to keep its worker thread and V8's optimized code. Otherwise we replace it
+ * immediately, so that the new one is ready by the time the user saves.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
@@ -45,7 +45,7 @@ export class Runner {
       { hasKeys: this.#options.hasKeys },
       folders,
     );
-    // A signal that came too late for this round would hit the next one.
+    // Replace the runner if the cancel signal arrived too late, or the signal would hit the next round.
     const hasPendingSignal = this.#isCancelled && !wasInterrupted;
     if (!isReusable || hasPendingSignal || !this.#options.mayReuse) {
       this.end();
@@ -82,7 +82,7 @@ export class Runner {
     return child;
   }
 
-  /** The runners have not settled until the child has emitted one of these events, or has failed to start. */
+  /** Makes `waitUntilSettled` wait until the child emits one of these events, or fails to start. */
   #expect(child: ChildProcess, events: readonly string[]): void {
     if (child.exitCode !== null || child.signalCode !== null) return;
     const first = Promise.race(events.map((name) => once(child, name))).catch(() => {});
@@ -90,7 +90,7 @@ export class Runner {
   }
 }
 
-/** @param folders - receives the folder of each run, also if the runner dies before the round's end */
+/** @param folders - receives each run's folder, even if the runner dies during the round */
 async function requestRound(child: ChildProcess, task: RoundTask, folders: string[]): Promise<RoundEnd> {
   const end = await requestTask<RoundTask, RunnerNote, RoundEnd>(child, task, (note) => {
     if (note.kind === "stored") folders.push(note.folder);

@@ -1,14 +1,17 @@
-/** The inside of a watch's runner: a process that repeats one command, whenever the watch asks for a round. */
+/** The runner process for watch mode. It repeats one command whenever its parent requests a round. */
 
 import type { Context, Output } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { WatchSession } from "../cli/watch-session.ts";
 import { interruptOnDisconnect, receiveTask, sendToParent } from "../process/child-side.ts";
 
-/** A long run leaves hundreds of megabytes behind, which should not stay in use while the user edits. */
+/**
+ * Replace a runner that uses more memory than this, because a long run can leave hundreds of megabytes
+ * allocated.
+ */
 const MAX_KEPT_BYTES = 600 * 2 ** 20;
 
-/** The rows that a watch with keys adds below a report: the earlier verdicts, and its prompt. */
+/** The rows that interactive watch mode reserves below a report, for earlier verdicts and the prompt. */
 const PROMPT_ROWS = 4;
 
 export interface RoundTask {
@@ -57,7 +60,7 @@ export async function serveRounds(
 }
 
 function createRoundOutput({ output, interruption }: Context, watch: WatchSession): Output {
-  // The report of a cancelled round would be about code that no longer exists.
+  // Mute a cancelled round, whose report would describe outdated code.
   const isMuted = (): boolean => interruption.cause !== null;
   return {
     interactive: output.interactive,

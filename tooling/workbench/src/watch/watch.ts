@@ -1,7 +1,7 @@
 /**
  * Implements `--watch`: runs a test, or a challenge, whenever the program's files change.
  *
- * Each time is a *round*. Rounds run in a child process, because Node cannot import a changed module a second time.
+ * Each rerun is a *round*. Rounds run in a child process, because Node cannot reimport a changed module.
  */
 
 import { resolve } from "node:path";
@@ -22,7 +22,7 @@ const WATCH_DEFAULTS: readonly (readonly [flag: string, value: string])[] = [
   ["--recovery", "2"],
 ];
 
-/** If data has changed during this many rounds in a row, the nodes are taken to write it themselves. */
+/** If data files change during this many consecutive rounds, assume that the nodes write them. */
 const MAX_RESTARTS_FOR_DATA = 2;
 
 const WRITTEN_DATA_NOTE =
@@ -75,7 +75,7 @@ export async function watchAndRepeat(
   );
   if (workloadFile !== null) watchedPaths.push(workloadFile);
   const args = [...argv, "--", ...programArgs];
-  // A worker loads a workload's file only once.
+  // Do not reuse the runner with a workload file, because a worker loads that file only once.
   const runner = new Runner({
     entryPoint,
     interruption,
@@ -89,7 +89,7 @@ export async function watchAndRepeat(
   try {
     while (interruption.cause === null) {
       const start = watcher.read();
-      // Null while a change of the data does not count.
+      // Null while data changes are ignored.
       let expectedData = roundsWithDataChange < MAX_RESTARTS_FOR_DATA ? start.data : null;
       const hasChanged = ({ code, data }: WatchedState): boolean =>
         code !== start.code || (expectedData !== null && data !== expectedData);
@@ -121,7 +121,7 @@ export async function watchAndRepeat(
     }
   } finally {
     runner.end();
-    // The next part's watch may follow in this process.
+    // Wait for the runner to exit, because this process may go on to watch the next part.
     await runner.waitUntilSettled();
   }
   return interruption.cause.code;
@@ -135,7 +135,8 @@ function toExitCode(code: number): ExitCode {
 function buildChildOptions(argv: readonly string[], hasRecovery: boolean): readonly string[] {
   const args = argv.filter((argument) => argument !== "--watch");
   for (const [flag, value] of WATCH_DEFAULTS) {
-    // Every round would print a note on an option that the user never gave.
+    // Omit an inapplicable `--recovery`, or every round would print a note about an option that the user
+    // never passed.
     if (flag === "--recovery" && !hasRecovery) continue;
     const isSet = argv.some((argument) => argument === flag || argument.startsWith(`${flag}=`));
     if (!isSet) args.push(flag, value);

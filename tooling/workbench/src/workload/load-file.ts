@@ -1,9 +1,9 @@
 /**
  * Loads a workload from a TypeScript or JavaScript file.
  *
- * `import()` would not do: Node 20 cannot import TypeScript, and `glomers/workload` must resolve in a folder
- * without node_modules, as after `npx glomers`. So each file is found and compiled as a node's is, becomes
- * CommonJS in strict mode, and gets a `require` of ours.
+ * We cannot use `import()`: Node 20 cannot import TypeScript, and `glomers/workload` must resolve without
+ * node_modules, as under `npx glomers`. So we resolve and compile each file like a node's source, convert it
+ * to strict-mode CommonJS, and supply our own `require`.
  */
 import { readFileSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
@@ -162,14 +162,16 @@ class ModuleLoader {
     }
   }
 
-  /** This `defineWorkload` finds the lines of mistakes in the sources. */
+  /** Returns a `defineWorkload` that reports errors with their source lines. */
   #createDefine(path: string): (definition: unknown) => Workload {
     const locate = this.#sources.createLocate(path);
     return (definition) => buildWorkload(definition, locate);
   }
 }
 
-/** Node loads the rest: JSON, and the JavaScript of other packages. */
+/**
+ * Whether we compile this module ourselves. Node loads the rest: JSON, and JavaScript from other packages.
+ */
 function isAuthorsModule(path: string, specifier: string, importer: string): boolean {
   if (isTypeScript(path)) return true;
   if (!/\.[cm]?js$/.test(path)) return false;

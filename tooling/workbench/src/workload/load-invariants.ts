@@ -18,7 +18,7 @@ export async function loadInvariants(file: string | null, directory: string): Pr
   if (file === null) return null;
   const path = resolve(directory, file);
   if (!existsSync(path)) throw new OptionError(`--invariants ${file}: There is no file ${path}`);
-  // The compiler is large, and most commands do not need it.
+  // Import lazily, because the compiler is large and most commands do not need it.
   const { loadInvariantsFile } = await import("./load-file.ts");
   const sources = new Sources(directory);
   const exports = loadInvariantsFile(path, sources, getEndlessLoopHandler());

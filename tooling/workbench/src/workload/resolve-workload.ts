@@ -2,7 +2,7 @@
 import { isWorkloadFile, selectWorkload, type Workload } from "@gossip-glomers/engine/data";
 import type { EndlessLoopHandler } from "../process/watchdog.ts";
 
-/** Null in a thread or a process that is not the command line's own, and so must not be ended. */
+/** Null outside the CLI's main thread, where we must not exit the process. */
 let endlessLoopHandler: EndlessLoopHandler | null = null;
 
 /** Makes `resolveWorkload` and `loadInvariants` watch the files that they load for endless loops. */
@@ -22,7 +22,7 @@ export function getEndlessLoopHandler(): EndlessLoopHandler | null {
  */
 export async function resolveWorkload(reference: string, directory: string): Promise<Workload> {
   if (!isWorkloadFile(reference)) return selectWorkload(reference);
-  // The compiler is large, and most commands do not need it.
+  // Import lazily, because the compiler is large and most commands do not need it.
   const { loadWorkloadFile } = await import("./load-file.ts");
   return loadWorkloadFile(reference, directory, endlessLoopHandler);
 }

@@ -1,4 +1,4 @@
-/** The source files of a workload, in which the lines of its mistakes are looked up. */
+/** Holds a workload's source files, for mapping errors to lines. */
 import type { Locate, PartPath, SourceLocation } from "@gossip-glomers/engine/data";
 import type { MappedCode } from "@gossip-glomers/guests/typescript";
 import { parseStack } from "@gossip-glomers/history";
@@ -20,12 +20,12 @@ export class Sources {
     this.#linesByPath.set(path, text.split(/\r?\n/));
   }
 
-  /** Notes that the compiler has moved the lines of a file. */
+  /** Records the mapping from a file's compiled lines to its source lines. */
   addOrigins(path: string, origins: Origins): void {
     this.#originsByPath.set(path, origins);
   }
 
-  /** Locates a line of the code that runs. Returns null if it is in another file, or in a helper of the compiler. */
+  /** Maps a compiled line to its source. Returns null for unknown files and compiler-generated helpers. */
   locateCompiledLine(path: string, line: number): SourceLocation | null {
     const origins = this.#originsByPath.get(path);
     const sourceLine = origins === undefined ? line : origins[line - 1]?.line;

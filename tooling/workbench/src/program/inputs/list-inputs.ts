@@ -51,7 +51,9 @@ export interface Inputs {
   readonly mentions: readonly Mentions[];
   /** The folders whose entire contents are inputs. */
   readonly folders: readonly string[];
-  /** The entries of the project's other nodes. `files` has only those that this program may import. */
+  /**
+   * The entry files of the project's other nodes. `files` includes only those that this program may import.
+   */
   readonly otherEntries: readonly string[];
   /** False if there are too many files to know them all. The list then has those nearest to the program. */
   readonly isComplete: boolean;
