@@ -104,7 +104,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
   }
 }
 
-/** Whether the sender sent the receiver nothing afterwards. That rules out a retry, whatever its format. */
+/** Whether this is the sender's last message to that receiver, which rules out a retry in any format. */
 function isLastOnLink(run: Run, message: SendEvent): boolean {
   const isOnLink = (other: SendEvent): boolean =>
     senderOf(other) === senderOf(message) && other.dest === message.dest;

@@ -28,7 +28,7 @@ export function explainRestart(
   const crash = crashes.length === 1 ? crashes[0] : crashes.find((each) => isTotalOutage(run, each));
   if (crash === undefined) {
     const times = crashes.map(({ from }) => from);
-    // The shrinker must recognise the same cause in a run with a single kill.
+    // Share the signature of a single kill, so that the shrinker recognises the same cause.
     return { facts: [phrase("killed-repeatedly", { node, times })], signature: "killed-in-between" };
   }
   const others = listCrashesOfAllOthers(run, crash);

@@ -50,7 +50,10 @@ export function explainStaleInput(run: Run, operation: Operation, key?: string):
   return undefined;
 }
 
-/** Says why seq-kv was allowed to miss an update: it must show a node only what preceded that node's own change. */
+/**
+ * Notes that the node changed no key since the missed update. seq-kv must only show a node the updates that
+ * precede its own last change.
+ */
 function describeLackOfChange(run: Run, { node, service, previousUpdate, reply }: ServiceCall): Phrase[] {
   const since = previousUpdate?.reply.id ?? 0;
   const hasChanged = listServiceCalls(run)

@@ -248,7 +248,7 @@ function hasMissedKey({ reply }: ServiceCall): boolean {
   return bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
 }
 
-/** Whether a call is a cas that found another value than it expected. */
+/** Whether the call is a cas that found an unexpected value. */
 function hasFailedPrecondition({ type, reply }: ServiceCall): boolean {
   return type === "cas" && bodyField(reply, "code") === PRECONDITION_FAILED;
 }

@@ -103,7 +103,7 @@ function selectFrame({ frames }: AccessStack): Frame | undefined {
   return frames.find(({ isOwn }) => isOwn) ?? frames[0];
 }
 
-/** Returns null for a report that was cut short. */
+/** Returns null for a truncated report. */
 function explainReport({ node, at, stacks }: RaceReport): FindingCase | null {
   const [later, earlier] = stacks.map(
     (stack): LoggedAccess => ({ kind: stack.kind, line: selectFrame(stack)?.line ?? null }),

@@ -54,7 +54,7 @@ export function explainCounter(run: Run, analysis: CounterAnalysis): readonly Fi
     (reads) => buildWrongTotalCase(run, analysis, reads) ?? [],
   );
   const findings = buildFindings(run, "wrong-total", "error", cases);
-  // Missing adds, which a lost message or a crash may explain, do not explain an impossible read.
+  // Also report the earlier reads if adds are merely missing, since that cannot explain an impossible read.
   const areAddsOnlyMissing = wrong.every(({ read }) => mayBePartialSum(run, totalOf(read)));
   return areAddsOnlyMissing ? [...findings, ...explainEarlierReads(run, analysis)] : findings;
 }

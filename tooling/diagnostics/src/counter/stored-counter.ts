@@ -55,7 +55,7 @@ function explainWrongUpdates(run: Run, read: WrongRead): Cause | undefined {
 function sumStoredNumbers(run: Run): number {
   const numberByKey = new Map<string, number>();
   for (const update of listCounterUpdates(run)) {
-    // seq-kv may apply a cas that changes nothing to an old state, so it does not show the newest value.
+    // Skip a no-op cas, which seq-kv may apply to an old state.
     if (update.isOk && !isNoOpCas(update)) numberByKey.set(nameEntry(update), getStoredNumber(update));
   }
   return [...numberByKey.values()].reduce((sum, number) => sum + number, 0);

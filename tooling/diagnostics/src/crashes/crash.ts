@@ -4,9 +4,9 @@
  *
  *     n0 crashed: "panic: assignment to entry in nil map".     the error (logs/stack-trace.ts)
  *     The error arose at main.go:38.                           where it was raised
- *     It had not answered a broadcast from c2 yet.             the message in hand (fatal-message.ts)
+ *     It had not answered a broadcast from c2 yet.             the current message (fatal-message.ts)
  *
- * If the error is that of a call, the call replaces the message in hand (failed-call.ts).
+ * If the error came from an RPC, that RPC is shown instead of the current message (failed-call.ts).
  *
  * Most libraries exit on a message that has no handler. That gets a headline of its own.
  */

@@ -56,8 +56,8 @@ export function inferFieldRoles(occurrences: Occurrences): FieldRoles {
   const acceptedSet = new Set(accepted);
   const carriers = findCarrierPaths(occurrences, accepted);
   const isComplete = accepted.length > 0 && countUnexplainedBy(occurrences, accepted) === 0;
-  // Once a message type is fully explained, its other fields are not values, even if they survived by luck.
-  // An example is the height of the sender's tree, which is always between 1 and 4.
+  // Once a message type is fully explained, treat its other fields as unrelated, even if they survived by
+  // luck. An example is a tree height that is always between 1 and 4.
   const explainedTypes = new Set(isComplete ? accepted.map(({ type }) => type) : []);
   return {
     roleOf: (path) => {

@@ -53,7 +53,7 @@ const MAX_HOPS = 3;
 /** Following a request is slow, so counting stops once the votes on a node reach this sum, for or against. */
 const DECISIVE_VOTE_SUM = 100;
 
-/** A backup's reply may contain the result by chance, so a reply without it outweighs five with it. */
+/** A backup's reply may contain the result by chance, so one reply without it cancels five with it. */
 const VOTE_AGAINST = -5;
 const VOTE_FOR = 1;
 const NO_VOTE = 0;

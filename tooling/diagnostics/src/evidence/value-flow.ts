@@ -73,7 +73,7 @@ interface Matches {
   readonly carriers: SendEvent[];
 }
 
-/** A reply that takes longer waited for other nodes, so it does not show when the request was processed. */
+/** A slower reply probably waited for other nodes, so it does not show when the request was processed. */
 const MAX_PROCESSING_TIME_NS: Nanoseconds = 2e8;
 
 export class ValueFlow {

@@ -80,7 +80,7 @@ export type StepRole =
   | "restarted"
   /** The start of a fault that leaves processes alive: a partition, or the pause of a node. */
   | "cut"
-  /** The end of such a fault: the partition heals, or the node resumes. */
+  /** The end of a `cut`: the partition heals, or the node resumes. */
   | "healed"
   /** The absence of an expected event, such as a reply, or its reason within a node: "n0 gives no answer". */
   | "silence";

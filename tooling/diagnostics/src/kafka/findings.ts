@@ -7,7 +7,7 @@
  * 1. A mistake in every poll explains the whole run (poll-patterns.ts).
  * 2. Otherwise each key is reported under its most fundamental anomaly: conflicting offsets
  *    (offset-conflicts.ts), polls that go backwards (ordering.ts), missing records (missing-records.ts).
- * 3. Only a run without those anomalies is told of records that one node lacks in the end (final-polls.ts).
+ * 3. Records missing from one node's final polls are reported only if there is no such anomaly (final-polls.ts).
  *
  * The warnings about committed offsets do not depend on the checker's analysis, and start in commits.ts.
  */
@@ -37,7 +37,7 @@ import {
 import { findPollPattern } from "./poll-patterns.ts";
 import { explainAllowedJumps, explainBlindSpot } from "./unchecked.ts";
 
-/** Each explanation searches the trace, and nobody reads more than these. Further cases are only counted. */
+/** Each explanation searches the trace, so further cases are only counted. */
 const MAX_EXPLAINED_CASES = 20;
 
 /** The cases of one finding. They are explained on demand. */
@@ -140,7 +140,7 @@ function groupMissingRecords(kafka: KafkaAnalysis): readonly CaseGroup[] {
   const missing = listMissingRecords(analysis, anomalies, unseen);
   const skipped = missing.filter((record) => wasPolled(analysis, record));
   const neverPolled = missing.filter((record) => !wasPolled(analysis, record));
-  // Triage drops a finding of kind `nothing-polled` if another one says why the polls failed.
+  // Use the `nothing-polled` kind, which triage drops if another finding says why the polls failed.
   const isNothingPolled = [...analysis.acknowledgedReads.values()].every((values) => values.size === 0);
 
   function toGroup(records: readonly MissingRecord[]): CaseGroup {

@@ -31,7 +31,7 @@ interface LostCommit {
   readonly listing: AcknowledgedExchange;
 }
 
-/** Returns one warning for each such node. */
+/** Returns one warning per affected node. */
 export function explainLostCommits(run: Run): readonly Finding[] {
   const finalStart = run.history.find(({ final }) => final === true)?.time ?? Number.POSITIVE_INFINITY;
   const isOldAtEnd: IsDue = (commit, listing) =>

@@ -51,7 +51,7 @@ export function explainMaelstromFailure(
   const { kind } = failure;
   const { severity, advice } = REPORTS[kind];
   let { cases } = failure;
-  // If a key has records and its polls are empty, the missing records get a finding of their own.
+  // Skip keys that have records, because their missing records get a separate finding.
   if (kind === "only-empty-polls") cases = cases.filter(({ key }) => !analysis.writerOf.has(key));
   const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
   // Skip the advice if the error makes the run invalid by definition. The note on the differing verdicts

@@ -59,7 +59,7 @@ export function explainLocalAnswer(run: Run, stale: RegisterCall, update: Regist
     : explainMissAtOtherNode(run, missed);
 }
 
-/** The node executed the update itself. */
+/** Explains a stale read at the node that executed the update. */
 function explainMissAtSameNode(run: Run, missed: MissedUpdate): Cause | undefined {
   if (missed.stale.f !== "read" || mayHaveBeenReverted(run, missed)) return undefined;
   return stateNoRoundTrip(missed);

@@ -38,7 +38,8 @@ export function warnOfNullReads(run: Run): readonly Finding[] {
   const nullReads = reads.filter(({ value }) => isVector(value) && value[1] === null);
   const [first] = nullReads;
   if (first === undefined) return [];
-  // A history without a trace may come from any database, to which Maelstrom's error codes mean nothing.
+  // Omit the advice without a trace: the history may come from a database that does not use Maelstrom's error
+  // codes.
   const advice = run.events.length === 0 ? [] : [phrase("advice-answer-with-error-20")];
   const explained = buildCase({
     headline: phrase("register-null-reads", {

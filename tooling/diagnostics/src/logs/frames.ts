@@ -61,7 +61,7 @@ export const FRAME_FORMATS: { readonly [runtime in Runtime]: FrameFormat } = {
   },
   //    6: node::main
   //              at ./src/main.rs:4:11
-  // The template's helper is the library of the crate `node`. In any other crate, lib.rs is the author's.
+  // The template's helper is the library of the crate `node`. In any other crate, lib.rs is user code.
   rust: {
     readLocation: matchLocation(/(^\s+| panicked )at ('.*', )?(?<file>.+?\.rs):(?<line>\d+)/),
     hasFunctionAbove: true,

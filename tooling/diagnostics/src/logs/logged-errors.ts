@@ -143,7 +143,7 @@ const countErrors = perRun((run: Run): ReadonlyMap<string, CountedError> => {
   return counts;
 });
 
-/** A correct node may log timeouts and refusals, so the runtime's own errors come first, and echoes last. */
+/** Ranks programming errors first and echoes last, since a correct node may log timeouts and refusals. */
 function rankError({ error, isEcho }: CountedError): number {
   if (isProgrammingError(error)) return 0;
   if (error.frame !== null) return 1;

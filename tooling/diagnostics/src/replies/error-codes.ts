@@ -34,7 +34,7 @@ const MAX_RESERVED_CODE = 999;
 /** Limits a quoted code, so that it fits into a headline. */
 const MAX_QUOTED_WORDS = 3;
 
-/** Returns one warning for each node that sent such errors to clients. */
+/** Returns one warning per node that sent invalid error codes to clients. */
 export function explainInvalidErrorCodes(run: Run): readonly Finding[] {
   const replies = [...run.messages.values()].filter(
     (message) => isErrorToClient(message) && !hasValidCode(message),

@@ -24,7 +24,7 @@ type Mismatch = Pick<CaseDraft, "headline" | "facts" | "advice">;
 /** Limits a quoted `in_reply_to`, so that it fits into a headline. */
 const MAX_QUOTED_WORDS = 3;
 
-/** Returns one warning for each node that sent such replies. */
+/** Returns one warning per node that sent unmatched replies. */
 export function explainUnmatchedReplies(run: Run): readonly Finding[] {
   const explain = (unmatched: UnmatchedReply) => buildUnmatchedCase(run, unmatched);
   return buildFindingsByNode(

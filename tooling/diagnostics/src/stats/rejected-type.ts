@@ -39,7 +39,7 @@ const TXN_CONFLICT = 30;
 /** Kafka's requests about several keys. A key without data is left out of the reply, and is not an error. */
 const MULTI_KEY_TYPES: ReadonlySet<string> = new Set(["poll", "list_committed_offsets"]);
 
-/** These succeed even on a node that can serve nothing. */
+/** Setup requests are ignored, because they succeed even on a node that can serve nothing. */
 const SETUP_TYPES: ReadonlySet<string> = new Set(["init", "topology"]);
 
 interface Exchange {
@@ -48,7 +48,7 @@ interface Exchange {
 }
 
 export function explainRejectedTypes(run: Run): readonly Finding[] {
-  // In a user's own workload, any error may be a regular result.
+  // Skip custom workloads, in which any error may be a regular result.
   const isOwnWorkload = run.replies !== undefined;
   if (isOwnWorkload || run.history.every(({ error }) => error === undefined)) return [];
   const exchanges = clientRequests(run)

@@ -4,8 +4,8 @@
  * 1. the faults that touched one of its messages, such as the partition that dropped it;
  * 2. those that touched one of its nodes between its first and its last step, each node's first kill before the others;
  * 3. the latest power loss in which one of its nodes lost writes, however long ago;
- * 4. those of a script. The shrinker keeps only faults that the failure needs. A script with more partitions than a
- *    story has room for, as in a hard run, was not shrunk, so its partitions count only under 1.
+ * 4. scripted faults. The shrinker keeps only faults that the failure needs. A script with more partitions than a
+ *    story has room for, as in an extra test, was not shrunk, so its partitions count only under 1.
  *
  * touched-messages.ts adds the messages that they lost, held back or repeated.
  *
@@ -25,7 +25,7 @@ import { addClause, listStepMessages, MAX_STEPS, selectSteps } from "./arrange.t
 import { drawEnd, drawStart, isPartition } from "./fault-steps.ts";
 import { drawTouchedMessages, isScripted, quoteTouchedMessages, type Span } from "./touched-messages.ts";
 
-/** A story that spans a long run may cross dozens of faults, which must not bury its own steps. */
+/** Limits the fault steps, because a story that spans a long run may cross dozens of faults. */
 const MAX_ADDED_STEPS = 4;
 const MAX_QUOTED_STEPS = 2;
 

@@ -20,7 +20,7 @@ export function toLogEvents(node: string, lines: readonly string[], at: Nanoseco
   return lines.map((line) => ({ kind: "log", at, node, line }));
 }
 
-/** Python and Ruby report Ctrl-C as an exception. */
+/** Python and Ruby report Ctrl-C as an exception, which is ignored here. */
 const INTERRUPT = /\b(Keyboard)?Interrupt\b/;
 
 /** Names the exceptions that the nodes logged, except one that `finding` states. */

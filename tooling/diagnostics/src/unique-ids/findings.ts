@@ -29,13 +29,13 @@ function explainDuplicates(run: Run, { duplicates, acknowledged }: UniqueIdsAnal
   return buildFindings(run, "duplicate-id", "error", cases);
 }
 
-/** Returns the nodes that wrote the replies, or none if the run leaves any of them open. */
+/** Returns the nodes that sent the replies, or an empty list if any sender is uncertain. */
 function listIssuers(run: Run, operations: readonly Operation[]): readonly string[] {
   if (operations.some(({ index }) => isReplierUnproven(run, exchangeOf(run, index).reply))) return [];
   return [...new Set(operations.flatMap((operation) => findReplyingNode(run, operation) ?? []))].sort();
 }
 
-/** Ids are made inside a node, so the trace shows only who issued the first two, and whether a kill came between. */
+/** Looks for float rounding or a restart. Ids are generated inside a node, so the trace shows little else. */
 function findCause(
   run: Run,
   [first, second]: readonly Operation[],
@@ -43,13 +43,16 @@ function findCause(
 ): CauseWithFaults | undefined {
   if (first === undefined || second === undefined) return undefined;
   const [node, otherNode] = listIssuers(run, [first, second]);
-  // The ids of two nodes may be equal before any rounding, because nothing in them tells the nodes apart.
+  // Give no cause if two nodes issued the id. Their ids may collide even without rounding.
   if (node === undefined || otherNode !== undefined) return undefined;
   if (mayBeRounded) return { facts: [phrase("ids-are-large-floats")] };
   return explainRestart(run, node, first.time, second.time);
 }
 
-/** Whether an id is an integer above 2^53, or its digits, that a 64-bit float can hold. Most such integers are not. */
+/**
+ * Whether the id is an integer (or digit string) above 2^53 that fits a 64-bit float. Most such integers do
+ * not.
+ */
 function isLargeFloat(id: Datum): boolean {
   const digits = typeof id === "bigint" || typeof id === "number" || typeof id === "string" ? String(id) : "";
   const float = Number(digits);
@@ -58,7 +61,7 @@ function isLargeFloat(id: Datum): boolean {
   return String(float) === digits || BigInt(float) === BigInt(digits);
 }
 
-/** @param operations all that returned the id */
+/** @param operations the operations that returned the id */
 function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRounded: boolean): FindingCase {
   const cause = findCause(run, operations, mayBeRounded);
   const shown = operations.slice(0, MAX_SHOWN_OPERATIONS);
@@ -73,14 +76,17 @@ function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRou
       cause,
     }),
     at: operations[1]?.time ?? 0,
-    // No node is more to blame than the others that gave the id.
+    // Name a node only if it alone issued the id.
     node: nodes.length === 1 ? (nodes[0] ?? null) : null,
     operations: shown.map(({ index }) => index),
     messages: shown.flatMap(({ index }) => operationMessageIds(run, index)),
   });
 }
 
-/** Maelstrom sorts all ids to report their range, and crashes on mixed types, and on any two maps. */
+/**
+ * Warns about ids that crash Maelstrom when it sorts them to report their range: mixed types, or any two
+ * maps.
+ */
 function explainIncomparable(run: Run, operations: readonly [Operation, Operation]): readonly Finding[] {
   const values = operations.map(({ value }) => nodeValue(run, value));
   return buildFindings(run, "incomparable-ids", "warning", [

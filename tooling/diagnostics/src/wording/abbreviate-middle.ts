@@ -1,6 +1,6 @@
 /** Shortens printed states and results, which can be as long as a whole log. */
 
-/** A text keeps this much of the prefix that it shares with the others, to show where it continues. */
+/** How much of the common prefix to keep before the first difference. */
 const CONTEXT_CHARS = 10;
 
 /** Keeps more of the end than of the start, because logs and queues grow there. */

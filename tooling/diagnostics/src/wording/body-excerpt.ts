@@ -6,11 +6,11 @@ type Field = { readonly name: string; readonly json: string };
 
 export type BodyExcerpt = {
   readonly type: string;
-  /** The first fields beside the envelope. The JSON of the last one may be cut off. */
+  /** The first non-envelope fields. The last one's JSON may be truncated. */
   readonly fields: readonly Field[];
 };
 
-/** With its sender, receiver and type, a quoted message then takes one or two lines of a diagram. */
+/** Keeps a quoted message, with its sender, receiver and type, within two diagram lines. */
 const MAX_FIELDS_CHARS = 64;
 
 export function excerptBody(message: SendEvent): BodyExcerpt {
@@ -25,7 +25,7 @@ export function excerptBody(message: SendEvent): BodyExcerpt {
   return { type: body.type, fields };
 }
 
-/** Whether a message has fields beside its envelope, and all of them fit into a sentence. */
+/** Whether a message has non-envelope fields, and they all fit into a sentence. */
 export function hasShortBody(message: SendEvent): boolean {
   const { fields } = excerptBody(message);
   return fields.length > 0 && formatFields(fields).length <= MAX_FIELDS_CHARS;

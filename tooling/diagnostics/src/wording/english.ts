@@ -54,7 +54,7 @@ export function joinWithAnd(items: readonly string[]): string {
   return items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
 }
 
-/** Adds a full stop, unless the sentence ends in a node's own text that has its punctuation. */
+/** Adds a full stop unless the text already ends in punctuation, as quoted output may. */
 export function endSentence(text: string): string {
   return /[.?!…]$/.test(text) ? text : `${text}.`;
 }

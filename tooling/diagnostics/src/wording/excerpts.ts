@@ -1,4 +1,7 @@
-/** Shortens text that a node wrote. Every cut is marked with an ellipsis, on which the proofs rely. */
+/**
+ * Shortens text that a node wrote. Every cut is marked with an ellipsis, which the tests that verify quotes
+ * rely on.
+ */
 
 /** A node may print ten megabytes on one line. */
 const MAX_LINE_CHARS = 1_000;

@@ -1,6 +1,6 @@
 /**
- * The phrases that can be a headline. Users' scripts match on these, so each keeps its id and its params, while
- * other phrases come and go. `test/released/headlines.ts` holds us to that, and a new id must be added there too.
+ * The phrases that can be a headline. Users' scripts match on them, so their ids and params are stable,
+ * unlike those of other phrases. `test/released/headlines.ts` enforces this, so add new ids there too.
  */
 import type { PhraseOf } from "./phrase.ts";
 

@@ -1,8 +1,8 @@
 /** The types of a phrase's params that need a `Renderer`. The wording table imports these, and never `phrase.ts`. */
 
 /**
- * A phrase that is a param of another. Its type is open, because `Phrase` is derived from the table that declares
- * such params. `phrase` has checked it, and `unnest` restores its type.
+ * A phrase used as another phrase's param. It is loosely typed to avoid a circular type: `Phrase` is derived
+ * from the table that declares these params. `phrase` checks it on creation, and `unnest` restores its type.
  */
 export type NestedPhrase = { readonly id: string; readonly params: unknown };
 

@@ -46,7 +46,9 @@ const WORDS_BY_CODE_PREFIX = [
   ["unseen", "records that no poll returned"],
 ] as const;
 
-/** Puts words to an anomaly's code, as in "intermediate read (G1b)". A name such as "lost-update" needs none. */
+/**
+ * Expands an anomaly code, as in "intermediate read (G1b)". Returns a name such as "lost-update" unchanged.
+ */
 export function nameAnomaly(name: string): string {
   const words = WORDS_BY_CODE_PREFIX.find(([prefix]) => name.startsWith(prefix))?.[1];
   return words === undefined ? name : `${words} (${name})`;

@@ -43,7 +43,7 @@ export function phrase(id: PhraseId, params: unknown = {}): { id: PhraseId; para
   return { id, params };
 }
 
-/** Returns a param as the phrase that it is, so that its id narrows its params. */
+/** Casts a nested phrase back to `Phrase`, so that its id narrows its params. */
 export function unnest(nested: NestedPhrase): Phrase {
   return nested as Phrase;
 }

@@ -1,4 +1,4 @@
-/** The result of a read, as the params of a phrase hold it. */
+/** Converts and formats read results for phrase params. */
 import { formatValue } from "@gossip-glomers/checkers";
 import { type Datum, isVector } from "@gossip-glomers/history";
 

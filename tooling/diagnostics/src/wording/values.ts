@@ -87,7 +87,7 @@ function abbreviateList(list: readonly ExactJson[], sought: readonly ExactJson[]
   return printElements(list, new Set([...matches.slice(0, MAX_SHOWN_ELEMENTS - 1), list.length - 1]));
 }
 
-/** `[…,4,…,9]`. The indices must ascend, and end with the last. */
+/** `[…,4,…,9]`. The indices must be ascending, and include the list's last index. */
 function printElements(list: readonly ExactJson[], indices: ReadonlySet<number>): string {
   const parts: string[] = [];
   for (const index of indices) {

@@ -27,7 +27,7 @@ export const ECHO_WORDING = {
     `${p.node ?? "the node"} echoes ${formatEcho(p.echo, renderer)}`,
 } as const;
 
-/** Clients send three words, so one more shows a difference at the end. */
+/** Clients send three words, so a fourth reveals any appended text. */
 const MAX_ECHO_WORDS = 4;
 
 /** @param echo a string is JSON that the node wrote */

@@ -29,7 +29,7 @@ export function isFaultName(name: unknown): name is FaultName {
 }
 
 export const EXPERIMENT_WORDING = {
-  /** Without a single needed kind, several kinds each suffice for the failure. */
+  /** `faults` is empty if several kinds of fault can each cause the failure alone. */
   "passes-without-faults": ({ faults }: Faults): string => {
     const variants = faults.map((fault) => `without ${FAULT_NOUNS[fault]}`);
     return `The same run passes ${variants.length === 0 ? "in a healthy cluster" : joinWithAnd(variants)}.`;

@@ -1,4 +1,7 @@
-/** Phrases about the final phase. Their params come from the checker's calls, so they need no proofs. */
+/**
+ * Phrases about the final phase. Their params come directly from the checker, so tests need not verify them
+ * against the trace.
+ */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { formatTimes, withArticle } from "../english.ts";
 import { formatReadResult, type ReadResult } from "../read-result.ts";

@@ -5,7 +5,7 @@ import { formatTime } from "../time.ts";
 
 export const FINDING_WORDING = {
   "case-unexplained": "This case could not be explained.",
-  /** These two are worded by the challenge. */
+  /** The challenge supplies the text of these two phrases. */
   "challenge-unmet": (p: { text: string }): string => p.text,
   "challenge-demand": (p: { text: string }): string => p.text,
   "more-findings": (p: { count: number }): string =>
@@ -19,7 +19,7 @@ export const FINDING_WORDING = {
     `Another node may have sent message ${p.message} in ${p.node}'s name. Maelstrom records only its src.`,
   "detail-stderr": (p: { node: string; at: Nanoseconds; line: string }): string =>
     `stderr of ${p.node} at ${formatTime(p.at)}: ${p.line}`,
-  // The trace may lack some of the lines, because a long log is cut.
+  // "At least", because the trace truncates long logs.
   "detail-stderr-repeated": (p: { node: string; count: number; line: string }): string =>
     `stderr of ${p.node}, at least ${p.count} lines like this while the request waited: ${p.line}`,
 } as const;

@@ -45,7 +45,10 @@ interface ValueAtNode {
   readonly value: string;
 }
 
-/** All shapes of conflict have one sentence, because the story shows the rest. Their other params are for scripts. */
+/**
+ * The shared headline of all conflict shapes, since the story shows the details. Their other params exist for
+ * scripts.
+ */
 function describeResult(p: RegisterResult): string {
   const call = `${p.f} of key ${p.key}${p.from === null ? "" : ` from value ${p.from}`}`;
   const error = p.outcome.type === "fail" ? p.outcome.error : null;

@@ -4,7 +4,7 @@ import { pluralize } from "../english.ts";
 import { truncateLine } from "../excerpts.ts";
 import { formatDuration } from "../time.ts";
 
-/** The history has them all. */
+/** Further lost writes are only counted. The history lists them all. */
 const MAX_LISTED_LOSSES = 3;
 
 export const MACHINE_FAULT_WORDING = {

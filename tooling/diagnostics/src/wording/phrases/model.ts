@@ -1,5 +1,6 @@
 /**
- * Wording for histories that contradict a model or an invariant. Calls, states and results arrive printed.
+ * Wording for histories that contradict a model or an invariant. Calls, states and results are already
+ * formatted.
  */
 
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
@@ -81,7 +82,7 @@ export const MODEL_WORDING = {
     "The history is linearizable before that reply.",
   "advice-smaller-search": "Fewer clients, fewer timeouts or more keys make the search smaller.",
 
-  /** The invariant's own words. */
+  /** The message comes from the invariant. */
   "invariant-violated": (p: { message: string }): string => p.message,
   "model-error": (p: { problem: string }): string => `There is no verdict, because ${p.problem}.`,
 

@@ -29,7 +29,7 @@ interface CostParams {
 
 type Share = Readonly<Record<"count" | "total", number>>;
 
-/** Indexed by the number of times. A digit right after a node's name would be hard to read. */
+/** Repeat counts in words, indexed by count, because a digit right after a node's name is hard to read. */
 const REPETITIONS = ["", "", " twice", " three times", " four times"];
 
 export const PERFORMANCE_WORDING = {

@@ -43,10 +43,10 @@ export type StepOutcome = "refused" | "ignored" | "unread" | "stale";
 interface RepeatedStep extends InnerStep {
   readonly count: number;
   readonly until: Nanoseconds;
-  /** Whether the repeats have the time of the step. */
+  /** Whether the repeats have the same displayed time as the step. */
   readonly isAtOnce?: boolean;
   readonly hasOtherValues: boolean;
-  /** The repeats that belong to another client than the step's. They are part of `count`. */
+  /** The repeats by other clients. They are included in `count`. */
   readonly otherClients: readonly ClientCount[];
 }
 
@@ -100,7 +100,7 @@ interface ServiceValue extends ServiceAccess {
 }
 
 interface ServiceRead extends ServiceValue {
-  /** The values that the story's operations wrote. A long list keeps their entries. */
+  /** The values that the story's operations wrote. They stay visible when a long list is abbreviated. */
   readonly written?: readonly BodyValue[];
 }
 
@@ -115,7 +115,7 @@ interface Conjugation {
   readonly isThirdPerson: boolean;
 }
 
-/** The cut links of more nodes do not fit a line. */
+/** With more receivers, the list of cut links would not fit on a line. */
 const MAX_LISTED_RECEIVERS = 3;
 
 /** More would not fit the line that counts touched messages. */
@@ -302,7 +302,7 @@ export const STEP_WORDING = {
     `error ${code}${name === null ? "" : `, ${name}`}${text === null ? "" : `: ${rewordViolation(text)}`}`,
 } as const;
 
-/** In the name of an operation, such as `commit-offsets`, the first word is the verb. */
+/** Conjugates the first word of an operation's name, such as `commit-offsets`. */
 function conjugate(name: string, { isThirdPerson }: Conjugation): string {
   if (!isThirdPerson) return name;
   // The node echoes, not the client.

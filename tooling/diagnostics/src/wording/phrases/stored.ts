@@ -34,7 +34,7 @@ export const STORED_RUN_WORDING = {
   "test-crashed": "The test crashed, so there is no verdict.",
   "test-crash-reason": (p: { text: string }): string => `${p.text}.`,
 
-  // A node has kept one of our tests from starting, or one of Maelstrom's.
+  // Setup failures, in our runs or Maelstrom's
   "advice-run-until-killed":
     "A node must run until it is killed. Try it in the temporary directory, where nodes run.",
   "no-line-on-stdout":
@@ -45,7 +45,7 @@ export const STORED_RUN_WORDING = {
   "advice-setup-reply-type": (p: { type: string }): string =>
     `The test can start only after a reply of the type ${p.type}_ok.`,
 
-  // A sentence that names Maelstrom must not be possible for another test of Jepsen.
+  // These do not name Maelstrom, because they also apply to other Jepsen tests.
   "maelstrom-crashed": "The test crashed before it reached a verdict.",
   "advice-see-jepsen-log": (p: { text: string }): string =>
     `${p.text}; for details, see the end of jepsen.log.`,

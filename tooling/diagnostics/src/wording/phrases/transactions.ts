@@ -53,10 +53,10 @@ interface Models {
 const WELL_KNOWN_MODELS =
   "read-uncommitted, read-committed, snapshot-isolation, serializable, strict-serializable";
 
-/** Twice Maelstrom's usual length of a list. The value that matters may be anywhere in it. */
+/** Twice Maelstrom's usual list length, because the relevant value may be anywhere in the list. */
 const MAX_ELEMENTS_IN_STEP = 32;
 
-/** A micro-operation as a message has it: `["append", 8, 1]`. */
+/** A micro-operation as it appears in a message: `["append", 8, 1]`. */
 export interface QuotedMicroOp {
   readonly f: "r" | "w" | "append";
   readonly key: string;
