@@ -19,13 +19,25 @@ export function printEdn(datum: Datum): string {
   if (datum instanceof EdnList) return `(${printItems(datum.items)})`;
   if (datum instanceof Set) return `#{${printItems([...datum])}}`;
   if (datum instanceof Tagged) return `${printTag(datum)}${printEdn(datum.value)}`;
-  const entries = listEntries(datum).map(([key, value]) => `${key} ${printEdn(value)}`);
-  return `{${entries.join(", ")}}`;
+  let entries = "";
+  for (const [key, value] of listEntries(datum))
+    entries += `${entries === "" ? "" : ", "}${key} ${printEdn(value)}`;
+  return `{${entries}}`;
 }
+
+/** Concatenation is faster than `join` for a list this short, such as a transaction. */
+const MAX_SHORT_LIST_ITEMS = 8;
 
 function printItems(items: readonly Datum[]): string {
   // A broadcast's history consists mostly of long lists of integers, which `join` prints several times as fast.
-  return (items.every(Number.isSafeInteger) ? items : items.map(printEdn)).join(" ");
+  if (items.length > MAX_SHORT_LIST_ITEMS && items.every(Number.isSafeInteger)) return items.join(" ");
+  let text = "";
+  let separator = "";
+  for (const item of items) {
+    text += separator + printEdn(item);
+    separator = " ";
+  }
+  return text;
 }
 
 function printString(text: string): string {

@@ -15,9 +15,8 @@ import { markFinalReads } from "./final-reads.ts";
 import { assertCheckableValue, parseOperation } from "./operation-datum.ts";
 
 export function printHistoryTextLine({ process, type, f, value, error }: Operation): string {
-  const columns = [process === "nemesis" ? ":nemesis" : process, `:${type}`, `:${f}`, printEdn(value)];
-  if (error !== undefined) columns.push(printEdn(error));
-  return columns.join("\t");
+  const line = `${process === "nemesis" ? ":nemesis" : process}\t:${type}\t:${f}\t${printEdn(value)}`;
+  return error === undefined ? line : `${line}\t${printEdn(error)}`;
 }
 
 /** A range of byte offsets, without the newline. */

@@ -18,7 +18,7 @@
 import { appendFileSync, existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Json } from "@gossip-glomers/protocol";
-import type { DatumRecord } from "../datum.ts";
+import { type DatumRecord, EdnSymbol } from "../datum.ts";
 import { prettyEdn, printEdn } from "../edn/print.ts";
 import { printHistoryTextLine } from "../history-file/history-text.ts";
 import { operationDatum } from "../history-file/operation-datum.ts";
@@ -112,8 +112,10 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
     rethrowFlushError();
     trace.append(traceLine(event));
     if (event.kind === "op") {
-      historyEdn.append(printEdn(operationDatum(event.op)));
-      historyText.append(printHistoryTextLine(event.op));
+      // Both files contain the value, which may be long. A symbol prints verbatim, so the value is formatted only once.
+      const op = { ...event.op, value: new EdnSymbol(printEdn(event.op.value)) };
+      historyEdn.append(printEdn(operationDatum(op)));
+      historyText.append(printHistoryTextLine(op));
     } else if (event.kind === "log") {
       nodeLogs.get(event.node)?.append(event.line);
     }

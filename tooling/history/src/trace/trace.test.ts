@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { event, jsonDatum } from "../../test/arbitraries.ts";
 import { Float, keyword } from "../datum.ts";
+import type { ExactJson } from "../exact-json.ts";
 import { datumFromJson, datumToJson } from "./datum-json.ts";
 import type { TraceEvent, TraceHeader } from "./events.ts";
 import { parseTrace } from "./read.ts";
@@ -152,4 +153,19 @@ test("a message keeps the line that sent it, and a malformed one is rejected", (
   expect(() => parseTrace(text.replace("41", '"41"'))).toThrow(
     "source should be an object with file and line",
   );
+});
+
+test("bodies of one type are printed in canonical order, whichever keys the previous one had", () => {
+  const bodies: readonly (readonly [ExactJson, string])[] = [
+    [{ b: 1, msg_id: 2, type: "t" }, '{"type":"t","msg_id":2,"b":1}'],
+    [{ b: "a\n", msg_id: 3, type: "t" }, '{"type":"t","msg_id":3,"b":"a\\n"}'],
+    [{ '"': new Float(1), msg_id: 2, type: "t" }, '{"type":"t","msg_id":2,"\\"":1.0}'],
+    [{ type: "t" }, '{"type":"t"}'],
+    [{ type: "t", a: [[null, { z: 1, y: 2n }]] }, '{"type":"t","a":[[null,{"y":2,"z":1}]]}'],
+    [{ type: "t", 10: true, 9: null }, '{"9":null,"10":true,"type":"t"}'],
+  ];
+  for (const [body, text] of bodies) {
+    const line = traceLine({ kind: "send", at: 1, id: 2, src: "n0", dest: "n1", body });
+    expect(line).toBe(`{"kind":"send","at":1,"id":2,"src":"n0","dest":"n1","body":${text}}`);
+  }
 });

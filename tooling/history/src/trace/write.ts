@@ -6,10 +6,16 @@
  */
 import type { Json } from "@gossip-glomers/protocol";
 import { setOwn } from "../datum.ts";
-import { type ExactJson, isExactList, isExactRecord, printExactJson } from "../exact-json.ts";
+import {
+  type ExactJson,
+  type ExactRecord,
+  isExactList,
+  isExactRecord,
+  printExactJson,
+} from "../exact-json.ts";
 import type { Operation } from "../operation.ts";
 import { datumToJson } from "./datum-json.ts";
-import type { TraceEvent, TraceHeader } from "./events.ts";
+import type { SendEvent, TraceEvent, TraceHeader } from "./events.ts";
 
 /** Returns the first line of a trace, without a newline. */
 export function traceHeaderLine(header: TraceHeader): string {
@@ -25,17 +31,10 @@ export function traceLine(event: TraceEvent): string {
       const { client, node, request, reply } = event;
       return JSON.stringify({ kind, at, client, node, request, reply, op: operationToJson(event.op) });
     }
-    case "send": {
-      const { id, src, dest, source, writer } = event;
-      // A body keeps its numbers as they were on the wire, without the `$integer` of an operation's value.
-      const body = sortKeys(event.body);
-      const fields: { [name: string]: ExactJson } = { kind, at, id, src, dest, body };
-      if (source !== undefined) fields.source = { file: source.file, line: source.line };
-      if (writer !== undefined) fields.writer = writer;
-      return printExactJson(fields);
-    }
+    case "send":
+      return printSend(event);
     case "recv":
-      return JSON.stringify({ kind, at, id: event.id });
+      return `{"kind":"recv","at":${at},"id":${event.id}}`;
     case "drop":
       return JSON.stringify({ kind, at, id: event.id, reason: event.reason });
     case "log": {
@@ -52,6 +51,62 @@ export function traceLine(event: TraceEvent): string {
       return JSON.stringify({ kind, at, seconds, latestMs, starvedSeconds, samples });
     }
   }
+}
+
+/** Most events are sends and deliveries. Templates print them much faster than `JSON.stringify` prints a sorted copy. */
+function printSend({ at, id, src, dest, body, source, writer }: SendEvent): string {
+  let line = `{"kind":"send","at":${at},"id":${id},"src":${quote(src)},"dest":${quote(dest)}`;
+  // A body keeps its numbers as they were on the wire, without the `$integer` of an operation's value.
+  line += `,"body":${printBody(body)}`;
+  if (source !== undefined) line += `,"source":{"file":${quote(source.file)},"line":${source.line}}`;
+  if (writer !== undefined) line += `,"writer":${quote(writer)}`;
+  return `${line}}`;
+}
+
+/** How to print the bodies that have these keys, in this order. */
+interface Layout {
+  readonly names: readonly string[];
+  /** In canonical order, each with the text that precedes its value. */
+  readonly fields: readonly { readonly name: string; readonly prefix: string }[];
+}
+
+/** Bodies of one type nearly always have the same keys, which then need to be sorted and quoted only once. */
+const layoutsByType = new Map<string, Layout>();
+
+/** Bounds the cache if a node generates its message types. */
+const MAX_LAYOUTS = 100;
+
+function getLayout(type: string, body: ExactRecord): Layout {
+  const names = Object.keys(body);
+  const known = layoutsByType.get(type);
+  if (known?.names.length === names.length && known.names.every((name, index) => name === names[index]))
+    return known;
+  const fields = Object.keys(sortRecord(body)).map((name, index) => ({
+    name,
+    prefix: `${index === 0 ? "{" : ","}${quote(name)}:`,
+  }));
+  const layout = { names, fields };
+  if (layoutsByType.size >= MAX_LAYOUTS) layoutsByType.clear();
+  layoutsByType.set(type, layout);
+  return layout;
+}
+
+/** Returns the same text as `printValue`. */
+function printBody(body: ExactJson): string {
+  if (!isExactRecord(body) || typeof body.type !== "string") return printValue(body);
+  let text = "";
+  for (const { name, prefix } of getLayout(body.type, body).fields)
+    text += prefix + printValue(body[name] ?? null);
+  return `${text}}`;
+}
+
+function printValue(value: ExactJson): string {
+  if (typeof value === "string") return quote(value);
+  return Number.isFinite(value) ? `${value}` : printExactJson(sortKeys(value));
+}
+
+function quote(text: string): string {
+  return /^[\w-]*$/.test(text) ? `"${text}"` : JSON.stringify(text);
 }
 
 /** `JSON.stringify` omits the fields that are undefined. */
@@ -76,15 +131,26 @@ const LEADING_KEYS: readonly string[] = ["fault", "type", "msg_id", "in_reply_to
 
 /** Returns an equal value whose object keys are in canonical order. */
 function sortKeys(json: ExactJson): ExactJson {
-  // Most of a trace's bytes are long lists of numbers, which need no copy.
-  if (isExactList(json)) return json.some((item) => typeof item === "object") ? json.map(sortKeys) : json;
-  if (!isExactRecord(json)) return json;
+  // Most of a trace's bytes are lists of numbers or of pairs, which need no copy.
+  if (isExactList(json)) return containsRecord(json) ? json.map(sortKeys) : json;
+  return isExactRecord(json) ? sortRecord(json) : json;
+}
+
+function sortRecord(record: ExactRecord): ExactRecord {
   const sorted: { [name: string]: ExactJson } = {};
   for (const name of LEADING_KEYS) {
-    if (Object.hasOwn(json, name)) sorted[name] = sortKeys(json[name] ?? null);
+    if (Object.hasOwn(record, name)) sorted[name] = sortKeys(record[name] ?? null);
   }
-  for (const name of Object.keys(json).sort()) {
-    if (!LEADING_KEYS.includes(name)) setOwn(sorted, name, sortKeys(json[name] ?? null));
+  for (const name of Object.keys(record).sort()) {
+    if (!LEADING_KEYS.includes(name)) setOwn(sorted, name, sortKeys(record[name] ?? null));
   }
   return sorted;
+}
+
+function containsRecord(list: readonly ExactJson[]): boolean {
+  for (const item of list) {
+    if (typeof item !== "object") continue;
+    if (isExactList(item) ? containsRecord(item) : isExactRecord(item)) return true;
+  }
+  return false;
 }
