@@ -95,7 +95,7 @@ export class HopCounter {
   readonly #isResuming: IsResuming;
   readonly #inFlight = new Map<number, { readonly dest: string; readonly input: Input }>();
   /** The input that each open request's reply will become, keyed by sender and `msg_id`. */
-  readonly #openRequests = new Map<string, Input>();
+  readonly #openRequests = new Map<string, Map<number, Input>>();
   readonly #batchesByNode = new Map<string, Batch>();
   readonly #latestHopByReceiver = new Map<string, Hop>();
   /** These nodes have received a client's request since their last looping request. */
@@ -181,14 +181,14 @@ export class HopCounter {
 
   #awaitReply(request: SendEvent, input: Input): void {
     const id = bodyField(request, "msg_id");
-    if (typeof id === "number") this.#openRequests.set(`${request.src} ${id}`, input);
+    if (typeof id === "number") getOrAdd(this.#openRequests, request.src, () => new Map()).set(id, input);
   }
 
   #noteReply({ id, dest }: SendEvent, requestId: number): Hop | undefined {
-    const key = `${dest} ${requestId}`;
-    const input = this.#openRequests.get(key);
+    const open = this.#openRequests.get(dest);
+    const input = open?.get(requestId);
     if (input === undefined) return undefined;
-    this.#openRequests.delete(key);
+    open?.delete(requestId);
     this.#inFlight.set(id, { dest, input });
     return "answered" in input ? input.answered : undefined;
   }

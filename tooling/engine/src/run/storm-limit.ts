@@ -12,7 +12,6 @@
  * A correct node may repeat itself too, while it waits for a lock. polls.ts tells such messages apart, and
  * crash-loops.ts deals with a wait for a handler that only throws.
  */
-import { HopCounter } from "@gossip-glomers/diagnostics";
 import {
   involvesClient,
   isExactRecord,
@@ -26,6 +25,7 @@ import type { SimulationConfig } from "@gossip-glomers/simulator";
 import { HARD_LATENCY_MS } from "../challenges/hard-runs.ts";
 import { DEFAULT_HOP_MS } from "../options/test-options.ts";
 import { CrashLoops } from "./crash-loops.ts";
+import { LoopTracker } from "./loop-tracker.ts";
 import { Polls, printWithoutIds } from "./polls.ts";
 import { RepeatGate } from "./repeat-gate.ts";
 
@@ -97,9 +97,7 @@ export class StormLimit implements TraceSink {
    */
   #postponed: SendEvent[] = [];
   readonly #polls = new Polls();
-  readonly #hops: HopCounter;
-  readonly #loopingRequestsInFlight = new Set<number>();
-  #hasConcurrentLoops = false;
+  readonly #loops: LoopTracker;
   readonly #crashLoops: CrashLoops;
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
@@ -117,7 +115,7 @@ export class StormLimit implements TraceSink {
     // could look like a burst.
     const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
-    this.#hops = new HopCounter(nodeCount, (message) => this.#isSenderResuming(message));
+    this.#loops = new LoopTracker(nodeCount, (message) => this.#isSenderResuming(message));
     this.#crashLoops = new CrashLoops({
       roundTrip: 2 * Math.max(HOP_NS, latencyMs * 1e6),
       roundTripShortfall: 2 * Math.max(0, HOP_NS - latencyMs * 1e6),
@@ -178,25 +176,20 @@ export class StormLimit implements TraceSink {
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
     if (event.kind === "op") this.#polls.noteOperation(event);
     if (event.kind === "op" && this.#polls.isFaultInForce) this.#gate?.noteFault();
-    const isLooping = !this.#isRealTime && this.#trackLoops(event);
+    if (!this.#isRealTime) this.#loops.record(event);
     if (event.kind !== "send" || involvesClient(event)) return;
     this.#messages += 1;
     if (!isReply(event)) this.#requests += 1;
     if (this.#isRealTime) this.#limitSize(event);
-    else this.#limitRepeats(event, isLooping);
+    else this.#limitRepeats(event);
   }
 
   /**
-   * Returns whether the event sends a message that counts as a repeat because it is in a loop. A single loop does not
+   * Returns whether the latest message counts as a repeat because it is in a loop. A single loop does not
    * count while the clock advances, because a token ring is a correct design whose traffic does not grow.
    */
-  #trackLoops(event: TraceEvent): boolean {
-    if (event.kind === "recv" || event.kind === "drop") this.#loopingRequestsInFlight.delete(event.id);
-    const hop = this.#hops.record(event);
-    if (hop === undefined) return false;
-    if (hop.request === event) this.#loopingRequestsInFlight.add(hop.request.id);
-    if (this.#loopingRequestsInFlight.size > 1) this.#hasConcurrentLoops = true;
-    return this.#hasConcurrentLoops || event.at === this.#burstStart;
+  #isLooping({ at }: SendEvent): boolean {
+    return this.#loops.catchUp() && (this.#loops.hasConcurrentLoops || at === this.#burstStart);
   }
 
   #limitSize({ at }: SendEvent, savedMessages = 0): void {
@@ -208,7 +201,7 @@ export class StormLimit implements TraceSink {
     if (this.#messages + savedMessages > limit) this.stop(`stopped by a storm of ${this.#messages} messages`);
   }
 
-  #limitRepeats(event: SendEvent, isLooping: boolean): void {
+  #limitRepeats(event: SendEvent): void {
     if (this.#followsPause(event)) this.#beginBurst(event.at);
     this.#lastSentAt = event.at;
     this.#messagesInBurst += 1;
@@ -224,7 +217,7 @@ export class StormLimit implements TraceSink {
       return;
     }
     for (const earlier of this.#postponed.splice(0)) this.#countRepeat(earlier);
-    const isRepeatedPoll = this.#countRepeat(event, isLooping);
+    const isRepeatedPoll = this.#countRepeat(event, this.#isLooping(event));
     if (isRepeatedPoll) this.#limitSize(event);
     if (isRepeatedPoll && mayBeCrashLoop && !isReply(event)) this.#crashLoops.noteRepeatedRequest(event);
 

@@ -1,0 +1,56 @@
+/**
+ * Follows forwarding loops for the storm limit. Counting hops takes a fifth of a chatty run's time, and the limit needs
+ * the counts only during a long burst. So events are held back until then, and the oldest are dropped. Dropping events
+ * loses hops, which can only delay the detection of a loop.
+ */
+import { HopCounter } from "@gossip-glomers/diagnostics";
+import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
+
+/** At least this many events are held back: enough for a growing loop to build up a long burst. */
+const MIN_POSTPONED_EVENTS = 5_000;
+
+export class LoopTracker {
+  readonly #nodeCount: number;
+  readonly #isSenderResuming: (message: SendEvent) => boolean;
+  /** The host knows only its latest preemptions, so it is asked when a message is sent. */
+  readonly #sentOnResuming = new WeakSet<SendEvent>();
+  readonly #loopingRequestsInFlight = new Set<number>();
+  #postponed: TraceEvent[] = [];
+  #hops: HopCounter | null = null;
+  #hasConcurrentLoops = false;
+
+  constructor(nodeCount: number, isSenderResuming: (message: SendEvent) => boolean) {
+    this.#nodeCount = nodeCount;
+    this.#isSenderResuming = isSenderResuming;
+  }
+
+  /** Whether several looping requests have been in flight at once. */
+  get hasConcurrentLoops(): boolean {
+    return this.#hasConcurrentLoops;
+  }
+
+  /** Takes every event in order. */
+  record(event: TraceEvent): void {
+    if (event.kind !== "send" && event.kind !== "recv" && event.kind !== "drop") return;
+    if (event.kind === "send" && this.#isSenderResuming(event)) this.#sentOnResuming.add(event);
+    this.#postponed.push(event);
+    if (this.#postponed.length < 2 * MIN_POSTPONED_EVENTS) return;
+    this.#postponed = this.#postponed.slice(-MIN_POSTPONED_EVENTS);
+    this.#hops = null;
+    this.#loopingRequestsInFlight.clear();
+  }
+
+  /** Counts the postponed events. Returns whether the last one sends a looping request, or the reply to one. */
+  catchUp(): boolean {
+    this.#hops ??= new HopCounter(this.#nodeCount, (message) => this.#sentOnResuming.has(message));
+    let isLooping = false;
+    for (const event of this.#postponed.splice(0)) {
+      if (event.kind === "recv" || event.kind === "drop") this.#loopingRequestsInFlight.delete(event.id);
+      const hop = this.#hops.record(event);
+      if (hop?.request === event) this.#loopingRequestsInFlight.add(hop.request.id);
+      if (this.#loopingRequestsInFlight.size > 1) this.#hasConcurrentLoops = true;
+      isLooping = hop !== undefined;
+    }
+    return isLooping;
+  }
+}
