@@ -140,7 +140,7 @@ export class ValueFlow {
     return getOrAdd(this.#receiptsByNode, node, () =>
       this.journal
         .deliveriesTo(node)
-        .map((delivery): Receipt => ({ ...delivery, values: this.carriedBy(delivery.message) })),
+        .map(({ message, position }): Receipt => ({ message, position, values: this.carriedBy(message) })),
     );
   }
 

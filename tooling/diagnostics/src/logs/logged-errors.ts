@@ -35,6 +35,9 @@ const MAX_ERROR_WORDS = 14;
 /** `TypeError: …`, `callback error: …` or `Exception handling …`, after any prefix of a logger. */
 const ERROR_TEXT = /\b[\w.]*(Error|Exception)(: |\(| handling ).*|(\b[a-z]+ )?\b(error|ERROR): .*/;
 
+/** Every match of `ERROR_TEXT` contains this, which is much faster to rule out. Many nodes log every message. */
+const ERROR_WORD = /[Ee]rror|ERROR|Exception/;
+
 /**
  * Matches lines to skip: a printed reply, whose error is already in the trace, or an indented stack trace
  * line.
@@ -178,6 +181,7 @@ const listServiceErrorTexts = perRun((run: Run): readonly string[] => {
 
 function readError({ line, exception }: LogEntry): LoggedError | null {
   if (exception !== undefined) return exception;
+  if (!ERROR_WORD.test(line)) return null;
   const message = ERROR_TEXT.exec(line.slice(0, MAX_SEARCHED_CHARS))?.[0];
   if (message === undefined || QUOTATION.test(line)) return null;
   return { message, frame: null, isInProject: false, excerpt: [line] };

@@ -75,7 +75,8 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     () => (omitsCostly ? [] : explainStorm(run)),
     () => explainRejectedTypes(run),
   ];
-  const explainPart = (part: PartVerdict) => explainSafely(run, () => explainVerdict(run, part), part);
+  const explainPart = (part: PartVerdict) =>
+    explainSafely(run, () => explainVerdict(run, part, options.isCutShort), part);
   const parts = new Map(verdict.parts);
   if (omitsCostly) parts.delete("workload");
   // Claim no verdict for a run that was cut short, because Maelstrom would have continued it.

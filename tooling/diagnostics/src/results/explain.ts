@@ -23,7 +23,11 @@ import { phrase } from "../wording/phrase.ts";
 import { explainExceptions } from "./explain-exceptions.ts";
 
 /** The findings of one checker's verdict on a run. */
-export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): readonly Finding[] {
+export function explainVerdict(
+  run: Run,
+  { valid, analysis }: PartVerdict,
+  isCutShort = false,
+): readonly Finding[] {
   if (analysis === null) return [];
   switch (analysis.kind) {
     case "availability":
@@ -49,7 +53,7 @@ export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): read
     case "queue":
       return explainQueue(run, analysis);
     case "set-full":
-      return explainSet(run, analysis);
+      return explainSet(run, analysis, isCutShort);
     case "specification":
       return explainSpecification(run, analysis);
     case "stats":

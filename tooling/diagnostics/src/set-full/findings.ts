@@ -22,7 +22,7 @@ import { explainUnexpectedValues } from "./unexpected-values.ts";
 /** Tracing a value takes time, and one bug can lose thousands. Further values are only counted. */
 const MAX_EXPLAINED_VALUES = 100;
 
-export function explainSet(run: Run, analysis: SetAnalysis): readonly Finding[] {
+export function explainSet(run: Run, analysis: SetAnalysis, isCutShort: boolean): readonly Finding[] {
   const { history, outcomes, convergence } = analysis;
   const lost = outcomes.filter(({ outcome }) => outcome === "lost");
   // Maelstrom checks only the read that began last, whichever node answers it. These values are missing
@@ -34,7 +34,8 @@ export function explainSet(run: Run, analysis: SetAnalysis): readonly Finding[] 
   const staleReads = analysis.forbidsStaleReads ? explainStaleReads(run, analysis) : [];
   const isCorrect = missing.size === 0 && convergence.impossible.length === 0 && staleReads.length === 0;
   return [
-    ...explainMissingValues(run, history.reads, lost, stale),
+    // In a run that was cut short, these values may still be on their way. `diagnose` would discard their findings.
+    ...(isCutShort ? [] : explainMissingValues(run, history.reads, lost, stale)),
     ...explainUnexpectedValues(run, analysis, missing),
     ...staleReads,
     ...(isCorrect ? warnOfUnchecked(run, analysis) : []),
