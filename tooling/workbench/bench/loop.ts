@@ -108,7 +108,7 @@ if (!Number.isInteger(rounds) || rounds < 1)
   throw new Error(`--rounds ${values.rounds} is no positive integer`);
 const selectors = values.rows.split(",");
 const rows = selectors.flatMap(selectRows);
-const steps = STEPS.filter(({ id }) => selectors.some((selector) => matches(id, selector)));
+const steps = [...new Set(selectors.flatMap((selector) => STEPS.filter(({ id }) => matches(id, selector))))];
 const { against } = values;
 const rival = against === undefined || against === REAL_TIME ? against : findOrBuild(against, scratch);
 
