@@ -24,7 +24,7 @@ export type GuestProgram =
   ({ readonly language: "go" } & GoProgram) | JavaScriptProgram | PythonProgram | RustProgram | ServerProgram;
 
 export interface GuestBuildOptions {
-  /** The user's working directory. Source locations are paths from there. */
+  /** The user's working directory. Source locations are relative to it. */
   readonly directory: string;
   /** The variables of `--env`. */
   readonly env?: Readonly<Record<string, string>>;

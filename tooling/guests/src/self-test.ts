@@ -1,7 +1,7 @@
 /**
- * Python's runner and Rust's shim depend on details of the language and of the system. So before one is trusted with a
- * user's program, it runs one of ours. A pass is cached. A failure is not, because an interruption or a full disk may
- * have caused it.
+ * Tests the Python runner or Rust shim on a known program before it runs the user's, because both depend on
+ * language and system internals. Only passes are cached, since a failure may come from an interruption or a
+ * full disk.
  */
 import { createHash } from "node:crypto";
 import { release } from "node:os";
@@ -12,7 +12,10 @@ import type { BuildCache } from "./build-cache.ts";
 export const SELF_TEST_ARGUMENTS: readonly string[] =
   "-w echo --module self_test --node-count 1 --time-limit 1 --rate 10 --preempt 20".split(" ");
 
-/** The node waits for 0.4 s before each reply. Were those waits real, no virtual time would pass. */
+/**
+ * The test node sleeps 0.4 s before each reply. If the sleep were not intercepted, no virtual time would
+ * pass.
+ */
 const MIN_REPLY_NS = 390_000_000;
 
 /** Runs a program with `SELF_TEST_ARGUMENTS`, and returns its events. */

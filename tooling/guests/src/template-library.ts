@@ -1,5 +1,5 @@
 /**
- * The first words of the library that `glomers new` copies beside a node. Its file name would not identify it: any
- * crate may have a `lib.rs`. Projects from earlier releases have these words too, so they must not change.
+ * The opening words that identify the library that `glomers new` copies. A file name is not enough, since any
+ * crate may have a `lib.rs`. Do not change them: projects from earlier releases contain them too.
  */
 export const TEMPLATE_LIBRARY_OPENING = "Reads and writes messages: one JSON object per line";

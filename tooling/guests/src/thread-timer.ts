@@ -18,7 +18,7 @@ const MS_PER_TICK = 10;
 const STAT_FIELD = { state: 0, userTicks: 11, systemTicks: 12 } as const;
 
 interface ThreadStatus {
-  /** It waits for an event, and not for a CPU or the disk. */
+  /** Whether the thread is waiting for an event, rather than for a CPU or the disk. */
   readonly isAsleep: boolean;
   readonly cpuMs: number;
 }
@@ -72,7 +72,8 @@ export class ThreadTimer {
     this.#processCpuMs = processCpuMs;
 
     if (!thread.isAsleep) return usedByThreadMs;
-    // The thread may be waiting for one that works for it: the garbage collector's, or a JavaScript node's own.
+    // The thread may be waiting for the garbage collector or a JavaScript node's thread, so count their CPU
+    // time if any is awake.
     return this.#isAnotherThreadAwake() ? Math.min(usedByProcessMs, SAMPLE_INTERVAL_MS) : SAMPLE_INTERVAL_MS;
   }
 

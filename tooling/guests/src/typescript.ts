@@ -1,4 +1,4 @@
-/** For code that is loaded outside a guest, and in the same way: a workload or a file of invariants. */
+/** Loads TypeScript outside a guest in the same way as inside one, for workloads and invariant files. */
 export { searchSpecifier } from "./javascript/build/node-resolver.ts";
 export { isTypeScript } from "./javascript/compile/file-kinds.ts";
 export { followCompilerMap, type MappedCode } from "./javascript/compile/source-map.ts";

@@ -1,7 +1,7 @@
 /** Measures the memory of the nodes' processes, for the watchdog. Only Linux shows it cheaply, so elsewhere it is 0. */
 import { readFileSync } from "node:fs";
 
-/** The size of each of this thread's nodes when it was forked, by its id. It shares that part with the fork server. */
+/** Each node's memory size when it was forked, by PID. That part is shared with the fork server. */
 const initialMegabytes = new Map<number, number>();
 
 export function trackMemory(pid: number): void {
@@ -19,7 +19,7 @@ export function sumTrackedMegabytes(): number {
   return total;
 }
 
-/** Returns the resident memory that no file backs, or 0 if there is no such process. */
+/** Returns the anonymous resident memory, or 0 if there is no such process. */
 export function readProcessMegabytes(pid: number): number {
   try {
     const status = readFileSync(`/proc/${pid}/status`, "utf8");

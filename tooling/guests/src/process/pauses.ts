@@ -1,4 +1,7 @@
-/** Plans the pauses of one process, and reports them. Python's `preemption.py` and Rust's `pauses.rs` make them. */
+/**
+ * Plans and reports one process's thread pauses. Python's `preemption.py` and Rust's `pauses.rs` carry them
+ * out.
+ */
 import type { LockGap, Nanoseconds, Preemption } from "@gossip-glomers/history";
 import type { GuestSystem } from "../host/guest.ts";
 import { PreemptionSchedule } from "../host/preemption-schedule.ts";
@@ -10,7 +13,7 @@ export class Pauses {
   #isPausing = false;
   /** When the latest pause began. */
   #start: Nanoseconds = 0;
-  /** A pause that has ended, and may yet turn out to lie between two critical sections. */
+  /** A finished pause, held back until we know whether it fell between two critical sections. */
   #unreported: Omit<Preemption, "age" | "gap"> | null = null;
 
   constructor(system: GuestSystem, maxPauseMs: number) {
@@ -18,7 +21,7 @@ export class Pauses {
     this.#schedule = new PreemptionSchedule(maxPauseMs, system.sharedRandom.split("preemption"));
   }
 
-  /** @param siteCount - about the most that a turn passes; the schedule prefers the early ones */
+  /** @param siteCount - a rough upper bound on the preemption sites in a turn; earlier sites are favored */
   plan(siteCount: number): PlannedPause | null {
     return this.#isPausing ? null : this.#schedule.plan(Math.floor(this.#system.now()), siteCount);
   }

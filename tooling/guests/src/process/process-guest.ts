@@ -1,6 +1,7 @@
 /**
- * Runs a node as a real process that takes turns with the simulator: while one runs, the other is blocked. A runner
- * within the process gives the program its time, chance and streams, so a run is a function of the seed.
+ * Runs a node as a real process that takes turns with the simulator: while one runs, the other is blocked. A
+ * runner inside the process supplies time, randomness and the standard streams, so the seed determines the
+ * run.
  *
  * Nothing here knows the program's language. `protocol.ts` says what a runner must do.
  */
@@ -15,7 +16,10 @@ import type { ProcessInstrumentation } from "./instrumentation.ts";
 import { type Effect, ProtocolError, type Reply, readNumber, readString } from "./protocol.ts";
 import type { SharedCore } from "./shared-core.ts";
 
-/** No such folder exists. A node that uses it needs real time, and one that only logs its name repeats its trace. */
+/**
+ * A placeholder that does not exist on disk. A node that uses it needs real time. The name is fixed, so that
+ * logging it keeps traces reproducible.
+ */
 export const DATA_DIRECTORY = "/glomers-data";
 
 const BIN_ADVICE = "Run the program in real time, with --bin.";
@@ -28,9 +32,9 @@ export interface ProcessOptions {
   /** @throws {ServerFailed} */
   readonly fork: () => Channel;
   readonly instrumentation: ProcessInstrumentation;
-  /** The user's working directory. Source locations are paths from there. */
+  /** The user's working directory. Source locations are relative to it. */
   readonly directory: string;
-  /** There is one for all nodes of a run. */
+  /** Shared by all nodes in a run. */
   readonly core: SharedCore;
 }
 
@@ -105,7 +109,7 @@ export class ProcessGuest implements Guest {
     return channel;
   }
 
-  /** Returns the answer for which the process waits, if it does. */
+  /** Applies the effects. Returns the answer that the process is waiting for, or null if it needs none. */
   #applyAll(effects: readonly Effect[]): Uint8Array | string | null {
     for (const effect of effects) {
       if (effect[0] === "ask") return this.#options.instrumentation.answer(effect);
@@ -146,7 +150,10 @@ export class ProcessGuest implements Guest {
     }
   }
 
-  /** A process may fail for a reason of ours, so only real time can tell whether the node is at fault. */
+  /**
+   * Aborts the run as unsupported. The failure may be in our runner, so only a real-time run can show whether
+   * the node is at fault.
+   */
   #abortFor(error: unknown): never {
     if (error instanceof ServerFailed || error instanceof ProtocolError)
       return this.#system.abortUnsupported(`cannot run in virtual time: ${error.message}.`, BIN_ADVICE);
@@ -173,7 +180,10 @@ export class ProcessGuest implements Guest {
   }
 }
 
-/** Formats the frames of the process that this thread is stuck waiting for, innermost first. That ends the process. */
+/**
+ * Formats the stack of the process that is blocking this thread, innermost frame first. This terminates the
+ * process.
+ */
 export function describeProcessStack(directory: string): readonly string[] {
   const frames = interruptSlowProcess().filter(isFrame).slice(0, MAX_PRINTED_FRAMES);
   return frames.map((frame) => `${readString(frame, 1)} (${describeLine(frame, directory)})`);
@@ -187,7 +197,7 @@ function describeLine(effect: Effect, directory: string): string {
   return `${toUserPath(readString(effect, 2), directory)}:${readNumber(effect, 3)}`;
 }
 
-/** @param bytes - has a character for each byte */
+/** @param bytes - a Latin-1 string, one character per byte */
 function decode(bytes: string, stream: Utf8Stream): string {
   return stream.decode(Buffer.from(bytes, "latin1"));
 }

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 
-/** A process that waits for a CPU or the disk is `awake`, so a busy machine makes none look `asleep`. */
+/** Waiting for a CPU or the disk counts as `awake`, so machine load cannot make a process look `asleep`. */
 export type ProcessState = "awake" | "asleep" | "ended";
 
 export function readProcessState(pid: number): ProcessState {

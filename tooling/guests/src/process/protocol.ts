@@ -50,7 +50,7 @@ export interface Reply {
   readonly effects: readonly Effect[];
 }
 
-/** The process has broken the protocol. That is a fault of the runner within it, and never of the node. */
+/** The process violated the runner protocol. This is always a bug in the runner, never in the node. */
 export class ProtocolError extends Error {
   override readonly name: string = "ProtocolError";
 }

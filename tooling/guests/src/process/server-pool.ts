@@ -3,7 +3,7 @@ import { getOrAdd } from "@gossip-glomers/history";
 import { ForkServer, type ServerCommand } from "./fork-server.ts";
 import { Keeper } from "./keeper.ts";
 
-/** The fork servers of one program in one thread. They serve run after run, until a process is lost. */
+/** One program's fork servers in one thread. They are reused across runs until a process is lost. */
 export class ServerPool {
   readonly #servers = new Map<string, ForkServer>();
   #keeper: Keeper | null = null;
@@ -16,7 +16,10 @@ export class ServerPool {
     return getOrAdd(this.#servers, name, () => new ForkServer(keeper, describeCommand()));
   }
 
-  /** Whether nobody has killed a server, or cleaned up their folder, as may happen while a watch waits. */
+  /**
+   * Whether all servers and their folder still exist. They may be killed or cleaned up while watch mode is
+   * idle.
+   */
   isIntact(): boolean {
     if (this.#keeper === null) return true;
     return (

@@ -19,7 +19,7 @@ type Server = Pick<ForkServer, "ask">;
 
 export class SharedCore {
   readonly #getServer: () => Server;
-  /** It is 0 on a system other than Linux. */
+  /** 0 on systems other than Linux. */
   readonly #threadId = getThreadId();
   #nodes: readonly Node[] = [];
   #turnCount = 0;

@@ -4,7 +4,7 @@ import type { SourceFile } from "@gossip-glomers/history";
 export type PythonEntry =
   { readonly kind: "script"; readonly path: string } | { readonly kind: "module"; readonly name: string };
 
-/** One text of a file, and the instrumented code that `loader.py` expects for it. */
+/** One version of a file, and the instrumented code that `loader.py` expects for it. */
 export interface CompiledFile {
   readonly path: string;
   readonly isRecording: boolean;
@@ -15,28 +15,28 @@ export interface CompiledFile {
 /** A built program. It survives `structuredClone`. All paths are absolute. */
 export interface PythonProgram {
   readonly language: "python";
-  /** The `sys.executable` of the program's interpreter. A shim, such as pyenv's, would only slow each start. */
+  /** The interpreter's `sys.executable`. This bypasses shims such as pyenv's, which slow down every start. */
   readonly interpreter: string;
-  /** The interpreter's, such as `3.12.1`. */
+  /** The interpreter version, such as `3.12.1`. */
   readonly version: string;
-  /** All variables that the program would have had as a process, also those that its launcher sets. */
+  /** The environment that the program would have as a process, including variables set by its launcher. */
   readonly environment: Readonly<Record<string, string>>;
   readonly entry: PythonEntry;
   /** The arguments after the script or the module. */
   readonly args: readonly string[];
-  /** The variables that the program gets in addition to ours. */
+  /** Extra environment variables for the program. */
   readonly env?: Readonly<Record<string, string>>;
-  /** The user's working directory. Source locations are paths from there. */
+  /** The user's working directory. Source locations are relative to it. */
   readonly directory: string;
   /** The nodes' working directory, if it is not `directory`. */
   readonly workingDirectory?: string;
-  /** The folder of the author's files. Only they are instrumented, and named in reports. */
+  /** The root of the user's code. Only files under it are instrumented and shown in reports. */
   readonly root: string;
-  /** The author's files, by their paths. A node runs these texts, even if a file is saved during the command. */
+  /** A snapshot of the user's files, by path. Nodes run it even if a file is saved during the command. */
   readonly sources: ReadonlyMap<string, SourceFile>;
   /**
-   * A digest of all that a fork server reads as it starts. An edit of the author's files leaves it as it is. Without it,
-   * nothing is taken over from an earlier version of the program.
+   * A digest of everything that a fork server reads at startup. Editing the user's files does not change it.
+   * If absent, nothing is reused from an earlier version of the program.
    */
   readonly setup?: string;
   /** The files that the build has compiled already. A worker compiles any other when a node imports it. */

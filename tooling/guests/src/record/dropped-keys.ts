@@ -5,7 +5,9 @@ interface Shape {
   readonly [name: string]: Shape | null;
 }
 
-/** A handler seldom needs these, and a struct for any message has them. */
+/**
+ * Ignored in the comparison, because handlers rarely need them and generic message structs declare them all.
+ */
 const PROTOCOL_KEYS = new Set(
   "id src dest body type msg_id in_reply_to code text node_id node_ids".split(" "),
 );
@@ -13,8 +15,8 @@ const PROTOCOL_KEYS = new Set(
 export interface Decoding {
   readonly decodedKeys: Set<string>;
   /**
-   * Ignoring a key is ordinary. So these are only the keys of an object that also left a field of its struct
-   * empty, as a missing tag, a misspelt one or an unexported field does.
+   * Undecoded keys of an object that also left a struct field empty, which suggests a missing or misspelt
+   * tag, or an unexported field. Other ignored keys are normal.
    */
   readonly droppedKeys: Set<string>;
 }
@@ -24,7 +26,7 @@ export function compareDecoding(shape: string, input: string): Decoding {
   try {
     compare(JSON.parse(shape), JSON.parse(input), decoding);
   } catch {
-    // The input is no JSON, which the call's error says.
+    // Invalid JSON. The call's own error already reports that.
   }
   return decoding;
 }

@@ -1,4 +1,7 @@
-/** A line is recorded when it begins. This puts its waits, stores and messages where a reader must see them. */
+/**
+ * Lines are recorded when they start. This moves their waits, stores and messages to the point where they
+ * happened.
+ */
 import type { ExecutedLine } from "@gossip-glomers/history";
 import type { DraftLine } from "./drafts.ts";
 
@@ -13,8 +16,8 @@ export function placeInTime(lines: readonly ExecutedLine[], drafts: readonly Dra
 }
 
 /**
- * A helper waits for the reply to a message of its caller, whose line gets that time. A thread that runs nothing but
- * plumbing loses its waits, because the handler's `await` has the same.
+ * Moves a helper's wait for a reply to the caller's sending line. Drops the waits of plumbing-only threads,
+ * which duplicate the handler's `await`.
  */
 function moveHelperWaits(lines: readonly ExecutedLine[]): ExecutedLine[] {
   const moved = [...lines];
@@ -40,8 +43,8 @@ function moveHelperWaits(lines: readonly ExecutedLine[]): ExecutedLine[] {
 }
 
 /**
- * Splits a line that stored or sent something only after another thread had run lines of the same execution. In
- * `all[key] = await read(key)`, the store may well follow the reply that should have had it.
+ * Splits a line in two if another thread of the same execution ran before its store or send. In
+ * `all[key] = await read(key)`, the store may happen after the reply that should have included it.
  */
 function splitIfOvertaken(
   line: ExecutedLine,
@@ -74,7 +77,7 @@ function splitIfOvertaken(
     {
       ...line,
       ...takeMessages(line.messages.slice(firstLate)),
-      // It lies between two lines that have begun.
+      // The fraction sorts it between two recorded lines.
       order: end + 0.5,
       isResumed: true,
       values: hasLateValues ? line.values : [],

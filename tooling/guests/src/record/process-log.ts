@@ -1,4 +1,7 @@
-/** Collects the executions of one process, in any language. Its caller knows for which of them a statement runs. */
+/**
+ * Collects one process's executions, in any language. The caller decides which execution each statement
+ * belongs to.
+ */
 import { bodyField, getOrAdd, NO_PLACE, type SendEvent, typeOf } from "@gossip-glomers/history";
 import {
   createSendStatement,
@@ -39,7 +42,7 @@ export class ProcessLog {
    * Returns the execution that handles a message. A reply continues the one that sent the request, so that a
    * callback follows its call.
    *
-   * @param id - undefined if nobody knows which of several messages is being handled
+   * @param id - undefined if it is unknown which of several messages is being handled
    */
   receive(id: number | undefined): Draft {
     this.#hasReceived = true;
@@ -67,7 +70,7 @@ export class ProcessLog {
     if (id !== null && !isReply) this.#requests.set(id, { caller: line, sentOrder });
   }
 
-  /** Returns a stand-in for the unknown line that is sending a message now. */
+  /** Adds a placeholder for the unknown line that is sending a message. */
   addUnknownLine(draft: Draft, thread: number): DraftLine {
     return this.addLine(draft, createSendStatement(NO_PLACE), thread);
   }
@@ -77,7 +80,7 @@ export class ProcessLog {
     line.storedAtOrder = this.run.lineCount;
   }
 
-  /** Notes that a thread which takes the node's messages stands at a line, until `endStalls`. */
+  /** Records that the thread reading the node's messages is blocked at `line`, until `endStalls`. */
   beginStall(line: DraftLine, hasEnded = false): void {
     const stall = { line, hasEnded, from: this.run.now(), to: Number.POSITIVE_INFINITY };
     this.#stalls.push(stall);
@@ -90,8 +93,8 @@ export class ProcessLog {
   }
 
   /**
-   * Whether a reader has also run this line for `init`, and so only passes messages on there. If it waits at such a line,
-   * as at a full channel, it is the receiver that has stalled.
+   * Whether the line also ran for `init`, and so only dispatches messages. If the reader blocks there, as on
+   * a full channel, the real stall is in the receiver.
    */
   isDispatch({ statement }: DraftLine): boolean {
     return this.#drafts.find(({ type }) => type === "init")?.counts.has(statement) === true;
@@ -125,8 +128,8 @@ export class ProcessLog {
   }
 
   /**
-   * Whether a visit may go unrecorded: it is a late pass of a long loop, and not for a message of the story. A node that
-   * gossips its whole state spends nearly all of its statements there.
+   * Whether a visit can be skipped: it is a late iteration of a long loop, and its message is not cited. Such
+   * loops dominate in a node that gossips its whole state.
    */
   isDispensable({ message, counts }: Draft, statement: Statement): boolean {
     const isCited = message !== null && this.run.cited.has(message);
@@ -156,7 +159,10 @@ export class ProcessLog {
   }
 }
 
-/** A long loop keeps its latest pass, because that is the one in which it panics, blocks or returns. */
+/**
+ * Replaces the previous surplus visit with this one. A long loop's last iteration is the one that panics,
+ * blocks or returns.
+ */
 function replaceSurplusVisit(line: DraftLine, run: RunRecords): void {
   const { draft, thread, statement } = line;
   const latestByThread = getOrAdd(draft.latestSurplus, statement, () => new Map<number, DraftLine>());

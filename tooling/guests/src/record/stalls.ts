@@ -1,4 +1,4 @@
-/** Finds the line at which a node stood while a request waited. */
+/** Finds the line at which a node was blocked while a request waited. */
 import { groupBy, type Nanoseconds } from "@gossip-glomers/history";
 import type { Stall } from "./drafts.ts";
 
@@ -10,8 +10,8 @@ export interface Wait {
 }
 
 /**
- * Returns the last visit of the statement at which the node stood for most of the wait, if there is one. A shorter
- * stall would have left it time to reply.
+ * Returns the last stall at a statement that blocked the node for over half the wait. A shorter stall would
+ * have left time to reply.
  */
 export function findLongStall(
   stalls: readonly Stall[],
@@ -21,7 +21,7 @@ export function findLongStall(
   const overlapping = stalls.filter((stall) => stall.line.draft.node === node && measureOverlap(stall) > 0);
   for (const group of groupBy(overlapping, ({ line }) => line.statement).values()) {
     const duration = group.reduce((sum, stall) => sum + measureOverlap(stall), 0);
-    // A long loop keeps only some of its passes.
+    // Pick a visit that is still recorded, because long loops drop some iterations.
     const last = group.findLast(({ line }) => line.draft.lines.includes(line));
     if (last !== undefined && duration > (to - from) / 2) return { ...last, duration };
   }

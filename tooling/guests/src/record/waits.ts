@@ -1,30 +1,40 @@
 /**
  * Measures how long each line waits. Virtual time passes only while a thread waits or is preempted.
  *
- * JavaScript and Rust tell at which line a thread stops. In Go and Python, that is the line that it began last.
+ * JavaScript and Rust report the line at which a thread blocks. For Go and Python, we use the last line that
+ * it started.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { type DraftLine, type RunRecords, type Statement, toLineKey } from "./drafts.ts";
 
-/** Times are rounded, so a shorter one need not be a wait. */
+/** Shorter durations are ignored, because they may come from rounding. */
 const MIN_WAIT_NS: Nanoseconds = 500_000;
 
 interface Stop {
   readonly line: DraftLine;
   readonly since: Nanoseconds;
-  /** Whether the thread is known to be at this line, and not to have ended or gone back to its input. */
+  /**
+   * True if the thread is known to be at this line. Otherwise it may have exited or returned to reading
+   * input.
+   */
   readonly isCertain: boolean;
 }
 
 export class Waits {
   readonly #run: Pick<RunRecords, "now" | "plumbing">;
   readonly #stops = new Map<number, Stop>();
-  /** The thread that ran each statement for `init`. If it waits there later, it waits for the next message. */
+  /**
+   * The thread that ran each statement for `init`. If it blocks there later, it is just waiting for the next
+   * message.
+   */
   readonly #dispatchers = new Map<Statement, number>();
   /** The loops that have waited for their first item, such as one over a channel, by `toLineKey`. */
   readonly #waitingLoops = new Set<string>();
   #latestThread = 0;
-  /** Until a node has answered `init`, it may as well be stuck in that handler as wait for the next message. */
+  /**
+   * Whether the node has replied to `init`. Until then, a wait on a dispatch line may mean that the `init`
+   * handler is stuck.
+   */
   #isInitialized = false;
 
   constructor(run: Pick<RunRecords, "now" | "plumbing">) {
@@ -39,7 +49,7 @@ export class Waits {
     this.#isInitialized = true;
   }
 
-  /** Nothing waits in a process that has ended, least of all the line that has crashed it. */
+  /** Ends all waits when the process exits, so that the crashing line is not shown as waiting. */
   noteExit(): void {
     for (const [thread, { isCertain }] of this.#stops) {
       if (isCertain) this.end(thread);
@@ -47,21 +57,24 @@ export class Waits {
     this.#stops.clear();
   }
 
-  /** Notes that the line's thread stands at it from now on. */
+  /** Records that the line's thread has reached it. */
   begin(line: DraftLine, isCertain = true): void {
     this.end(line.thread, line);
     this.#stops.set(line.thread, { line, since: this.#run.now(), isCertain });
     this.#latestThread = line.thread;
   }
 
-  /** A line that sends a message is running again, although the functions in its arguments have begun later. */
+  /** Makes the sending line current again, since functions called in its arguments started after it. */
   noteSend(line: DraftLine): void {
     const stop = this.#stops.get(line.thread);
     if (stop !== undefined && line.thread === this.#latestThread)
       this.#stops.set(line.thread, { ...stop, line });
   }
 
-  /** @param next - the line with which the thread goes on, if the wait may also lie in the way to that */
+  /**
+   * Ends a thread's wait.
+   * @param next - the thread's next line, if the wait may have happened on the way there
+   */
   end(thread: number, next?: DraftLine): void {
     const stop = this.#stops.get(thread);
     if (stop === undefined) return;
@@ -72,7 +85,7 @@ export class Waits {
     if (line !== undefined) line.waited = (line.waited ?? 0) + duration;
   }
 
-  /** A preemption is no wait of the program's. */
+  /** Discards the current wait, because time spent preempted does not count. */
   notePreemption(thread: number = this.#latestThread): void {
     this.#stops.delete(thread);
   }
@@ -87,7 +100,7 @@ export class Waits {
     }
   }
 
-  /** Returns the line that has waited between the starts of two, if that is known. */
+  /** Returns the line responsible for a wait between the starts of `previous` and `next`, if known. */
   #locate(previous: DraftLine, next: DraftLine): DraftLine | undefined {
     if (this.#isDispatch(next)) return undefined;
     if (next.statement.action === "pass") {
@@ -96,7 +109,8 @@ export class Waits {
         this.#waitingLoops.add(loop);
       if (this.#waitingLoops.has(loop)) return next.draft === previous.draft ? next : undefined;
     }
-    // In `sleep(backoff())`, the last line to begin is the `return` of `backoff`. A helper's caller gets its wait anyway.
+    // Do not blame a `return`: in `sleep(backoff())`, the last line started is the `return` in `backoff`.
+    // Helpers are exempt, because their waits move to the caller anyway.
     const { statement, messages } = previous;
     const mayHaveReturned = statement.action === "jump" && messages.length === 0;
     return mayHaveReturned && !this.#run.plumbing.has(statement) ? undefined : previous;

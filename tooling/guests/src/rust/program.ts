@@ -7,19 +7,22 @@ export interface RustProgram {
   readonly executable: string;
   /** The compiled shim, for `LD_PRELOAD`, which allows no space or colon in a path. */
   readonly shim: string;
-  /** Whether the compiler has put in the hooks. If not, no lines are listed, and no thread is paused at a lock. */
+  /**
+   * Whether the hooks were compiled in. Without them, no executed lines are listed and no thread is paused at
+   * a lock.
+   */
   readonly hasHooks: boolean;
-  /** All variables that the program would have had as a process. */
+  /** The environment that the program would have as a process. */
   readonly environment: Readonly<Record<string, string>>;
   readonly args: readonly string[];
-  /** The variables that the program gets in addition to ours. */
+  /** Extra environment variables for the program. */
   readonly env?: Readonly<Record<string, string>>;
-  /** The user's working directory. Source locations are paths from there. */
+  /** The user's working directory. Source locations are relative to it. */
   readonly directory: string;
   /** The nodes' working directory, if it is not `directory`. */
   readonly workingDirectory?: string;
-  /** The folder in which rustc ran, from which the relative paths of the debug information start. */
+  /** The folder in which rustc ran. Paths in the debug information are relative to it. */
   readonly root: string;
-  /** The author's files, by their paths. Only they are named in reports. */
+  /** The user's files, by path. Reports mention no others. */
   readonly sources: ReadonlyMap<string, SourceFile>;
 }

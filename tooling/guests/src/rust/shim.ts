@@ -1,4 +1,6 @@
-/** Says where the shim's source is, and how to compile it. It is compiled on the user's machine, by their own rustc. */
+/**
+ * The shim's source location and compiler flags. It is compiled on the user's machine, by their own rustc.
+ */
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -7,7 +9,7 @@ export const SHIM_FOLDER: string = fileURLToPath(new URL("./shim/", import.meta.
 
 export const OLDEST_RUST = "1.70";
 
-/** Returns the arguments of rustc. */
+/** Returns the rustc arguments that compile the shim. */
 export function listShimArguments(output: string): string[] {
   const wrapped = ["_Unwind_Backtrace", "_Unwind_GetIP", "_Unwind_GetCFA"].map((name) => `--wrap=${name}`);
   return [
@@ -18,7 +20,7 @@ export function listShimArguments(output: string): string[] {
     "--cap-lints=allow",
     "-Copt-level=2",
     "-Cpanic=abort",
-    // A walk of the stack begins in the shim. Older compilers leave out the tables if a panic aborts.
+    // Stack walks start in the shim, and older compilers omit unwind tables with `panic=abort`.
     "-Cforce-unwind-tables=yes",
     `-Clink-arg=-Wl,${wrapped.join(",")}`,
     "-o",
@@ -26,7 +28,7 @@ export function listShimArguments(output: string): string[] {
   ];
 }
 
-/** Returns the arguments with which rustc compiles the object that defines the hooks. */
+/** Returns the rustc arguments that compile the hooks' object file. */
 export function listHooksArguments(output: string): string[] {
   return [
     join(SHIM_FOLDER, "hooks.rs"),
@@ -44,13 +46,14 @@ export function listHooksArguments(output: string): string[] {
   ];
 }
 
-/** Returns the flags with which rustc makes a crate call the hooks in this object. */
+/** Returns the rustc flags that make a crate call the hooks in `object`. */
 export function listHookFlags(object: string): string[] {
   return [
     // No function asks for the thread sanitizer, so its pass replaces only the atomic operations.
     "-Cpasses=function(tsan)",
     "-Cllvm-args=-tsan-instrument-func-entry-exit=0",
-    // Level 2 stands for basic blocks. Pruning would leave out those whose execution follows from others.
+    // Level 2 instruments basic blocks. Disable pruning, which skips blocks whose execution is implied by
+    // others.
     "-Cpasses=sancov-module",
     "-Cllvm-args=-sanitizer-coverage-level=2",
     "-Cllvm-args=-sanitizer-coverage-trace-pc",

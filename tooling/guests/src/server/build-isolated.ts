@@ -1,8 +1,9 @@
 /**
- * Builds a module that exports `server` as a whole program, of which each node has its own globals and packages. The
- * entry point is the launcher that also starts the server as a process.
+ * Builds a module that exports `server` as a whole program, so that each node has its own globals and
+ * packages. The entry point is the same launcher that starts the server as a process.
  *
- * Unlike a plain program, a server sees the variables and the files of the command, as it does in the shared realm.
+ * Unlike a plain program, a server sees the command's environment variables and real files, as it does in the
+ * shared realm.
  */
 import { realpathSync } from "node:fs";
 import { posix, sep } from "node:path";

@@ -1,9 +1,9 @@
 /**
  * Builds a module that exports `server`. Nothing is run.
  *
- * Node.js evaluates a module only once, and never frees it. So the author's modules are compiled to functions, like
- * those of a whole program, and each node calls these. Packages are left to Node.js: they may be large or native, and
- * their classes keep one identity.
+ * Node.js evaluates a module only once, and never frees it. So the user's modules are compiled to functions
+ * that each node calls, as for a whole program. Node.js loads packages itself, because they may be large or
+ * native, and this keeps a single copy of their classes.
  */
 import { readFileSync, realpathSync } from "node:fs";
 import { join, relative, sep } from "node:path";
@@ -50,7 +50,7 @@ export async function buildServerProgram(
     isBuild(file) || (isAuthorsFile(entry, folder) && isAuthorsFile(file, folder));
   const modules = (await buildModules(graph, directory)).map((module): CompiledModule => {
     const file = join(folder, module.path);
-    // Node.js takes any file with `import` or `export` for an ES module.
+    // Node.js treats any file with `import` or `export` as an ES module.
     const format = module.format === "transpiled" ? "module" : module.format;
     return { ...module, path: file, format, isDependency: !hasSource(file) };
   });
@@ -78,7 +78,7 @@ function findUses(
       if (module.imports.has(specifier)) return "own";
       return libraryImports.some((each) => each.specifier === specifier) ? "library" : "other";
     });
-    // CommonJS is sloppy, so a forgotten `let` creates a global.
+    // CommonJS needs isolation, because a forgotten `let` creates a global in sloppy mode.
     if (module.format === "commonjs") found.revealing ??= { name: "CommonJS", line: 1 };
     for (const [kind, { name, line }] of Object.entries(found)) {
       const origin = findOrigin(module, line) ?? { file: module.userPath, line };
@@ -96,7 +96,8 @@ function isLibraryImport({ url }: PackageImport): boolean {
 /** @param programFolder - the folder of the entry point's package */
 function isPackageFile(file: string, programFolder: string): boolean {
   const packageFolder = findProgramFolder(file);
-  // Node.js runs no TypeScript in `node_modules`, and imports JSON only with the statement's attribute.
+  // Compile TypeScript and JSON ourselves. Node.js rejects TypeScript in `node_modules`, and needs an import
+  // attribute for JSON.
   if (packageFolder === programFolder || isTypeScript(file) || file.endsWith(".json")) return false;
   if (file.split(sep).includes("node_modules")) return true;
   const isBuilt = relative(packageFolder, file).startsWith(`dist${sep}`);
@@ -124,7 +125,10 @@ async function listPackageImports(module: CompiledModule, graph: ModuleGraph): P
   return imports;
 }
 
-/** Compiled code would take a misspelled import for `undefined`, and fail obscurely later. */
+/**
+ * Throws if an imported name is not exported. Compiled code would otherwise get `undefined`, and fail
+ * obscurely later.
+ */
 export function assertExports(file: string, imports: CompiledModule["imports"], graph: ModuleGraph): void {
   const source = graph.sources.get(file);
   for (const [specifier, index] of imports) {

@@ -1,9 +1,12 @@
-/** Finds the files that a server names by a computed path, as in `import(join(folder, name))`. No build can see those. */
+/**
+ * Finds the files that a server imports by a computed path, as in `import(join(folder, name))`, which the
+ * build cannot detect.
+ */
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import type { Packages } from "../javascript/run/module-loader.ts";
 
-/** Returns the same packages, which add to `files` each file that they are asked for by its path. */
+/** Wraps `packages` to record in `files` every file that is requested by path. */
 export function collectComputedImports(packages: Packages, files: Set<string>): Packages {
   function note(importer: string | URL, specifier: string): void {
     if (!/^([./]|file:)/.test(specifier)) return;

@@ -12,7 +12,7 @@ import type { Server, Subject } from "@gossip-glomers/engine";
 import type { Options } from "@gossip-glomers/protocol";
 import { readArguments, readOptions, UsageError } from "@gossip-glomers/protocol/stdio";
 
-/** This is not the engine's `InvalidValue`, because each node that the launcher starts would then load the engine. */
+/** Separate from the engine's `InvalidValue`, so that node processes do not have to load the engine. */
 export class InvalidServer extends Error {
   override readonly name: string = "InvalidServer";
 }

@@ -1,4 +1,4 @@
-/** Finds the author's lines on the stack of an error that a server has thrown. */
+/** Finds the user's lines in the stack trace of an error that a server threw. */
 import { relative, sep } from "node:path";
 import { getOrAdd, parseStack, type SourceLocation } from "@gossip-glomers/history";
 import type { LocateError } from "@gossip-glomers/simulator/host";
@@ -7,11 +7,11 @@ import { readStack } from "../read-stack.ts";
 import { isSourceFile, type SourceRoot } from "./sender-locator.ts";
 
 export function createErrorLocator(root: SourceRoot): LocateError {
-  /** A storm of exceptions has a few stacks, and parsing one is slow. */
+  /** Cached, because parsing is slow and a flood of exceptions has few distinct stack traces. */
   const linesByFrames = new Map<string, readonly SourceLocation[]>();
   return (thrown) => {
     const stack = readStack(thrown);
-    // The message is no part of the key, because it may differ each time.
+    // Exclude the message from the cache key, because it may vary.
     const frames = stack.slice(Math.max(0, stack.indexOf("\n    at ")));
     return getOrAdd(linesByFrames, frames, () => listOwnLines(frames, root));
   };
@@ -20,7 +20,7 @@ export function createErrorLocator(root: SourceRoot): LocateError {
 function listOwnLines(stack: string, root: SourceRoot): readonly SourceLocation[] {
   const frames = parseStack(stack);
   const inSources = frames.filter(({ file }) => isSourceFile(file, root));
-  // A build without a source map has no better lines than its own.
+  // Without a source map, fall back to lines in the build output.
   const own = inSources.length > 0 ? inSources : frames.filter(({ file }) => isOwnBuild(file, root));
   return own.map(({ file, line }) => ({ file: toUserPath(file, root.directory), line }));
 }

@@ -1,4 +1,6 @@
-/** Shows an exception that a server's module has thrown as it loaded. No node has started, so there is no run to show. */
+/**
+ * Formats an exception thrown while a server module loads. No node has started, so there is no run report.
+ */
 import { dirname, isAbsolute, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { InvalidValue } from "@gossip-glomers/engine/data";
@@ -10,12 +12,12 @@ import type { ServerProgram } from "./program.ts";
 /** The line that threw, and the three before it. */
 const LISTED_LINES = 4;
 
-/** A minified file is one long line. */
+/** Truncates the long lines of minified files. */
 const MAX_LINE_CHARS = 200;
 
 const FRAME_LINE = /^\s+at /;
 
-/** The mistake is in the program's code, and not in the option that names it. */
+/** An error in the program's code, rather than in the command-line option that names it. */
 export class LoadError extends InvalidValue {}
 
 /** @param stack - the stack of `error`, or the text of a value that has none */

@@ -1,7 +1,6 @@
 /**
- * Formats the stacks of a server's thread. One that passes through the author's code keeps only those frames, since an
- * author who logs an error wants none of the simulator's. They get the files and lines of the sources, where a compiler
- * has moved those.
+ * Formats stack traces in a server's thread. A trace through user code keeps only the user's frames, mapped
+ * to their original sources, so that logged errors do not show simulator internals.
  */
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -12,13 +11,13 @@ import { isSourceFile } from "./sender-locator.ts";
 
 const FORMAT_OF_NODE = Error.prepareStackTrace;
 
-/** A worker loads one server after another, so this also undoes what an earlier call has done. */
+/** Installs the formatter, replacing that of any server that this worker loaded earlier. */
 export function mapStacks({ modules, root }: ServerProgram): void {
   const modulesByPath = new Map(modules.map((module) => [module.path, module]));
-  /** A storm of exceptions formats a stack for each message, and comparing paths is slow. */
+  /** Cached, because comparing paths is slow and a node may throw on every message. */
   const isSourceByUrl = new Map<string, boolean>();
 
-  /** Node.js loads a file itself if the server imports it late, and by a computed path. */
+  /** Whether a frame is user code, including files that Node.js loaded itself for a late, computed import. */
   function isOwn(site: NodeJS.CallSite): boolean {
     const name = site.getFileName() ?? "";
     if (modulesByPath.has(name)) return true;

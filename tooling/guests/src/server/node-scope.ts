@@ -9,8 +9,8 @@ import { createConsole } from "../javascript/run/process.ts";
 import { overrideReal, requireReal } from "../javascript/run/real-modules.ts";
 
 /**
- * Each module gets these as variables, as in the playground. The real globals lead to the running node too, but cannot
- * tell which one that is while several nodes await something as they start.
+ * Globals that are shadowed by per-node variables in each module, as in the playground. The real globals also
+ * delegate to the running node, but cannot identify it while several nodes await during startup.
  */
 export const SCOPED_GLOBALS = [
   "Math",
@@ -60,7 +60,10 @@ export function createNodeScope(node: ScopedNode, createRequire: (from: string |
   };
 }
 
-/** A console writes whole lines. This skips the stream's buffer, which would schedule a tick for each. */
+/**
+ * Creates a stream for a console, which writes whole lines. Bypasses buffering, which would schedule a tick
+ * per line.
+ */
 function createOutput(node: ScopedNode, stream: "stdout" | "stderr"): Writable {
   function write(text: string): boolean {
     node.print(stream, text.slice(0, -1));
@@ -69,7 +72,10 @@ function createOutput(node: ScopedNode, stream: "stdout" | "stderr"): Writable {
   return Object.assign(new Writable(), { write });
 }
 
-/** Completes a simulated object with the members of the real one, whose methods accept no other `this`. */
+/**
+ * Falls back to the real object for missing members. Its methods are bound, because they reject any other
+ * `this`.
+ */
 function overlay<Simulated extends object>(getReal: () => object, simulated: Simulated): Simulated {
   return new Proxy(simulated, {
     get(_, key) {

@@ -1,4 +1,6 @@
-/** Gives a server's modules what its build has left to Node.js: packages, and whatever a computed specifier names. */
+/**
+ * Loads the modules that a server's build leaves to Node.js: packages, and imports with computed specifiers.
+ */
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
 import { resolveWithLoaders } from "../javascript/build/node-loaders.ts";

@@ -1,4 +1,4 @@
-/** A module that exports `server`, as its builder hands it over. */
+/** A built module that exports `server`. */
 import type { SourceFile, SourceLocation } from "@gossip-glomers/history";
 import type { CompiledModule } from "../javascript/run/program.ts";
 import type { ModuleUses } from "./inspect-module.ts";
@@ -12,10 +12,10 @@ export interface ServerProgram {
   readonly packageImports: readonly PackageImport[];
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** The author's files, by their absolute paths. There are none if the entry point is a bundle without a source map. */
+  /** The user's files, by absolute path. Empty if the entry point is a bundle without a source map. */
   readonly sources: ReadonlyMap<string, SourceFile>;
   readonly root: SourceRoot;
-  /** The first use of each kind in the author's modules. */
+  /** The first use of each kind in the user's modules. */
   readonly uses: { readonly [kind in keyof ModuleUses]?: PlacedUse };
 }
 
@@ -32,7 +32,7 @@ export interface PackageImport {
   readonly names: readonly string[] | null;
 }
 
-/** The wording is that of Node.js, which `adviseOnImport` recognises. */
+/** Uses Node.js's wording, so that `adviseOnImport` recognises it. */
 export function describeMissingExport(specifier: string, name: string): string {
   return `The requested module '${specifier}' does not provide an export named '${name}'`;
 }

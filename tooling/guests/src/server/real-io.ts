@@ -9,11 +9,11 @@ import type { RealTimeNeed } from "@gossip-glomers/engine";
 export interface RealIoWatch {
   /** Call this once the nodes are ready, because loading their packages reads files. */
   start(): void;
-  /** Returns what the nodes need, if any has begun such an operation. */
+  /** Stops watching. If a node started real I/O, returns the reason to move to real time. */
   stop(): RealTimeNeed | undefined;
 }
 
-/** An async hook slows every promise of the thread, so this is only for the repeat of a failure. */
+/** Use this only when replaying a failure, because an async hook slows every promise in the thread. */
 export function watchRealIo(onFound: () => void): RealIoWatch {
   let need: RealTimeNeed | undefined;
   const hook = createHook({

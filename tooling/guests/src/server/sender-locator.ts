@@ -1,9 +1,9 @@
 /**
- * Finds the author's line behind each message of a node on our library.
+ * Finds the line of user code that sent each message, for nodes that use our library.
  *
- * That is the author's innermost frame on the stack. V8 adds the functions that await the running one, so the
- * later requests of `await kv.update(…)` lead to that call, too. A reply is sent when its handler's frame is
- * gone, and gets the line on which the handler begins.
+ * That is the innermost user frame on the stack. V8's async stack traces include awaiting functions, so later
+ * requests from `await kv.update(…)` also map to that call. A reply is sent after its handler returns, so it
+ * maps to the handler's first line.
  */
 import { readFileSync } from "node:fs";
 import { isAbsolute, relative, sep } from "node:path";
@@ -13,10 +13,10 @@ import type { SenderLocator } from "@gossip-glomers/simulator";
 import type { Envelope } from "@gossip-glomers/simulator/host";
 import { toUserPath } from "../files.ts";
 
-/** Enough to get from the host through `protocol` and `kv-client` to the author's code. */
+/** Enough frames to reach user code through the host, `protocol` and `kv-client`. */
 const MAX_FRAMES = 40;
 
-/** Packages and the output of builds. Nobody can fix a line there. */
+/** Packages and build output, which the user cannot edit. */
 const FOREIGN_FOLDERS: ReadonlySet<string> = new Set(["..", "node_modules", "dist"]);
 
 /** Matches `read: …`, `read(…) {` and `read,` at the start of a line. */
@@ -24,11 +24,11 @@ const PROPERTY_NAME = /^\s*(?:async\s+)?["']?([\w-]+)["']?\s*[:,(]/;
 
 /** Says where the source of a server is. All paths are absolute. */
 export interface SourceRoot {
-  /** The folder of the author's files. */
+  /** The folder that contains the user's files. */
   readonly folder: string;
-  /** The working directory, from which reports name the files. */
+  /** The working directory. Paths in reports are relative to it. */
   readonly directory: string;
-  /** Files that are the author's wherever they are, such as the sources of a build. */
+  /** Files that count as user code wherever they are, such as a build's original sources. */
   readonly otherFiles?: readonly string[];
 }
 
@@ -51,7 +51,7 @@ export function createSenderLocator(node: Node, root: SourceRoot): SenderLocator
   const handlersByType = new Map<unknown, SourceLocation>();
   /** By the sender and `msg_id` of a request. */
   const handlersByRequest = new Map<string, SourceLocation>();
-  /** Most messages share their stack with many others, and parsing one is slow. */
+  /** Cached, because most stack traces repeat and parsing is slow. */
   const callsByStack = new Map<string, Frame | undefined>();
 
   observeCalls(node, "on", root, (call, { type }: Definition<object, object>) => {
@@ -78,7 +78,9 @@ export function createSenderLocator(node: Node, root: SourceRoot): SenderLocator
   return { noteDelivery, locateSender };
 }
 
-/** After each call of a method by the author's code, passes that call and its first argument to `observe`. */
+/**
+ * Wraps a node method, so that each call from user code passes its call site and first argument to `observe`.
+ */
 function observeCalls(
   node: Node,
   method: "on" | "serve",
@@ -88,7 +90,7 @@ function observeCalls(
   const original = node[method];
   const observed = (argument: never, ...rest: readonly unknown[]): void => {
     Reflect.apply(original, node, [argument, ...rest]);
-    // During a node's setup, the test that awaits `simulate` is on the stack, too.
+    // Drop async frames, because during setup they include the test that awaits `simulate`.
     const [synchronousStack = ""] = captureStack(observed).split("    at async ");
     const call = findAuthorsFrame(synchronousStack, root);
     if (call !== undefined) observe(call, argument);
@@ -113,7 +115,10 @@ function findAuthorsFrame(stack: string, root: SourceRoot): Frame | undefined {
   return undefined;
 }
 
-/** Finds a handler in the object that a call of `serve` passes. A function cannot tell where it was written. */
+/**
+ * Finds a handler's line by scanning the source of the `serve` call, because functions do not expose their
+ * location.
+ */
 function findProperty({ path, location }: Frame, name: string): SourceLocation | undefined {
   const lines = readLines(path).slice(location.line - 1);
   const [first = ""] = lines;

@@ -16,7 +16,10 @@ const KIND = { recv: 0, send: 1, op: 2, log: 3, traceLine: 4 } as const;
 
 const OPERATION_TYPES: readonly OperationType[] = ["invoke", "ok", "fail", "info"];
 
-/** The number of an operation's fields that `writeOperation` writes. An error, for example, is a further one. */
+/**
+ * The number of fields that `writeOperation` packs. Operations with more, such as an error, are sent as trace
+ * lines.
+ */
 const PLAIN_OPERATION_FIELDS = 6;
 
 export function encodeBatch(events: readonly TraceEvent[]): EventBatch {

@@ -25,7 +25,7 @@ class IdleWorkers {
     this.#timers.set(worker, setTimeout(retire, IDLE_TIMEOUT_MS).unref());
   }
 
-  /** @param program - a worker that has loaded it goes first, because its code is already optimized there */
+  /** @param program - prefer a worker that has loaded it, because its code is already optimized there */
   take(program?: GuestProgram): GuestWorker | null {
     const workers = [...this.#timers.keys()];
     const loaded = workers.filter((worker) => worker.program === program);
@@ -38,10 +38,10 @@ class IdleWorkers {
   }
 }
 
-/** One thread can run many servers in turn, so `challenges` warms up the simulator once, and not for every row. */
+/** Shared across servers, so that `challenges` warms up the simulator once rather than for every part. */
 const serverWorkers = new Map<string, IdleWorkers>();
 
-/** A package keeps the variables that it has read, so servers share a worker only if they have the same. */
+/** Servers share workers only if their environment variables match, because packages cache what they read. */
 function getServerWorkers({ directory, limits }: WorkerOptions, env: Variables = {}): IdleWorkers {
   return getOrAdd(serverWorkers, JSON.stringify([directory, limits, env]), () => new IdleWorkers());
 }
@@ -81,12 +81,12 @@ export class GuestPool {
     return this.#options.program;
   }
 
-  /** The author's files, as they were built. */
+  /** The user's files, as they were at build time. */
   get sources(): readonly SourceFile[] {
     return [...this.program.sources.values()];
   }
 
-  /** Returns the author's files among these paths from the user's directory. */
+  /** Returns the user's source files among `files`, which are relative to the user's directory. */
   selectSources(files: ReadonlySet<string>): readonly SourceFile[] {
     const { program } = this;
     const known = this.sources.filter(({ file }) => files.has(file));

@@ -32,7 +32,7 @@ const LAST_WORDS_TIMEOUT_MS = 3_000;
 /** V8's default for a worker is 16 MB, which short-lived messages fill many times a second. */
 const YOUNG_GENERATION_MEGABYTES = 96;
 
-/** Only the author's packages are instrumented, so that their polling loops sleep. */
+/** Instrumentation makes polling loops sleep, but only in the user's own packages. */
 const GO_POLLING_ADVICE =
   "In Go, only loops in the program's own module may poll. If a dependency does, use --bin.";
 
@@ -52,7 +52,7 @@ const TOO_SLOW: RealTimeNeed = {
 };
 
 export interface JobListener<Note> {
-  /** Gets the events of the run that the job ends with. */
+  /** Receives the events of the job's final run. */
   onEvent(event: TraceEvent): void;
   /** Gets the whole log of each node that prints more than the trace keeps. */
   onLogFile?(node: string, text: string): void;
@@ -95,7 +95,8 @@ export class GuestWorker {
         maxYoungGenerationSizeMb: YOUNG_GENERATION_MEGABYTES,
       },
     });
-    // Between jobs, nobody else listens for an error. During one, the watchdog's timer keeps the process alive.
+    // Handle errors between jobs, when there is no other listener. `unref` is safe, because the watchdog's
+    // timer keeps the process alive during a job.
     this.#thread.on("error", () => this.end()).on("exit", () => this.end());
     this.#thread.unref();
   }
@@ -113,7 +114,7 @@ export class GuestWorker {
     this.#program = program;
     this.#send({ kind: "load", program, directory });
     if (program.language !== "server") return;
-    // Each node will print the same, so this output is of use only if no node gets to start.
+    // Buffer the output and print it only if loading fails, because each node will print the same again.
     const outputs: Output[] = [];
     const listener = (report: Report<unknown, unknown>): void => {
       if (report.kind === "output") outputs.push(report);
@@ -156,7 +157,8 @@ export class GuestWorker {
       if (report.kind === "log-file") onLogFile?.(report.node, report.text);
       if (report.kind === "output" && !mutesOutput) print(report);
       if (report.kind !== "events") return;
-      // Node handles no signal while messages keep arriving, so the worker may go on only in the next turn.
+      // Acknowledge the batch on the next event loop iteration, because Node handles no signals while
+      // messages keep arriving.
       setImmediate(() => {
         Atomics.sub(this.#status, SLOT.pendingBatches, 1);
         Atomics.notify(this.#status, SLOT.pendingBatches);
@@ -180,7 +182,7 @@ export class GuestWorker {
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
       const reason = describeStop(resultOrCause, node, frames, this.#program?.language);
       if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
-      // Each step has ended in time, so nothing but the speed of virtual time has stopped such a run.
+      // If the run timed out but no step did, virtual time was just too slow, so move to real time.
       const realTimeNeed = resultOrCause.kind === "run" ? TOO_SLOW : undefined;
       const crash = { reason, isNodesFault: true, hasExceededLimit: true, realTimeNeed };
       return { run: { options: job.options, seed: job.seed, crash, files: [], stopReason: null } };

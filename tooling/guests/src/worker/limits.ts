@@ -41,7 +41,10 @@ function readVariable(env: NodeJS.ProcessEnv, name: string, min: number): number
   throw new OptionError(`${name} must be a number of at least ${min}, but is ${JSON.stringify(text)}`);
 }
 
-/** The real time that a whole run may take. It ends a run whose steps are each just short enough. */
+/**
+ * Returns the real-time limit for a whole run. It catches runs whose steps each stay just under the step
+ * limit.
+ */
 export function getRunSeconds({ stepSeconds }: GuestLimits, { timeLimitSeconds }: TestOptions): number {
   return STEP_LIMITS_PER_RUN * stepSeconds + REAL_SECONDS_PER_VIRTUAL_SECOND * timeLimitSeconds;
 }

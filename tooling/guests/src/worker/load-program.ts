@@ -37,18 +37,21 @@ export type CreateNodes = (onStep: (node: string) => void) => Nodes;
 export interface LoadedProgram {
   /** Called once per run. */
   prepareRun(options: TestOptions, omitsSourceLines?: boolean, isDryRun?: boolean): CreateNodes;
-  /** Absent if no recorder can follow the program: it is Rust without the hooks, or each process has a thread of its own. */
+  /**
+   * Absent if the program cannot be recorded: Rust without hooks, or JavaScript with a thread per process.
+   */
   prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
-  /** Loads another program in place of this one, and keeps what is not outdated. Returns null if it cannot. */
+  /** Swaps in another program, reusing whatever is still valid. Returns null if it cannot. */
   replace?(program: GuestProgram): LoadedProgram | null;
   /** Ends the processes that the program keeps between runs. */
   close?(): void;
 }
 
 /**
- * A program can be replaced by one of its kind. But one in JavaScript may leave changes in Node's own modules.
+ * Loads a program, which may replace one of the same language. Note that a JavaScript program may leave
+ * changes in Node's built-in modules.
  *
  * @throws {InvalidValue} if a server's module throws, or lacks an export
  */

@@ -89,8 +89,8 @@ export class ValueWriter {
   }
 
   /**
-   * The reader gets the value as a stored trace has it: with sorted keys, and with bigints beyond 2^53. Undefined
-   * becomes null.
+   * Normalizes the value as a stored trace would: keys are sorted, integers beyond 2^53 become bigints, and
+   * undefined becomes null.
    */
   writeDatum(value: Datum | undefined): void {
     if (isPlainNumber(value)) {
@@ -144,7 +144,7 @@ export class ValueWriter {
   }
 }
 
-/** Whether a trace has the value as a JSON number that is read back unchanged. */
+/** Whether the value round-trips through a trace as a plain JSON number. */
 function isPlainNumber(value: Datum | undefined): value is number {
   return typeof value === "number" && Math.abs(value) <= Number.MAX_SAFE_INTEGER && !Object.is(value, -0);
 }
@@ -225,7 +225,7 @@ export class ValueReader {
   }
 
   #readList(): Datum {
-    // An array that grows by `push` reserves room for 17 items.
+    // Preallocate to save memory, because the first `push` reserves room for 17 items.
     const list = new Array<Datum>(this.#readPayload());
     for (let index = 0; index < list.length; index++) list[index] = this.readDatum();
     return list;

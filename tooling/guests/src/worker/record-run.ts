@@ -1,4 +1,4 @@
-/** Repeats a failed run with a recorder, and makes sure that it is the same run. */
+/** Replays a failed run with a recorder, and verifies that the replay matches the original. */
 import { createHash } from "node:crypto";
 import {
   type Execution,
@@ -12,7 +12,7 @@ import {
 import type { Recorder, Subject } from "../record/recorder.ts";
 import type { Wait } from "../record/stalls.ts";
 
-/** More would keep a report waiting for longer than its listing is worth. */
+/** Beyond these limits, a code listing is not worth delaying the report. */
 const MAX_RECORDED_LINES = 5_000_000;
 const MAX_RECORDING_MS = 60_000;
 
@@ -22,7 +22,7 @@ const MAX_RECORDING_MS = 60_000;
  */
 const MEMORY_ADDRESS = /\b0x[0-9a-f]{5,16}\b/g;
 
-/** While a server runs, the global clocks are forbidden. */
+/** Captured up front, because the global clocks are off limits while a server runs. */
 const readClockMs = performance.now.bind(performance);
 
 export interface RecordingRequest {
@@ -33,7 +33,7 @@ export interface RecordingRequest {
   readonly subject: Subject;
   /** The executions of these lines are wanted, too. */
   readonly visits: readonly Visit[];
-  /** The line at which the node stood during this time is wanted, too. */
+  /** Also record the line at which the node was blocked during this wait. */
   readonly wait?: Wait | undefined;
   /** The second run ends after this time. */
   readonly until: Nanoseconds;
@@ -46,7 +46,7 @@ type Repeat = (controls: {
   readonly trace: { write(event: TraceEvent): void };
 }) => Promise<{ readonly events: readonly TraceEvent[] }>;
 
-/** Returns the executions that are asked for, or none if the repetition is another run. */
+/** Returns the requested executions, or none if the replay diverged from the original run. */
 export async function recordExecutions(
   recorder: Recorder,
   request: RecordingRequest,
@@ -65,7 +65,7 @@ export async function recordExecutions(
   return digestRun(events, until) === digest ? recorder.select(request) : [];
 }
 
-/** Runs have the same digest only if they have the same messages and the same faults of nodes, at the same times. */
+/** Hashes a run's messages and node faults, with their times, up to `until`. */
 export function digestRun(events: readonly TraceEvent[], until: Nanoseconds): string {
   const hash = createHash("sha256");
   for (const event of events) {
@@ -76,7 +76,7 @@ export function digestRun(events: readonly TraceEvent[], until: Nanoseconds): st
   return hash.digest("hex");
 }
 
-/** The text of an error may quote code, as in "x.y is not a function", and the recorded run has other code. */
+/** Strips error text, which may quote code ("x.y is not a function") that instrumentation changes. */
 function withoutErrorText(event: SendEvent): SendEvent {
   const { body } = event;
   return isExactRecord(body) && body.type === "error" ? { ...event, body: { ...body, text: null } } : event;

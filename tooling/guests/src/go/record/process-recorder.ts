@@ -174,8 +174,8 @@ export class ProcessRecorder implements ProcessObserver {
     const key = `${toLineKey(location)} ${details}`;
     const statement = getOrAdd(this.#statements, key, () => parseStatement(location, details));
     const line = this.#log.addLine(this.#enterDraft(timerMark === "1"), statement, this.#current);
-    // Only the execution's own goroutines count, because a node-wide goroutine may return to its input
-    // without running another line.
+    // The position is uncertain for a node-wide goroutine, which may return to reading input without running
+    // another line.
     this.#log.waits.begin(line, this.#goroutines.get(line.thread)?.owner === line.draft);
   }
 

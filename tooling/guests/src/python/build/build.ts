@@ -1,4 +1,4 @@
-/** Finds the interpreter and the author's files of a Python program, and checks their syntax. */
+/** Finds a Python program's interpreter and source files, and checks their syntax. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { CompileError, type Diagnostic } from "../../compile-error.ts";
@@ -12,16 +12,17 @@ import { runStep, type StepResult } from "./run-step.ts";
 import { planPythonStart } from "./start.ts";
 
 /**
- * Neither Maelstrom nor real time starts an executable script among the author's files, so a relative path must not find
- * them here either. A node cannot write, so it needs no folder of its own, and a fixed name keeps its trace the same.
+ * The working directory for executable scripts. Maelstrom and real-time runs start them outside the project,
+ * so relative paths must not find project files here either. Nodes cannot write files, so they can share it,
+ * and a fixed name keeps traces reproducible.
  */
 const NEUTRAL_DIRECTORY = "/";
 
 export interface PythonBuildOptions {
   readonly directory: string;
-  /** The variables that the program gets in addition to ours. They may select its interpreter. */
+  /** Extra environment variables, which may affect the choice of interpreter. */
   readonly env?: Readonly<Record<string, string>> | undefined;
-  /** Takes the place of the interpreter that the program would have had. */
+  /** Overrides the detected interpreter. */
   readonly interpreter?: string;
 }
 
@@ -38,7 +39,10 @@ interface PackageImport extends Omit<Diagnostic, "message"> {
   readonly name: string;
 }
 
-/** By the script's path. A watch builds a program again and again, and nearly always with the same interpreter. */
+/**
+ * The latest build of each script, by path. Watch mode rebuilds repeatedly, nearly always with the same
+ * interpreter.
+ */
 const latestBuilds = new Map<string, { readonly program: PythonProgram; readonly installation: string }>();
 
 /**
@@ -55,14 +59,15 @@ export async function buildPythonProgram(
   const planned = planPythonStart(relative(options.directory, path), options.directory);
   const start = { ...planned, interpreter: options.interpreter ?? planned.interpreter };
 
-  // Python resolves the links in `sys.path[0]`, and so in the paths of the files that it imports.
+  // Resolve symlinks, as Python does for `sys.path[0]` and therefore for imported files.
   const directory = realpathSync(options.directory);
   const script = join(realpathSync(dirname(path)), basename(path));
   const { moduleName } = start;
   const firstFolder = moduleName === null ? dirname(realpathSync(path)) : directory;
   const folders = listImportFolders(firstFolder, directory);
 
-  // The probe is slow behind a shim, so the interpreter of the latest build starts on the other steps meanwhile.
+  // The probe is slow behind a shim, so start the other steps speculatively with the previous build's
+  // interpreter.
   const probe = findInterpreter(path, start, options.directory, env);
   const latest = latestBuilds.get(path);
   const earlyListing = latest && runListing(latest.program.interpreter, script, folders);
@@ -93,14 +98,20 @@ export async function buildPythonProgram(
   return { ...program, compiledFiles: (isSame && (await earlyFiles)) || [] };
 }
 
-/** A fork server unloads the standard modules that one of these shadows: see `list_shadowed_modules`. */
+/**
+ * Lists the folder's modules, because a fork server unloads any standard modules that they shadow. See
+ * `list_shadowed_modules`.
+ */
 function listModules(folder: string): readonly string[] {
   return readdirSync(folder).filter(
     (name) => name.endsWith(".py") || existsSync(join(folder, name, "__init__.py")),
   );
 }
 
-/** A node in a folder for each challenge often adds a folder above it to its path, for a library that all share. */
+/**
+ * Lists the folder and its ancestors up to `directory`. Projects with a folder per challenge often add a
+ * parent to `sys.path` for shared code.
+ */
 function listImportFolders(firstFolder: string, directory: string): readonly string[] {
   const folders = [firstFolder];
   for (let folder = firstFolder; isBelow(folder, directory); folder = dirname(folder))
@@ -123,7 +134,10 @@ function runListing(executable: string, script: string, folders: readonly string
   ]);
 }
 
-/** The listing runs without `site`, and so cannot see what is installed. */
+/**
+ * Throws if the package is not installed. `list_sources.py` cannot check this, because it runs without
+ * `site`.
+ */
 async function requirePackage(
   { name, ...place }: PackageImport,
   { executable, environment }: Interpreter,
@@ -141,6 +155,6 @@ function readListing({ hasSucceeded, stdout }: StepResult, { executable, version
   if (!hasSucceeded) throw createUnsupportedError(`Virtual time cannot read the program with ${executable}.`);
   const list: SourceList = JSON.parse(stdout.toString());
   if ("paths" in list) return list;
-  // The syntax may be that of a later version.
+  // Name the version, because the syntax may be valid in a later one.
   throw new CompileError([list.error], `It does not compile with Python ${version}.`);
 }

@@ -1,17 +1,20 @@
-/** Instruments the files that were edited since the last build, while the next one looks for its interpreter. */
+/**
+ * Instruments the files edited since the last build, while the new build is still probing for its
+ * interpreter.
+ */
 import { readSources } from "../../files.ts";
 import type { CompiledFile, PythonProgram } from "../program.ts";
 import { planCompilation } from "../record/compiler.ts";
 import { runStep } from "./run-step.ts";
 
-/** A save changes one or two. After a switch of branch, the nodes ask for those that they need. */
+/** A save changes one or two files. Any more, as after a branch switch, are compiled on demand. */
 const MAX_FILES = 2;
 
-/** The results hold only for the installation of the earlier program. It never rejects. */
+/** Never rejects. The results are valid only for the earlier program's Python installation. */
 export async function compileEditedFiles(earlier: PythonProgram): Promise<readonly CompiledFile[]> {
   const compilations = listEdits(earlier)
     .slice(0, MAX_FILES)
-    // A failure is repeated with the recording code, for its listing.
+    // Also compile the recording variant, which is used to replay a failure for its code listing.
     .flatMap((edit) => [false, true].map((isRecording) => compile(earlier, { ...edit, isRecording })));
   return (await Promise.all(compilations)).filter((file) => file !== null);
 }
@@ -22,7 +25,7 @@ function listEdits({ sources, directory }: PythonProgram): readonly { path: stri
       .filter(([path, { text }]) => text !== sources.get(path)?.text)
       .map(([path, { text }]) => ({ path, source: text }));
   } catch {
-    // A file is gone.
+    // A file was deleted, so skip precompiling.
     return [];
   }
 }
@@ -33,6 +36,6 @@ async function compile(
 ): Promise<CompiledFile | null> {
   const { args, env } = planCompilation(program, file.path, file.isRecording);
   const { hasSucceeded, stdout } = await runStep(program.interpreter, args, { env, input: file.source });
-  // A small buffer is a view of a shared one, all of which a worker would get.
+  // Copy the bytes. A small `Buffer` is a view of a shared pool, which would be sent to the worker in full.
   return hasSucceeded ? { ...file, code: new Uint8Array(stdout) } : null;
 }

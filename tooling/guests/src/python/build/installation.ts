@@ -1,4 +1,4 @@
-/** Tells whether an interpreter would still start as it did. Only then does what it has loaded or compiled stay valid. */
+/** Detects changes to a Python installation, which invalidate anything it has loaded or compiled. */
 import { createHash } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -8,11 +8,14 @@ export interface Installation {
   readonly environment: Readonly<Record<string, string>>;
   /** `sys.path`, without the script's folder. */
   readonly searchPath: readonly string[];
-  /** The files of the modules that it has imported as it started, such as those that a `.pth` file names. */
+  /** The files of modules imported at startup, for example by a `.pth` file. */
   readonly moduleFiles: readonly string[];
 }
 
-/** Changes with each entry of a folder on the search path: a package, a `.pth` file, or a `sitecustomize.py`. */
+/**
+ * Returns a digest that changes if any entry on the search path does, such as a package, a `.pth` file or
+ * `sitecustomize.py`.
+ */
 export function digestInstallation({
   executable,
   environment,
@@ -34,7 +37,7 @@ function listEntries(path: string): readonly string[] {
   }
 }
 
-/** An installer may keep the time of a file's last modification, but not that of the last change to its inode. */
+/** Fingerprints a file. Uses ctime, because installers can preserve mtime. */
 function stampFile(path: string): string {
   try {
     const { ino, size, ctimeMs } = statSync(path);

@@ -1,8 +1,8 @@
 /**
- * Finds the interpreter that a program would have had, and checks that the runner supports it.
+ * Finds the interpreter that would normally run a program, and checks that the runner supports it.
  *
- * A shebang may lead through `env -S`, a shim of pyenv, uv or Poetry, each with rules of its own. So the program is
- * started as it is in real time, with a `sitecustomize.py` that describes the interpreter and exits.
+ * A shebang may go through `env -S`, a pyenv shim, uv or Poetry, each with its own rules. So we start the
+ * program as in real time, with a `sitecustomize.py` that describes the interpreter and exits.
  */
 import { existsSync, realpathSync } from "node:fs";
 import { delimiter } from "node:path";
@@ -13,7 +13,7 @@ import { runStep } from "./run-step.ts";
 import { type PythonStart, readShebang } from "./start.ts";
 import { assertSupported, type PythonKind } from "./versions.ts";
 
-/** At its first start, uv installs the script's dependencies. */
+/** Generous, because uv installs the script's dependencies on first run. */
 const PROBE_TIMEOUT_MS = 60_000;
 
 /** With one of these in the shebang, Python would not import the probe, and would run the program. */
@@ -26,7 +26,9 @@ export interface Interpreter {
   readonly executable: string;
   /** Such as `3.12.1`. */
   readonly version: string;
-  /** All variables of the program. Those of `-u` and `-O` stand for these flags. */
+  /**
+   * The program's full environment. The `-u` and `-O` flags are represented by their equivalent variables.
+   */
   readonly environment: Variables;
   /** The result of `digestInstallation`. */
   readonly installation: string;
@@ -39,7 +41,7 @@ interface Description extends PythonKind, Installation {
 }
 
 /**
- * @param env - the variables that the program gets in addition to ours
+ * @param env - extra environment variables for the program
  * @throws {NeedsRealTime} if the interpreter is unknown or unsupported
  */
 export async function findInterpreter(
@@ -87,7 +89,7 @@ async function probe(
   return json === undefined ? null : JSON.parse(json);
 }
 
-/** Keeps what the launcher has set, such as `VIRTUAL_ENV`, and takes back what the probe has. */
+/** Removes the probe's environment variables, but keeps the launcher's, such as `VIRTUAL_ENV`. */
 function restoreEnvironment(description: Description, inherited: NodeJS.ProcessEnv): Variables {
   const {
     GLOMERS_PROBED_SCRIPT: _script,

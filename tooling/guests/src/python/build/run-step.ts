@@ -13,7 +13,7 @@ export interface StepResult {
   readonly stdout: Buffer;
 }
 
-/** Runs a step of the build, beside others. It never rejects, so a step whose result is not needed can be left alone. */
+/** Runs a build step asynchronously. Never rejects, so an unneeded result can safely be ignored. */
 export async function runStep(
   executable: string,
   args: readonly string[],
@@ -24,7 +24,7 @@ export async function runStep(
   const status = await new Promise<number | null>((resolve, reject) => {
     const child = spawn(executable, args, { ...options, stdio: ["pipe", "pipe", "ignore"] });
     child.on("error", reject).on("close", resolve);
-    // A process that the launcher has started may keep the pipe open, and the timeout of `spawn` ends with the launcher.
+    // Use our own timeout. The one in `spawn` ends with the launcher, whose children may keep the pipe open.
     function abandon(): void {
       child.kill();
       child.stdout.destroy();

@@ -1,15 +1,17 @@
-/** Tells a Python program from others, and how it starts as a process. Virtual time takes the same interpreter. */
+/**
+ * Detects Python programs, and plans how to start them as processes. Virtual time uses the same interpreter.
+ */
 import { statSync } from "node:fs";
 import { dirname, extname, join, resolve } from "node:path";
 import { readHead } from "../../files.ts";
 
-/** Imports stand at the top of a file. */
+/** How much of a file to scan for imports, which come at the top. */
 const HEAD_BYTES = 2 ** 20;
 
 const ENVIRONMENT_FOLDERS = [".venv", "venv"];
 
 export interface PythonStart {
-  /** A path, or a command on the PATH. Null if the script is started itself, by its shebang. */
+  /** A path, or a command on the PATH. Null if the script is executed directly, via its shebang. */
   readonly interpreter: string | null;
   /** Set if it is started with `-m`. */
   readonly moduleName: string | null;
@@ -22,8 +24,8 @@ export function isPythonProgram(path: string): boolean {
 }
 
 /**
- * The first of these wins: a virtual environment beside or above the script, which need not be active; the shebang
- * of an executable script; `python3`, which is that of the active environment if there is one.
+ * Chooses the interpreter, in this order: a virtual environment beside or above the script (active or not),
+ * an executable script's shebang, and `python3` on the PATH (which follows any active environment).
  *
  * @param file - relative to `directory`, or absolute
  */
@@ -38,7 +40,7 @@ export function planPythonStart(file: string, directory: string): PythonStart {
   return { interpreter: environment ?? "python3", moduleName };
 }
 
-/** Returns the first line, or nothing if that is no shebang. */
+/** Returns the shebang line, or "" if there is none. */
 export function readShebang(path: string): string {
   return /^#!.*/.exec(readIfPresent(path, 256))?.[0] ?? "";
 }
@@ -62,7 +64,7 @@ function isExecutable(path: string): boolean {
   }
 }
 
-/** Reading a FIFO would block. */
+/** Returns "" for anything but a regular file, because reading a FIFO would block. */
 function readIfPresent(path: string, maxBytes: number): string {
   try {
     return statSync(path).isFile() ? readHead(path, maxBytes) : "";

@@ -1,6 +1,6 @@
 /**
- * Decides by its version whether an interpreter may try the self-test. The runner replaces `_thread`, which is private,
- * so a later CPython may break it. Most do not, and the self-test finds out.
+ * Checks an interpreter's version before the self-test. The runner replaces the private `_thread` module, so
+ * a newer CPython may break it. Most do not, so newer versions are left to the self-test.
  */
 import { createUnsupportedError } from "../../unsupported.ts";
 import TESTED from "../tested-versions.json" with { type: "json" };

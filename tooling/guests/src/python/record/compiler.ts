@@ -8,13 +8,13 @@ import { RUNNER_ARGS } from "../runner.ts";
 const MAX_CODE_BYTES = 256 * 2 ** 20;
 
 /**
- * Instruments the author's files, each once, and in a process of its own: a node that compiled would have other imports
- * and addresses than one that did not.
+ * Instruments each user file once, in a separate process. Compiling inside a node would change its imports
+ * and memory addresses.
  */
 export class Compiler {
   readonly #program: PythonProgram;
   readonly #codes = new Map<string, Uint8Array>();
-  /** The latest compilation of each file, which may be that of another text. */
+  /** The latest compilation of each file, which may be stale. */
   readonly #latest: Map<string, CompiledFile>;
 
   /** @param earlier - the compiler of an earlier version of the program, with the same installation */
@@ -41,7 +41,10 @@ export class Compiler {
     });
   }
 
-  /** A file may declare another encoding than UTF-8. Its text has then lost some characters. */
+  /**
+   * Returns the file's text, or its raw bytes if UTF-8 decoding lost characters, since a file may declare
+   * another encoding.
+   */
   #read(path: string): string | Uint8Array {
     const text = this.#program.sources.get(path)?.text;
     return text === undefined || text.includes("\uFFFD") ? readFileSync(path) : text;
@@ -56,7 +59,7 @@ export function planCompilation(
 ): { readonly args: readonly string[]; readonly env: NodeJS.ProcessEnv } {
   return {
     args: [...RUNNER_ARGS, "compile", path, isRecording ? "1" : "0"],
-    // A constant set is written in the order of its hashes.
+    // Fix the hash seed, because constant sets are serialized in hash order.
     env: { ...environment, ...env, PYTHONHASHSEED: "0" },
   };
 }

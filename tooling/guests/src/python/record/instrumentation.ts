@@ -18,7 +18,7 @@ import { PythonRecorder } from "./python-recorder.ts";
 import { readChoice, readMessage, SourceFiles } from "./source-files.ts";
 import { findBlockedHandlers, findDeadlocks, type Hold, RELEASES, type Waiter } from "./waits.ts";
 
-/** A turn passes few sites. */
+/** A rough upper bound on the preemption sites in one turn. */
 const SITE_COUNT = 100;
 
 export interface InstrumentationOptions {
@@ -34,7 +34,10 @@ export class PythonInstrumentation implements ProcessInstrumentation {
   readonly #files: SourceFiles;
   readonly #pauses: Pauses;
   readonly #recorder: PythonRecorder | undefined;
-  /** The node's own clock runs ahead during a turn, so it names a time by the index of its turn. */
+  /**
+   * The start time of each turn. The node reports times as turn indexes, because its clock runs ahead during
+   * a turn.
+   */
   readonly #turnTimes: Nanoseconds[] = [];
   readonly #waiters: Waiter[] = [];
 
@@ -116,7 +119,10 @@ export class PythonInstrumentation implements ProcessInstrumentation {
     };
   }
 
-  /** A wait and a hold both begin with who stands where, and since when. */
+  /**
+   * Reads the fields common to `wait` and `hold` effects: the thread, its message, the age and the source
+   * line.
+   */
   #readPosition(effect: Effect): Omit<LockCall, "mutex" | "isRead"> {
     const since = this.#turnTimes[readNumber(effect, 4)] ?? this.#system.now();
     return {

@@ -3,8 +3,9 @@ import type { LockGap, SourceLine } from "@gossip-glomers/history";
 import type { Frame } from "./source-files.ts";
 
 /**
- * In `if not has(v): add(v)`, one function unlocks and another locks. Neither is at fault, so the gap also gets their
- * calls in the innermost function that runs both.
+ * Describes the gap between an unlock and the next lock. In `if not has(v): add(v)`, those happen in two
+ * functions, and neither is at fault. So the result also includes the call sites in their innermost common
+ * caller.
  */
 export function describeGap(
   mutex: string,

@@ -1,8 +1,9 @@
 /**
- * Sorts the statements of a Python process into executions. The runner's `record.py` reports them.
+ * Groups the statements that a Python process runs into executions. The runner's `record.py` reports them.
  *
- * A statement runs for the message of its *strand*, which is a thread or a task: see `strands.py`. A strand that serves
- * the whole node has no message, or that of the setup. It runs for the timer that woke it, or else for the turn's message.
+ * A statement is attributed to the message of its *strand* (a thread or task; see `strands.py`). A strand
+ * that serves the whole node has no message, or only a setup message. Its statements are attributed to the
+ * timer that woke it, or else to the turn's message.
  */
 import {
   getOrAdd,
@@ -21,7 +22,10 @@ import { type Frame, readChoice, readMessage, type SourceFiles } from "./source-
 
 const ENVELOPE_KEYS: readonly string[] = ["src", "dest", "body"];
 
-/** A reply is among the last results of its strand. The others are those of the helpers that send it. */
+/**
+ * Return values to remember per strand. A reply is always recent, followed only by the results of its sending
+ * helpers.
+ */
 const MAX_RESULTS = 16;
 
 interface FunctionStatement extends Statement {
@@ -65,9 +69,9 @@ export class PythonRecorder implements ProcessObserver {
   readonly #drafts = new Map<number, Draft>();
   /** The strand that has decoded each execution's message, until another one takes over. */
   readonly #readers = new Map<Draft, number>();
-  /** The one type of message for which a reader has run each statement. */
+  /** The first message type for which a reader ran each statement. */
   readonly #readTypes = new Map<Statement, string | null>();
-  /** The functions that have passed a message on, by `toFunctionKey`, and the libraries, by their files. */
+  /** Functions that have forwarded a message (by `toFunctionKey`), and library files (by path). */
   readonly #helpers = new Set<string>();
   #initialization: Draft | undefined;
   #turn: Turn = {};
@@ -135,7 +139,8 @@ export class PythonRecorder implements ProcessObserver {
     const exact = message.source && findVisit(strand, message.source);
     const returned = exact && !this.#isPlumbing(exact) ? undefined : this.#findReturn(strand, message);
     const visits = stack.slice(forwarderCount).flatMap((frame) => findVisit(strand, frame) ?? []);
-    // The line `handle(json.loads(line))` begins before its message is known. Its callee is the handler, and no helper.
+    // Skip a line such as `handle(json.loads(line))`, which starts before its message is known. It calls the
+    // handler, not a helper.
     const isInHandler = ({ draft }: DraftLine) => draft.message !== null || draft === visits[0]?.draft;
     const line =
       returned ??
@@ -147,7 +152,7 @@ export class PythonRecorder implements ProcessObserver {
     this.#log.waits.noteSend(line);
     if (returned !== undefined) {
       returned.returnsReply = true;
-      // The message says the same.
+      // Drop the values, because they duplicate the message.
       returned.values.length = 0;
     }
     const depth = returned === undefined ? stack.findIndex((frame) => covers(line.statement, frame)) : 0;
@@ -159,7 +164,7 @@ export class PythonRecorder implements ProcessObserver {
     if (stack.slice(depth).some(({ file }) => file === writer)) this.#addHelper(writer);
   }
 
-  /** Finds the innermost of the lines that have returned a reply, which a dispatcher is sending now. */
+  /** Finds the innermost line that returned the reply that a dispatcher is now sending. */
   #findReturn(strand: Strand, reply: SendEvent): DraftLine | undefined {
     const { body } = reply;
     const handler = this.#log.findHandlerOfRequest(reply);
@@ -174,10 +179,10 @@ export class PythonRecorder implements ProcessObserver {
   #receive(message: number): Draft {
     return getOrAdd(this.#drafts, message, () => {
       const draft = this.#log.receive(message);
-      // A callback may yet continue it, so nobody knows that it has ended.
+      // Keep the execution marked as running, because a callback may still continue it.
       draft.running.add(0);
       if (this.#initialization !== undefined) return draft;
-      // The statements that led to the first message read stdin.
+      // Mark the statements before the first message as plumbing, because they only read stdin.
       for (const statement of this.#turn.timer?.counts.keys() ?? []) this.#log.run.plumbing.add(statement);
       this.#initialization = draft;
       return draft;
@@ -187,7 +192,8 @@ export class PythonRecorder implements ProcessObserver {
   #addLine(strand: number, statement: Statement, draft: Draft): void {
     this.latestDraft = draft;
     const isForRequest = !draft.isSetup && draft.message !== null;
-    // A statement that runs for `init` and for other messages only reads, dispatches or answers them.
+    // A read-only statement that runs for both `init` and other messages is plumbing: it just reads,
+    // dispatches or replies.
     const servesAll = isForRequest && this.#initialization?.counts.has(statement);
     if (servesAll && selectState(statement.writes, draft).length === 0) this.#log.run.plumbing.add(statement);
     if ((this.#readers.get(draft) ?? strand) !== strand) this.#noteTakeover(draft);
@@ -195,7 +201,7 @@ export class PythonRecorder implements ProcessObserver {
     visits.delete(statement);
     const line = this.#log.addLine(draft, statement, strand);
     visits.set(statement, line);
-    // Nothing tells that a strand has ended.
+    // The position is uncertain, because the runner does not report when a strand ends.
     this.#log.waits.begin(line, false);
   }
 
@@ -207,7 +213,10 @@ export class PythonRecorder implements ProcessObserver {
     return this.#turn.timer;
   }
 
-  /** A statement by which a reader hands several types of message to other strands only dispatches them. */
+  /**
+   * Called when a reader hands a message to another strand. Reader statements that do so for several message
+   * types are marked as plumbing.
+   */
   #noteTakeover(draft: Draft): void {
     const reader = this.#readers.get(draft);
     this.#readers.delete(draft);
@@ -275,7 +284,7 @@ function toFunctionKey({ file, functionLine }: Frame | FunctionStatement): strin
   return `${file}:${functionLine}`;
 }
 
-/** `rewrite/records.py` writes the description. */
+/** Parses a statement description written by `rewrite/records.py`. */
 function readStatement(effect: Effect, files: SourceFiles): FunctionStatement {
   const fields: Effect = ["statement", ...JSON.parse(readString(effect, 1))];
   const readNames = (index: number): string[] => readString(fields, index).split(" ").filter(Boolean);

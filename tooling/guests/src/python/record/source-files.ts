@@ -19,7 +19,7 @@ export class SourceFiles {
     this.#program = program;
   }
 
-  /** Whether this path from the user's directory is that of the script which was started. */
+  /** Whether `file`, relative to the user's directory, is the entry script. */
   isScript(file: string): boolean {
     const { entry } = this.#program;
     return entry.kind === "script" && this.#toUserPath(entry.path) === file;
@@ -29,7 +29,7 @@ export class SourceFiles {
     return getOrAdd(this.#userPaths, path, () => toUserPath(path, this.#program.directory));
   }
 
-  /** @param index - that of a path, which a line follows */
+  /** @param index - the index of the path; the line number follows it */
   readLocation(effect: Effect, index: number): SourceLocation {
     return { file: this.#toUserPath(readString(effect, index)), line: readNumber(effect, index + 1) };
   }

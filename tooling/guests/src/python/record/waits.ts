@@ -21,17 +21,17 @@ export interface Hold {
   readonly lock: LockCall;
   readonly release: (typeof RELEASES)[number];
   readonly hasEnded: boolean;
-  /** The lock, as the waiting line names it. */
+  /** The lock's name on the waiting line. */
   readonly awaitedAs: string;
 }
 
-/** A thread or a task that waits in the author's code. */
+/** A thread or task that is blocked in user code. */
 export interface Waiter {
   readonly strand: number;
-  /** Null unless it is at work for a message. */
+  /** The message being handled, if any. */
   readonly message: number | null;
   readonly wait: ThreadWait;
-  /** The hold on the lock for which it waits. */
+  /** Who holds the lock that it is waiting for. */
   hold?: Hold;
 }
 
@@ -54,7 +54,7 @@ export function findDeadlocks(waiters: readonly Waiter[]): Deadlock[] {
     if (hold.hasEnded) deadlocks.push({ fault: "deadlock", cause: "leak", waits: [edge] });
     else edges.set(strand, edge);
   }
-  // A cycle begins with the wait that has closed it.
+  // Visit the newest waits first, so that each cycle starts with the wait that closed it.
   for (const edge of [...edges.values()].sort((a, b) => a.waiter.age - b.waiter.age)) {
     const waits = findCycle(edge, edges);
     if (waits !== null) deadlocks.push({ fault: "deadlock", cause: "cycle", waits });
@@ -65,11 +65,13 @@ export function findDeadlocks(waiters: readonly Waiter[]): Deadlock[] {
 }
 
 /**
- * Nothing ends a thread's wait for a `with` block. But a task can be cancelled, and the last of several readers may call
- * `release` for the first. So those waits must also have outlasted a client's patience.
+ * Whether a wait can count towards a deadlock. A thread waiting on a `with` block cannot escape. But a task
+ * can be cancelled, and the last of several readers may call `release` for the first, so other waits must
+ * also outlast the client timeout.
  */
 function isCertain({ unit, age }: ThreadWait, { release, hasEnded }: Hold): boolean {
-  // Only a generator that was passed on can leave its block after its holder has ended.
+  // A `with` block outlives its holder only in a generator that was handed on, which may still release the
+  // lock.
   if (release === "anyone" || (release === "block" && hasEnded)) return false;
   return (release === "block" && unit === "thread") || age >= MIN_WAIT_NS;
 }
@@ -84,7 +86,10 @@ function findCycle(first: LockWait, edges: ReadonlyMap<number, LockWait>): LockW
   return edge === first ? path : null;
 }
 
-/** Returns one fault for each line. The diagnostics decide whether it matters: a handler may have replied. */
+/**
+ * Returns one fault per blocked line. Diagnostics decide whether it matters, since the handler may already
+ * have replied.
+ */
 export function findBlockedHandlers(waiters: readonly Waiter[]): BlockedHandler[] {
   const blocked = waiters.filter(isBlocked).sort((a, b) => b.wait.age - a.wait.age);
   const faults: BlockedHandler[] = [];
@@ -103,9 +108,9 @@ export function findBlockedHandlers(waiters: readonly Waiter[]): BlockedHandler[
 
 function isBlocked({ message, wait, hold }: Waiter): boolean {
   if (wait.age < MIN_WAIT_NS) return false;
-  // If the lock changes hands, the queue for it is long, but it moves.
+  // Ignore a lock that was acquired recently: its queue is long, but still moving.
   if (hold !== undefined && hold.lock.age < MIN_WAIT_NS) return false;
-  // Anything but a handler may only be waiting for work, unless it waits for a reply or for the end of a block.
+  // A non-handler may just be idle, so count it only if it waits for a reply or a `with` block.
   return message !== null || wait.on === "call" || hold?.release === "block";
 }
 

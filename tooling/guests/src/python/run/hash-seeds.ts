@@ -1,13 +1,13 @@
 /**
- * Python fixes the hash of strings as it starts, and with it the order of their sets. Real nodes differ in it, and so
- * do real runs. A fork keeps it, so each hash seed costs a fork server of its own, and there are only a few.
+ * Chooses `PYTHONHASHSEED` values. Python seeds string hashing at startup, so set order varies between real
+ * nodes and runs. Forks inherit the seed, so each value needs its own fork server, and we use only a few.
  */
 import { getOrAdd } from "@gossip-glomers/history";
 import type { GuestSystem } from "../../host/guest.ts";
 
 const HASH_SEED_COUNT = 6;
 
-/** Two suffice to show a node that expects its neighbour to hash as it does. */
+/** Two are enough to expose a node that assumes its peers compute the same hashes. */
 const HASH_SEEDS_PER_RUN = 2;
 
 /** Returns the `PYTHONHASHSEED` for the nodes of one run. The run's seed chooses them, and the nodes alternate. */

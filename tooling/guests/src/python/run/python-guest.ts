@@ -17,9 +17,9 @@ export interface LoadedPython {
   /** Called once per run. With a `maxPauseMs` of 0, no thread is preempted. */
   prepareRun(maxPauseMs: number, recorder?: Recorder): CreateGuest;
   describeStack(): readonly string[];
-  /** Loads another version in place of this one. A fork server has none of the author's code, so it survives an edit. */
+  /** Swaps in a new version of the program. Fork servers hold no user code, so they survive edits. */
   replace(program: PythonProgram): LoadedPython;
-  /** Ends the fork servers. The end of the thread does that too. */
+  /** Stops the fork servers. They also stop when the thread exits. */
   close(): void;
 }
 

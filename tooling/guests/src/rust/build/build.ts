@@ -1,4 +1,4 @@
-/** Makes a guest of a Rust executable. The caller runs Cargo, which it also does for real time. */
+/** Turns a Rust executable into a guest. The caller runs Cargo, as it does for real time. */
 import type { RunSelfTest } from "../../self-test.ts";
 import type { RustProgram } from "../program.ts";
 import { describeProgram, type ProgramPlace, type RustBuild } from "./describe-program.ts";
@@ -13,8 +13,8 @@ interface RustBuildOptions extends ProgramPlace {
 }
 
 /**
- * @param folder - that of the program's crate
- * @param build - gives the flags to the workspace's crates, unless they do not build with them
+ * @param folder - the folder of the program's crate
+ * @param build - builds the workspace's crates with the flags, or without them if that fails
  * @throws {NeedsRealTime} if this machine, the compiler or the executable does not support the shim
  */
 export async function buildRustProgram(
@@ -30,7 +30,7 @@ export async function buildRustProgram(
     build(hookFlags),
     prepareShim(toolchain, options.runSelfTest),
   ]);
-  // An error in the user's code matters more than one of ours.
+  // Report an error in the user's code before any shim error.
   if (built.status === "rejected") throw built.reason;
   if (shim.status === "rejected") throw shim.reason;
   const isUsable = hookFlags === null || shim.value.supportsHooks;

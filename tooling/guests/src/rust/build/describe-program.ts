@@ -9,13 +9,13 @@ export interface RustBuild {
   readonly executable: string;
   /** The folder in which rustc ran. */
   readonly root: string;
-  /** The author's files. */
+  /** The user's source files. */
   readonly sourcePaths: readonly string[];
 }
 
 export interface ProgramPlace {
   readonly directory: string;
-  /** The variables that the program gets in addition to ours. */
+  /** Extra environment variables for the program. */
   readonly env?: Readonly<Record<string, string>> | undefined;
 }
 
@@ -26,7 +26,7 @@ export function describeProgram(
   args: readonly string[],
   place: ProgramPlace,
 ): RustProgram {
-  // Cargo resolves the links in its paths.
+  // Resolve symlinks to match Cargo's paths.
   const directory = realpathSync(place.directory);
   const variables = Object.entries({ ...process.env, ...place.env });
   const file = readFileSync(executable);
@@ -39,8 +39,8 @@ export function describeProgram(
     environment: Object.fromEntries(variables.map(([name, value = ""]) => [name, value])),
     args,
     directory,
-    // As under Maelstrom, a relative path finds none of the author's files. `/` will not do: a backtrace shortens each
-    // path below the working directory, and those of std would then look like the author's.
+    // Run outside the project, as Maelstrom does. Avoid `/`: backtraces shorten paths under the working
+    // directory, so std's files would look like the user's.
     workingDirectory: dirname(shim),
     root,
     sources: readSources(sourcePaths, directory),

@@ -1,4 +1,7 @@
-/** Reads the little that we need of a 64-bit, little-endian executable, by the System V ABI and its AMD64 supplement. */
+/**
+ * A minimal reader for 64-bit little-endian ELF executables, following the System V ABI and its AMD64
+ * supplement.
+ */
 
 const MAGIC = "\x7fELF\x02\x01";
 const EM_X86_64 = 62;
@@ -44,7 +47,10 @@ export class Elf {
     return this.#names.includes(part);
   }
 
-  /** The file's header has the start of a table at `startField`, and its entries' size and number at `sizeField`. */
+  /**
+   * Lists a header table's entries. The ELF header stores the table's offset at `startField`, and the entry
+   * size and count at `sizeField`.
+   */
   #listHeaders(startField: number, sizeField: number): Buffer[] {
     const start = readAddress(this.#file, startField);
     const size = this.#file.readUInt16LE(sizeField);

@@ -5,7 +5,9 @@ import { Elf, isElfForX86 } from "./elf.ts";
 
 const GLIBC_LOADER = "ld-linux-x86-64.so.2";
 
-/** These crates read the processor's own counter. The shim sees every system call, but would not see that clock. */
+/**
+ * These crates read the CPU's timestamp counter, which bypasses the system calls that the shim intercepts.
+ */
 const REAL_CLOCK_CRATES = ["quanta", "minstant", "fastant"];
 
 /** @throws {NeedsRealTime} */
@@ -23,7 +25,7 @@ export function assertControllable(file: Buffer): void {
     throw createUnsupportedError(`The program uses the crate ${crate}, whose clock bypasses virtual time.`);
 }
 
-/** The hooks look up this function of the shim, so even a stripped executable has its name. */
+/** Searches for the name of a shim function that the hooks look up. That string survives stripping. */
 export function hasHooks(file: Buffer): boolean {
   return file.includes("glomers_attach_hooks");
 }
@@ -33,7 +35,7 @@ export function callsBlockHook(file: Buffer): boolean {
   return new Elf(file).hasSymbol("__sanitizer_cov_trace_pc");
 }
 
-/** Both of Rust's schemes of mangling write each name of a path after its length. */
+/** Prefixes a name with its length, as both Rust mangling schemes do. */
 function mangle(name: string): string {
   return `${name.length}${name}`;
 }

@@ -20,16 +20,16 @@ const SELF_TEST_PATH = join(SHIM_FOLDER, "self_test.rs");
 
 export interface PreparedShim {
   readonly path: string;
-  /** Whether the hooks work with this compiler. Rust promises nothing about them. */
+  /** Whether the hooks work with this compiler. Rust gives no stability guarantee for them. */
   readonly supportsHooks: boolean;
 }
 
-/** Returns the flags with which rustc puts the hooks into a crate, or null if it cannot compile them. */
+/** Returns the rustc flags that add the hooks to a crate, or null if the hooks do not compile. */
 export function prepareHooks(toolchain: Toolchain): Promise<readonly string[] | null> {
   return compile(toolchain, listHooksArguments, "o").then(listHookFlags, () => null);
 }
 
-/** Returns the path of the shim, which no self-test has tried yet. */
+/** Compiles the shim and returns its path, without running the self-test. */
 export function compileShim(toolchain: Toolchain): Promise<string> {
   return compile(toolchain, listShimArguments, "so");
 }
@@ -93,7 +93,10 @@ function runSelfTest(
   });
 }
 
-/** rustc puts its temporary files beside its output, under names that two commands would share. */
+/**
+ * Provides a private output folder, because rustc's temporary files would collide between concurrent
+ * commands.
+ */
 async function withScratchFolder<Result>(use: (folder: string) => Promise<Result>): Promise<Result> {
   const parent = join(findCacheFolder("rust"), "shims");
   mkdirSync(parent, { recursive: true });

@@ -54,7 +54,7 @@ function assertUsableCache(folder: string): void {
     throw createUnsupportedError(
       `Virtual time cannot preload a library from a path with a space or colon: ${advice}.`,
     );
-  // On a file system that is mounted with `noexec`, no file counts as executable, whatever its mode.
+  // Detect a `noexec` mount, where no file is executable whatever its mode.
   const probe = join(folder, "probe");
   try {
     mkdirSync(folder, { recursive: true });
@@ -67,7 +67,7 @@ function assertUsableCache(folder: string): void {
 
 /** Returns stdout. An error has rustc's `stderr`. */
 export async function runRustc(args: readonly string[], folder: string): Promise<string> {
-  // Cargo takes its compiler from this variable too.
+  // Honor `RUSTC`, as Cargo does.
   const { stdout } = await promisify(execFile)(process.env.RUSTC || "rustc", args, { cwd: folder });
   return stdout;
 }

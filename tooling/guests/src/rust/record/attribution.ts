@@ -1,9 +1,9 @@
 /**
- * Decides for which execution a thread works, and gives none where that would be a guess.
+ * Attributes each thread's work to an execution, or to none if that would be a guess.
  *
- * A thread that was started for a message is a *handler*, and keeps its execution. Any other is *shared*, as a main loop
- * or a worker of tokio is. It takes its work from a queue that we cannot see. But a turn lasts until all threads wait, so
- * if a turn has only one *cause*, the shared threads work for that.
+ * A thread spawned for a message is a *handler*, and stays with that execution. Other threads, such as a main
+ * loop or tokio workers, are *shared*, and take work from queues that we cannot see. But a turn lasts until
+ * all threads block, so if it has a single *cause*, all shared work is attributed to that cause.
  */
 import { bodyField } from "@gossip-glomers/history";
 import type { Draft } from "../../record/drafts.ts";
@@ -16,7 +16,7 @@ interface Turn {
   readonly hasInput: boolean;
   cause: Cause;
   hasTimer: boolean;
-  /** Whether it has read a message that is no reply. */
+  /** Whether the turn read a message other than a reply. */
   hasRequest: boolean;
   hasSent: boolean;
 }
@@ -68,18 +68,19 @@ export class Attribution {
     const draft = this.#log.receive(others.length === 0 ? id : undefined);
     this.#unread = [];
     const isOnlyCause = others.length === 0 && turn.hasInput && !turn.hasTimer && this.#pause === null;
-    // A thread that has waited for this reply goes on to whatever has been queued meanwhile.
+    // After this reply, the waiting thread may go on to requests that were queued meanwhile, so the cause is
+    // ambiguous.
     const mayEndBacklog = !turn.hasRequest && this.#silentCounts.get(draft) !== this.#silentCount;
     turn.cause = isOnlyCause && !mayEndBacklog ? draft : null;
   }
 
   noteStart(parent: number, child: number): void {
     const draft = this.find(parent);
-    // The threads that a node starts while it is set up usually serve all later messages.
+    // Treat threads spawned during setup as shared, because they usually serve all later messages.
     if (draft?.isSetup !== true) this.#handlers.set(child, draft);
   }
 
-  /** @param draft - null if nobody knows which execution has sent the message */
+  /** @param draft - null if the sending execution is unknown */
   noteSend(draft: Draft | null): void {
     this.#turn.hasSent = true;
     if (draft !== null) this.#silentCounts.set(draft, this.#silentCount);
@@ -95,12 +96,13 @@ export class Attribution {
     const pause = this.#pause;
     this.#pause = null;
     if (pause === null) {
-      // The shared threads that run now have waited for this handler, with work of their own.
+      // The cause is unknown, because shared threads that were blocked on this handler now resume their own
+      // work.
       this.#turn.cause = null;
     } else if (!pause.isOvertaken) {
       this.#turn.cause = pause.draft;
     } else if (thread === this.#reader) {
-      // It gets no other work before it reads again.
+      // The reader keeps its execution, because it gets no other work until it reads again.
       this.#handlers.set(thread, pause.draft);
     } else {
       return pause.draft;
@@ -114,7 +116,8 @@ export class Attribution {
     if (own === undefined) return this.findCause();
     const { cause, hasRequest } = this.#turn;
     if (!hasRequest || cause === null || cause === own) return own;
-    // Another request has woken it. It may have waited for that one's lock, or be a worker that was started late.
+    // Another request woke this handler, so stop attributing it. It may have waited for that request's lock,
+    // or be a worker that was spawned late.
     this.#handlers.set(thread, null);
     return null;
   }

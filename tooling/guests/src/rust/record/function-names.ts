@@ -1,11 +1,11 @@
 /**
- * Reads the names of functions in a backtrace. They depend on the scheme of mangling: `v0`, the default since Rust
- * 1.97, puts a hash after each crate, and spells out the generic arguments.
+ * Parses function names in a backtrace. They depend on the mangling scheme: `v0`, the default since Rust
+ * 1.97, adds a hash to each crate and includes generic arguments.
  */
 
 const CRATE_HASH = /\[[\da-f]+\]/g;
 
-/** The arrow of a function's type is no bracket. */
+/** `->` is one token, so that it is not mistaken for a closing bracket. */
 const TOKEN = /->|::<|[<>]|\w+|./g;
 
 /**

@@ -31,7 +31,10 @@ import type { StatementTable } from "./statements.ts";
 import { Threads } from "./threads.ts";
 import { findBlockedThreads, type Waiter } from "./waits.ts";
 
-/** A turn passes a hundred allocations or more, and on tokio as many atomic operations. */
+/**
+ * A rough bound on preemption sites per turn: a hundred or more allocations, and as many atomic operations
+ * with tokio.
+ */
 const SITE_COUNT = 300;
 
 export interface InstrumentationOptions {
@@ -148,7 +151,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
     }
   }
 
-  /** A pause within the runtime has no line of the author's, so the trace leaves it out. */
+  /** Reports a pause, unless it was inside the async runtime and so has no user line. */
   #reportPause(stack: Stack): void {
     const source = findCall(stack)?.source;
     const pause = this.#threads.endPause();

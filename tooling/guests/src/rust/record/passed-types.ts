@@ -1,5 +1,5 @@
 /**
- * Finds the types of message that a call is given, from the text of its function.
+ * Infers the message types passed to a call, from the source of the enclosing function.
  *
  * This is a backward slice (Weiser, "Program Slicing", 1981): it begins with the call's statement, and follows each
  * variable to the earlier statements that define it. It enters no branch, loop or closure with a block, because that may
@@ -11,7 +11,7 @@ import { isOneOf, type TokenTree } from "./token-trees.ts";
 type Statement = readonly TokenTree[];
 
 interface Slice {
-  /** The variables whose definitions are still wanted. */
+  /** The variables whose definitions have not been found yet. */
   readonly variables: Set<string>;
   readonly types: Set<string>;
 }
@@ -28,9 +28,9 @@ export function normalizeType(name: string): string {
 }
 
 /**
- * Returns the normalized names and strings from which the call's arguments were built. Most are no type of message.
+ * Returns the normalized names and strings used to build the call's arguments. Most are not message types.
  *
- * @param offset - any place within the call
+ * @param offset - any offset within the call
  */
 export function listPassedTypes(file: readonly TokenTree[], offset: number): ReadonlySet<string> {
   const slice: Slice = { variables: new Set(), types: new Set() };
@@ -43,7 +43,10 @@ export function listPassedTypes(file: readonly TokenTree[], offset: number): Rea
   return slice.types;
 }
 
-/** Returns the statement at the offset, after those of its function that always run before it. */
+/**
+ * Returns the statements in the function that always run before the offset, followed by the statement at the
+ * offset.
+ */
 function listStatementsUpTo(file: readonly TokenTree[], offset: number): Statement[] {
   const isAtOffset = ({ start, end }: TokenTree): boolean => start <= offset && offset < end;
   let earlier: Statement[] = [];
@@ -78,12 +81,17 @@ function splitStatements(trees: readonly TokenTree[], hasArms: boolean): Stateme
   return statements;
 }
 
-/** A statement that ends with a block needs no semicolon, so the token after a block decides. */
+/**
+ * Whether the token after a block starts a new statement. Statements that end with a block need no semicolon.
+ */
 function beginsStatement(tree: TokenTree | undefined): boolean {
   return tree?.kind === "name" ? !isOneOf(tree, "else", "as", "in") : isOneOf(tree, "*", "#", "(", "{");
 }
 
-/** Stdout is buffered. After `to_writer(&mut out, &reply)`, it is the newline or the flush that makes the write. */
+/**
+ * Whether a statement only writes a newline or flushes. Stdout is buffered, so that is what triggers the
+ * write after `to_writer(&mut out, &reply)`.
+ */
 function onlyEndsLine(statement: Statement): boolean {
   return statement.some((tree, index) => {
     if (tree.kind !== "group" || tree.text !== "(") return false;
@@ -131,7 +139,10 @@ function addString(text: string, { types, variables }: Slice): void {
   for (const [, variable = ""] of text.matchAll(VARIABLE_IN_FORMAT)) variables.add(variable);
 }
 
-/** The methods in `tx.send(..)` and `lock.read()` are no types, and neither is the trait in `Write::flush(..)`. */
+/**
+ * Adds a name as a type or variable. Skips methods (`tx.send(..)`, `lock.read()`) and traits
+ * (`Write::flush(..)`).
+ */
 function addName(
   name: string,
   before: TokenTree | undefined,

@@ -1,4 +1,7 @@
-/** Sorts the basic blocks of a Rust process into executions. A block stands for the statements at its start. */
+/**
+ * Groups the basic blocks that a Rust process runs into executions. Each block is recorded as the statements
+ * at its start.
+ */
 import { getOrAdd, type SendEvent, type SourceLocation } from "@gossip-glomers/history";
 import {
   covers,
@@ -15,10 +18,10 @@ import { findCall, type Stack } from "./frames.ts";
 import { Stalls } from "./stalls.ts";
 import type { StatementTable } from "./statements.ts";
 
-/** The lines of Go's main goroutine may count as plumbing, so no thread gets its number. */
+/** Thread ids skip Go's main goroutine id, whose lines may be treated as plumbing. */
 const FIRST_THREAD = MAIN_GOROUTINE + 1;
 
-/** Where a thread stood when it was last seen in a compiled function, into which others may be inlined. */
+/** A thread's last known position in a compiled function, including any inlined calls. */
 interface Position {
   readonly statements: readonly Statement[];
   readonly draft: Draft | null;
@@ -47,7 +50,7 @@ export class ProcessRecorder implements ProcessObserver {
     this.#table = table;
   }
 
-  /** @param frames - those of the block's address */
+  /** @param frames - the frames at the block's address */
   addBlock(id: number, frames: Stack): void {
     const thread = getOrAdd(this.#threads, id, () => ({ positions: new Map(), hasLines: false }));
     const draft = this.attribution.find(id);
@@ -102,7 +105,8 @@ export class ProcessRecorder implements ProcessObserver {
   }
 
   noteWrite(thread: number, stack: Stack): void {
-    // A thread without lines only writes for others, as that of tokio's stdout does.
+    // A thread that has run no user code, such as tokio's stdout thread, writes on behalf of the turn's
+    // cause.
     const isWriter = this.#threads.get(thread)?.hasLines !== true;
     const draft = isWriter ? this.attribution.findCause() : this.attribution.find(thread);
     this.#write = { draft, thread, stack };
@@ -113,12 +117,15 @@ export class ProcessRecorder implements ProcessObserver {
     const { draft, thread, stack } = this.#write;
     this.attribution.noteSend(draft);
     this.stalls.noteSend(thread, message);
-    // If the line that built the message is unknown, the stack still proves which one has printed it.
+    // If the line that built the message is unknown, use the line that printed it.
     const line = draft && this.#findSender(draft, thread, message.source ?? findCall(stack)?.source);
     if (line) this.#log.noteSend(line, message);
   }
 
-  /** Without a mark, a listing that breaks off would look like a handler that has returned early. */
+  /**
+   * Marks an execution that we lost track of as incomplete, so that its listing does not look like an early
+   * return.
+   */
   endPause(thread: number): void {
     const draft = this.attribution.endPause(thread);
     if (draft !== null) draft.isIncomplete = true;
@@ -133,10 +140,11 @@ export class ProcessRecorder implements ProcessObserver {
 
   #addLine(draft: Draft, statement: Statement, thread: number): void {
     if (draft.type === "init") this.#initialization = draft;
-    // A statement that runs both for `init` and for other messages only reads, dispatches or answers them.
+    // A statement that runs for both `init` and other messages is plumbing: it just reads, dispatches or
+    // replies.
     if (!draft.isSetup && draft.message !== null && this.#initialization?.counts.has(statement))
       this.#log.run.plumbing.add(statement);
-    // No hook tells that a handler has returned.
+    // Keep the execution marked as running, because no hook reports when a handler returns.
     draft.running.add(thread);
     this.#log.addLine(draft, statement, FIRST_THREAD + thread);
   }

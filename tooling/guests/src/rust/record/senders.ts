@@ -1,11 +1,13 @@
 /**
- * Finds the line that has sent a message: the innermost of the author's calls, on the stack of the write, that is given a
- * value which its own function has built with the message's type.
+ * Finds the line that sent a message: the innermost user call on the write's stack whose argument was built,
+ * in the same function, with the message's type.
  *
- * A helper only passes its parameter on, so it is skipped, whatever its name. Neither a writer's loop nor a loop that
- * writes what handlers return builds a message, and the code that did is not on the stack. Such a message has no line.
+ * This skips helpers of any name, since they only forward a parameter. Messages written by a writer loop, or
+ * by a loop that writes what handlers return, get no line, because the code that built them is not on the
+ * stack.
  *
- * The template's library builds messages for its caller, as in `kv.cas(..)`. Their line is that of the author's call.
+ * The template library builds messages for its caller, as in `kv.cas(..)`. Those are attributed to the user's
+ * call.
  */
 import { getOrAdd, type SourceFile, type SourceLocation } from "@gossip-glomers/history";
 import type { Place, Stack } from "./frames.ts";
@@ -17,7 +19,7 @@ const MESSAGE_TYPE = /"type": ?"([^"\\]+)"/g;
 /** A struct or a variant with another name on the wire, as in `#[serde(rename = "read_ok")] struct ReadReply`. */
 const RENAMED = /\brename *= *"([^"]+)".*\]\s*(?:#\[.*\]\s*)*(?:pub\S* +)?(?:struct +)?([A-Z]\w*)/g;
 
-/** Reads the author's files for all processes of a program. */
+/** Parses the user's files. Shared by all processes of a program. */
 export class SourceReader {
   readonly #renames: { readonly name: string; readonly type: string }[] = [];
   readonly #trees = new Map<SourceFile, readonly TokenTree[]>();
@@ -30,7 +32,7 @@ export class SourceReader {
     }
   }
 
-  /** Returns the normalized types of message that the call may be given. */
+  /** Returns the normalized message types that may be passed to the call. */
   listTypes(place: Place): ReadonlySet<string> {
     return getOrAdd(this.#types, place, () => {
       const trees = getOrAdd(this.#trees, place.file, () => parseTokenTrees(place.file.text));
@@ -41,10 +43,10 @@ export class SourceReader {
   }
 }
 
-/** There is one for each process, so that a line depends only on the run. */
+/** One instance per process, so that results do not depend on earlier runs. */
 export class Senders {
   readonly #reader: SourceReader;
-  /** The one type of message that has been written within each call, or null if there were several. */
+  /** The message type written under each call site, or null if there were several. */
   readonly #writtenTypes = new Map<Place, string | null>();
 
   constructor(reader: SourceReader) {
@@ -54,14 +56,15 @@ export class Senders {
   /** @param text - a write to stdout */
   find(text: string, stack: Stack): SourceLocation | undefined {
     const [match, ...others] = text.matchAll(MESSAGE_TYPE);
-    // Of several messages in one write, the stack explains at most the last.
+    // Give up on a write with several messages, because the stack explains only the last at best.
     if (match?.[1] === undefined || others.length > 0 || text.trimEnd().includes("\n")) return undefined;
     const type = normalizeType(match[1]);
     const places = stack.flatMap(({ place }) => place ?? []);
     for (const place of places) {
       if (getOrAdd(this.#writtenTypes, place, () => type) !== type) this.#writtenTypes.set(place, null);
     }
-    // `run(Broadcast { .. })` seems to be given a `broadcast`, but all other messages are written within it, too.
+    // Skip call sites that write several types. `run(Broadcast { .. })` looks like it sends a `broadcast`,
+    // but encloses every write.
     const unshared = places.filter((place) => this.#writtenTypes.get(place) === type);
     const builder = unshared.find((place) => this.#reader.listTypes(place).has(type));
     if (builder === undefined) return undefined;

@@ -1,11 +1,14 @@
 /**
- * Notes where a thread stands while it holds up the node's messages. Two threads can do that:
+ * Records where a thread is blocked while it delays the node's messages. Two kinds of thread count:
  *
- * - The *reader* of stdin, while input is unread. Otherwise it may only be waiting for more.
- * - A *main loop* that a reader feeds, while it sleeps. In any other wait, it may be idle. It must be the only thread
- *   that has answered requests, because a worker that gossips each value also runs for most of the input.
+ * - The stdin *reader*, while there is unread input. Otherwise it may just be idle.
+ * - A *main loop* fed by the reader, while it sleeps. In any other wait, it may be idle.
  *
- * A reader that has ended gets no line. Its last one may share a basic block with another, and so go unrecorded.
+ * The main loop must be the only thread that has replied to requests, because a worker that gossips each
+ * value also runs for most of the input.
+ *
+ * A reader that has exited gets no line, because its last line may share a basic block with another and go
+ * unrecorded.
  */
 import type { SendEvent } from "@gossip-glomers/history";
 import type { DraftLine } from "../../record/drafts.ts";

@@ -1,11 +1,11 @@
 /**
- * Tells which state a line of Rust reads and writes. Debug information does not say, so this reads the line's tokens.
- * The names only choose which executions a report lists.
+ * Infers from its tokens which state a line of Rust reads and writes, since debug information does not record
+ * that. The result only affects which executions a report lists.
  */
 import type { Statement } from "../../record/drafts.ts";
 import { isOneOf, parseTokenTrees, type TokenTree } from "./token-trees.ts";
 
-/** The methods that change a collection or an atomic value, or lend out a part of it for a change. */
+/** Methods that mutate a collection or an atomic, or borrow part of it mutably. */
 const MUTATOR =
   /^(append|clear|drain|entry|extend\w*|fetch_\w+|\w+_mut|insert|pop\w*|push\w*|remove|retain|split_off|store|truncate)$/;
 
@@ -40,7 +40,8 @@ export function findStateNames(line: string): StateNames {
         if (target !== undefined) writes.add(target);
       }
     }
-    // Later lines change the state through the guard, under another name.
+    // Count taking a mutable lock guard as a write, because later lines mutate the state under the guard's
+    // name.
     const takesGuard = isOneOf(trees[1], "mut") && trees.some((tree) => isOneOf(tree, "lock", "write"));
     if (takesGuard && target !== undefined) writes.add(target);
   }

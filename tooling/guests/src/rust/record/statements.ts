@@ -1,7 +1,7 @@
 /**
- * Finds the author's statements that an address is executing. The compiler also gives lines to code that no statement
- * stands for: the entry of a function, the switches of an `async` block, the drops at the end of a scope, and the test
- * of a pattern that may not match.
+ * Maps a code address to the user statements that it executes. Filters out code that has a line number but is
+ * not a statement: function entries, `async` state switches, drops at the end of a scope, and tests of
+ * patterns that may not match.
  */
 import { getOrAdd, type LineAction, type SourceFile, type SourceLine } from "@gossip-glomers/history";
 import { type Statement, toLineKey } from "../../record/drafts.ts";
@@ -9,7 +9,7 @@ import type { Place, Stack } from "./frames.ts";
 import { findStateNames } from "./state-names.ts";
 import { isOneOf, parseTokenTrees, type TokenTree } from "./token-trees.ts";
 
-/** We never know whether a condition held or a loop had a pass, so no line is a `guard`, a `check` or a `loop`. */
+/** Omits `guard`, `check` and `loop`, because we cannot tell whether a condition held or a loop body ran. */
 const ACTIONS: readonly (readonly [RegExp, LineAction])[] = [
   [/^(return|continue|break)\b/, "jump"],
   [/^('\w+: )?(for|while|loop)\b/, "pass"],
@@ -18,16 +18,18 @@ const ACTIONS: readonly (readonly [RegExp, LineAction])[] = [
 
 const LOGGING = /^(eprint(ln)?|dbg|(\w+::)?(trace|debug|info|warn))!/;
 
-/** The keywords that begin a declaration. A derived or default implementation has the lines of its type. */
+/**
+ * Keywords that begin a type declaration. Derived and default implementations map to the declaration's lines.
+ */
 const TYPE_KEYWORDS = ["struct", "enum"];
 
-/** There is one for all processes of a program. */
+/** Shared by all processes of a program. */
 export class StatementTable {
   readonly #trees = new Map<SourceFile, readonly TokenTree[]>();
   readonly #byPlace = new Map<Place, Statement | null>();
   readonly #byLine = new Map<string, Statement>();
 
-  /** Lists them outermost first: a call comes before the lines of the function that it has called. */
+  /** Lists the statements on a stack, outermost first. */
   list(stack: Stack): Statement[] {
     return stack.flatMap(({ place }) => (place && this.#find(place)) ?? []).reverse();
   }
@@ -51,11 +53,11 @@ function createStatement({ file, line, text }: SourceLine): Statement {
 export function isInStatement(trees: readonly TokenTree[], offset: number): boolean {
   const index = trees.findIndex(({ start, end }) => start <= offset && offset < end);
   const tree = trees[index];
-  // No token is there if the offset is that of a closing bracket, or of the indentation before a function.
+  // There is no token at a closing bracket, or in the indentation before a function.
   if (tree === undefined || isOneOf(tree, ";", ",", "async")) return false;
   if (isInDeclaration(trees, index) || isInPattern(trees, index)) return false;
   if (tree.kind !== "group") return true;
-  // An `async fn` resumes at the opening brace of its body, each time that it is polled.
+  // Exclude opening braces, because an `async fn` resumes at its opening brace on every poll.
   if (offset === tree.start) return !isOneOf(tree, "{");
   return isInStatement(tree.trees, offset);
 }
@@ -71,7 +73,7 @@ function isInDeclaration(trees: readonly TokenTree[], index: number): boolean {
   return isFunction && !isOneOf(trees[index], "{");
 }
 
-/** Whether the tree stands before the `=>` of an arm, and not in its guard. */
+/** Whether the tree is in a match arm's pattern, excluding its guard. */
 function isInPattern(trees: readonly TokenTree[], index: number): boolean {
   const isBody = isOneOf(trees[index], "{") && isOneOf(trees[index - 1], "=>");
   const next = trees.slice(index).find((tree) => isOneOf(tree, "=>", ",", ";"));

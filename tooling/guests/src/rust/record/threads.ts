@@ -1,6 +1,6 @@
 /**
- * Follows which thread of a process works for which message. A turn lasts until all threads wait. So a thread that runs
- * after a message has been read, in the same turn, was started or woken for that message.
+ * Tracks which message each thread is handling. A turn lasts until all threads block, so any thread that runs
+ * after a read in the same turn was spawned or woken for that message.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Chunk } from "../../host/guest.ts";
@@ -11,21 +11,21 @@ const MAX_QUEUED_MESSAGES = 50;
 interface Thread {
   /** Null if a timer has woken it since, or if several messages were read together. */
   message: number | null;
-  /** Whether it was started for that message. A worker is woken for it. */
+  /** Whether the thread was spawned for that message, rather than being a worker woken for it. */
   isHandler: boolean;
   ranAt: Nanoseconds;
-  /** Whether it has written to stdout then, or just before a pause that ended then. */
+  /** Whether the thread wrote to stdout at `ranAt`, or just before a pause that ended then. */
   hasSent: boolean;
-  /** For how many of the inputs it has run, and how many had been read when it last did. */
+  /** The number of inputs that the thread ran for, and the total read when it last did. */
   servedCount: number;
   servedUpTo: number;
 }
 
-/** What is known of a thread that waits. */
+/** The state of a blocked thread. */
 export interface ThreadSummary {
   readonly message: number | null;
   readonly since: Nanoseconds;
-  /** Whether it was started for its message, and has sent one just before it began to wait. */
+  /** Whether the thread was spawned for its message, and sent a message just before blocking. */
   readonly isInCall: boolean;
   /** Whether it is the last to have read stdin. */
   readonly isReader: boolean;
@@ -33,7 +33,7 @@ export interface ThreadSummary {
   readonly queued: readonly number[];
 }
 
-/** The messages that one read of stdin has taken: those of the inputs from `start` to `end`. */
+/** The range of inputs consumed by one read of stdin. */
 interface Read {
   readonly start: number;
   readonly end: number;
@@ -78,7 +78,8 @@ export class Threads {
     thread.ranAt = this.#now;
     if (thread === this.#pause?.thread) this.#resumed = thread;
     else if (this.#read !== null) this.#serve(thread, this.#read);
-    // The end of a pause lets others have a lock, and they go on with their own messages.
+    // Clear the message unless a pause just ended. Threads that get a lock after a pause continue their own
+    // messages.
     else if (this.#resumed === null) thread.message = null;
     else if (known === undefined) thread.message = this.#resumed.message;
     if (known === undefined) thread.isHandler = thread.message !== null;
@@ -129,7 +130,7 @@ export class Threads {
     if (thread.servedUpTo === end) return;
     const messages = this.#inputs.slice(start, end);
     const pause = this.#pause;
-    // If the main loop is paused, the reader only queues a message for it.
+    // Record overtaking messages, unless the reader is only queueing them for a paused main loop.
     if (pause !== null && start >= pause.start && !(thread === this.#reader && isMainLoop(pause.thread))) {
       for (const message of messages) pause.overtakers.add(message);
     }
@@ -146,7 +147,7 @@ function createThread(): Thread {
   return { message: null, isHandler: false, ranAt: 0, hasSent: false, servedCount: 0, servedUpTo: 0 };
 }
 
-/** Whether it has run for most of the input. One of several workers has not, and neither has a background thread. */
+/** Whether the thread has run for most of the input, unlike a pool worker or a background thread. */
 function isMainLoop({ isHandler, servedCount, servedUpTo }: Thread): boolean {
   return !isHandler && 2 * servedCount > servedUpTo;
 }

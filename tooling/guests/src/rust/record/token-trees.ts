@@ -11,7 +11,7 @@ interface Span {
 
 export interface Token extends Span {
   readonly kind: "name" | "string" | "other";
-  /** A string's is what stands between its quotes. */
+  /** For a string, the text between the quotes. */
   readonly text: string;
 }
 
@@ -38,7 +38,7 @@ const TOKEN = new RegExp(
   "gu",
 );
 
-/** Accepts any text. A bracket without a partner ends its group early, or is closed by the end of the text. */
+/** Accepts any text. A stray closing bracket ends its group early, and an unclosed group runs to the end. */
 export function parseTokenTrees(text: string): readonly TokenTree[] {
   const tokens = readTokens(text);
 

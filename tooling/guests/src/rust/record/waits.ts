@@ -1,8 +1,8 @@
 /**
  * Finds the blocked threads among those that wait at the end of a run.
  *
- * A futex has no owner, so no wait-for graph can be built, and none of this is a proven deadlock. It only explains a
- * request that has no reply, and leaves the run valid.
+ * A futex has no owner, so we cannot build a wait-for graph or prove a deadlock. The results only explain
+ * unanswered requests, and do not fail the run.
  */
 import { type BlockedHandler, groupBy, type Nanoseconds, type ThreadWait } from "@gossip-glomers/history";
 import { MIN_WAIT_NS } from "../../process/instrumentation.ts";
@@ -17,8 +17,8 @@ export interface Waiter extends ThreadSummary {
 }
 
 /**
- * The functions of std, parking_lot and crossbeam in which a thread waits. The first that is on the stack counts, so
- * the lock inside a channel is not taken for one of the author's.
+ * Blocking functions in std, parking_lot and crossbeam. The first matching entry wins, so that a channel's
+ * internal lock is not mistaken for the user's.
  */
 const WAITING_FUNCTIONS: readonly (readonly [ThreadWait["on"], RegExp])[] = [
   ["receive", /\b(mpmc|mpsc|crossbeam_channel)\b.*::recv\b/],
@@ -26,16 +26,17 @@ const WAITING_FUNCTIONS: readonly (readonly [ThreadWait["on"], RegExp])[] = [
   ["mutex", /\b(lock|read|write)_contended\b|\bparking_lot::raw_(mutex|rwlock)\b/],
 ];
 
-/** Returns one fault for each line. The diagnostics decide whether a request has suffered. */
+/** Returns one fault per blocked line. Diagnostics decide whether a request was affected. */
 export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds): BlockedHandler[] {
   const measure = ({ since }: Waiter): Nanoseconds => Math.floor(now) - Math.floor(since);
   const idleFunctions = new Set(waiters.filter(mayWaitForWork).map(({ call }) => call.caller));
   const blocked = waiters.filter((waiter) => {
     if (waiter.hasDeadline || mayWaitForWork(waiter)) return false;
-    // The workers of a pool share a `Mutex<Receiver>`. One waits for work, and the others for that one.
+    // Ignore idle pool workers sharing a `Mutex<Receiver>`: one waits for work, and the rest wait for the
+    // mutex.
     return classify(waiter) !== "mutex" || !idleFunctions.has(waiter.call.caller);
   });
-  // Once one wait is long, all are listed. The one that has closed a deadlock is the youngest in it.
+  // If any wait is long, list them all, because the wait that closed a deadlock is its most recent.
   if (blocked.every((waiter) => measure(waiter) < MIN_WAIT_NS)) return [];
   const oldestFirst = blocked.toSorted((a, b) => a.since - b.since);
   const groups = [...groupBy(oldestFirst, ({ call }) => toLineKey(call.source)).values()];
@@ -56,7 +57,10 @@ export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds)
   return faults;
 }
 
-/** The threads of a deadlock each hold a lock, and so each is alone at its line. Bystanders hold none, and pile up. */
+/**
+ * Sorts lines with fewer waiters first. Deadlocked threads each hold a lock and so wait alone, while
+ * bystanders pile up.
+ */
 function compareLines(a: readonly Waiter[], b: readonly Waiter[]): number {
   return a.length - b.length;
 }
@@ -67,6 +71,6 @@ function classify({ call }: Waiter): ThreadWait["on"] | undefined {
 
 function mayWaitForWork(waiter: Waiter): boolean {
   const kind = classify(waiter);
-  // The reader's work comes from stdin, and a handler that has sent a request waits for the reply.
+  // A channel receive counts as idle, except in the stdin reader or in a handler that is awaiting a reply.
   return kind === "receive" ? !waiter.isReader && !waiter.isInCall : kind === undefined;
 }

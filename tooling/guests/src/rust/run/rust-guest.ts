@@ -16,7 +16,7 @@ import { StatementTable } from "../record/statements.ts";
 export interface LoadedRust {
   /** Called once per run. With a `maxPauseMs` of 0, no thread is paused. */
   prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateGuest;
-  /** Ends the fork servers. The end of the thread does that too. */
+  /** Stops the fork servers. They also stop when the thread exits. */
   close(): void;
 }
 
@@ -26,7 +26,8 @@ type Detail = "none" | "senders" | "blocks";
 export function loadRust(program: RustProgram): LoadedRust {
   const { directory } = program;
   const servers = new ServerPool();
-  // This server describes addresses and pins runs. It forks no node, so what it allocates is in no node's memory.
+  // A separate server resolves addresses and pins runs. It forks no nodes, so its allocations cannot affect
+  // their memory.
   const getSideServer = (): ForkServer => servers.get("side", () => describeServer(program, "none"));
   const frames = new FrameTable(program, (offset) => describeOffset(getSideServer(), offset));
   const reader = new SourceReader(program.sources.values());
