@@ -9,6 +9,9 @@ interface FailedSetupRequest {
   readonly msgId: number;
   /** Set if the node's last output is known to lack its newline, so that it was never read. */
   readonly hasUnfinishedLine?: boolean;
-  /** Set if the node is known to run on our library, so that its author writes no output. */
+  /**
+   * Set if the node is known to use our library, in which case the user's code does not write to stdout
+   * itself.
+   */
   readonly usesLibrary?: boolean;
 }

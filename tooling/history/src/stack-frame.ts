@@ -1,24 +1,38 @@
 /** Reads the stack traces of JavaScript, in the format that V8, Deno and Bun print. */
 
 export interface StackFrame {
-  /** A path, also where the trace has a `file:` URL. Other locations, such as `node:fs`, stay as they are. */
+  /**
+   * The file path. `file:` URLs are converted to paths. Other locations, such as `node:fs`, are unchanged.
+   */
   readonly file: string;
   readonly line: number;
 }
 
-/** A logger may put a prefix before each line. Node prints the properties of an error after its last frame. */
+/**
+ * Matches a frame. Allows a logger's prefix, and the `{` with which Node starts an error's properties after
+ * the last frame.
+ */
 const FRAME = /(?:^\s|\s\s)at (?:async )?(.*?)(?: \{)?$/;
 
-/** An error's own stack has no prefix, and its message may have a line such as `  at 12:30`. */
+/**
+ * A stricter pattern for `error.stack`, which has no logger prefix. It rejects message lines such as
+ * `at 12:30`.
+ */
 const UNLOGGED_FRAME = /^\s+at .*:\d+:\d+\)?$/;
 
-/** A function's name may have brackets too, as in `send (retry)`. Unlike those around a path, they enclose no slash. */
+/**
+ * Captures the location in `name (location)`. Parentheses without a slash may be part of the name, as in
+ * `send (retry)`.
+ */
 const NAMED_FRAME = /^(?:[^(]*\([^()/\\]*\))*[^(]*\((.*)\)$/;
 
-/** Deno prints URLs decoded, so a `?` or `#` before the file's extension is part of the path, as in `c#/node.js`. */
+/**
+ * Matches `?` or `#` only after the file extension. Deno prints URLs decoded, so an earlier one is part of
+ * the path, as in `c#/node.js`.
+ */
 const QUERY_OR_FRAGMENT = /(?<=\.[cm]?[jt]sx?)[?#].*/;
 
-/** The shortest file, so that the column is not taken for the line. */
+/** Matches the file lazily, so that the column is not mistaken for the line. */
 const LOCATION = /^(.+?):(\d+)(?::\d+)?$/;
 
 /** Returns the frames of a stack, innermost first. Frames of native code have no line, and are omitted. */
@@ -31,7 +45,7 @@ export function parseStack(stack: string): readonly StackFrame[] {
 export function parseStackFrame(text: string): StackFrame | null {
   const frame = FRAME.exec(text)?.[1];
   if (frame === undefined) return null;
-  // A path may have brackets, as in `glomers (1)`. So the last character tells the two forms apart.
+  // Only a frame that ends in `)` has a name. Other parentheses may be part of the path, as in `glomers (1)`.
   return parseFileAndLine(NAMED_FRAME.exec(frame)?.[1] ?? frame);
 }
 

@@ -18,7 +18,7 @@ export function toUtf8(bytes: Uint8Array): Uint8Array {
   return hasByteOrderMark ? bytes.subarray(3) : bytes;
 }
 
-/** Without a byte order mark, UTF-16 shows in the zero bytes of its first two ASCII characters. */
+/** Detects UTF-16 by its byte order mark, or by the zero bytes in its first two ASCII characters. */
 function detectUtf16([first, second, third, fourth]: Uint8Array): "utf-16le" | "utf-16be" | null {
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";

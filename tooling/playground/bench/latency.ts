@@ -1,6 +1,6 @@
 /**
- * Measures how long a learner waits: for the precomputed result after opening the page, for the first run in
- * the worker, and for the next result after a change.
+ * Measures how long a user waits: for the precomputed result after opening the page, for the first run in the
+ * worker, and for the next result after a change.
  *
  *     node bench/latency.ts [OTHER/dist/index.html]
  *

@@ -1,9 +1,9 @@
 /**
- * Cuts down the page's fonts. This is a task of its own, because the workbench embeds Inter in its reports, and
+ * Subsets the page's fonts. This is a separate task, because the workbench embeds Inter in its reports, and
  * must not depend on the page, which contains the solutions.
  *
- * The script `fonts` turns off V8's optimizing compiler for WebAssembly. Cutting down the fonts takes less time than
- * optimizing the code that does it.
+ * The `fonts` script disables V8's optimizing compiler for WebAssembly, because optimizing the subsetter
+ * takes longer than running it.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

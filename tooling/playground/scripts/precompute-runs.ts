@@ -7,7 +7,10 @@ import { createWorkspace } from "../src/workspace/workspace.ts";
 /** A first visit opens step 1, or follows its link to 3c. */
 const PRECOMPUTED_STEPS = ["1", "3c"];
 
-/** Runs the starter code of those steps, so that the page can show a result before its worker has started. */
+/**
+ * Runs the starter code of `PRECOMPUTED_STEPS`, so that the page can show a result before its worker has
+ * started.
+ */
 export async function precomputeRuns(): Promise<readonly PrecomputedRun[]> {
   const runs: PrecomputedRun[] = [];
   for (const id of PRECOMPUTED_STEPS) {

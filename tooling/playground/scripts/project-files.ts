@@ -1,11 +1,14 @@
-/** Collects the files that every take-home project has: the template, and the packages that a node can import. */
+/**
+ * Collects the files common to all downloadable projects: the template, and the packages that a node can
+ * import.
+ */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, posix, relative } from "node:path";
 import { build } from "esbuild";
 import { PROJECT_TEMPLATE } from "./sources.ts";
 
-/** The entry points that a learner's code can import, and those with which `bin.ts` runs it as a program. */
+/** The entry points that the user's code can import, plus those that `bin.ts` needs to run it. */
 const ENTRY_POINTS_BY_PACKAGE: Readonly<Record<string, readonly string[]>> = {
   protocol: [".", "./console-to-stderr", "./gossip", "./stdio", "./topology"],
   "kv-client": ["."],
@@ -57,7 +60,8 @@ async function packPackage(folderName: string, entryPoints: readonly string[]): 
     targets.map(({ types }) => types),
   );
   for (const { path, text } of outputFiles) files[relative(directory, path)] = text;
-  // The manifest has no dependencies, which npm would look for in the registry. The project lists both packages.
+  // Omit dependencies, because npm would look for them in the registry. The project itself lists both
+  // packages.
   const manifest = { name, version, type, license, exports: keptExports };
   files["package.json"] = `${JSON.stringify(manifest, null, 2)}\n`;
   return files;

@@ -12,7 +12,7 @@ import { workloadContracts } from "@gossip-glomers/protocol";
 const STARTERS_DIRECTORY = join(import.meta.dirname, "../starters");
 const TEMPLATES_DIRECTORY = join(import.meta.dirname, "../../workbench/templates");
 
-/** A folder of parts also has an index, and may have tests. */
+/** Matches a part's file name, but not the index and tests in the same folder. */
 const PART_ID = /^\d[a-z]?$/;
 
 const conversations = Object.entries(readDirectory(join(TEMPLATES_DIRECTORY, "conversations")));
@@ -39,7 +39,8 @@ export const PROJECT_TEMPLATE: Readonly<Record<string, string>> = {
   ".gitignore": readTemplate("library/gitignore"),
   ".npmrc": readTemplate("library/npmrc"),
   "bin.ts": readTemplate("library/bin.ts"),
-  // The README's second half. One paragraph of the guide is about manuals, which the project lacks.
+  // The README's second half. Remove the paragraph about the library docs, which this project does not
+  // include.
   "README.md": readTemplate("library/guide.md").replace(/\[vendor\/.*?\n\n/s, ""),
 };
 

@@ -1,9 +1,9 @@
 /**
  * A recursive-descent reader for EDN (https://github.com/edn-format/edn), and for the JSON of history files.
  *
- * We have our own, because verdicts depend on what the available libraries lose. They read 9007199254740995
- * and 9007199254740996 as the same number, so consecutive ids become duplicates. They read `1.0` as `1`, and
- * a line that a crash truncated as nil.
+ * We have our own reader, because the available libraries lose details that verdicts depend on. They read
+ * 9007199254740995 and 9007199254740996 as the same number, so consecutive ids become duplicates. They read
+ * `1.0` as `1`, and a line that a crash truncated as nil.
  *
  * Histories can have hundreds of megabytes, so the reader works on UTF-8 bytes and never builds a string of
  * the whole file. Keywords, strings and vectors that repeat are shared, which is safe as data are immutable.
@@ -104,12 +104,18 @@ function byteAt(bytes: Uint8Array, offset: number): number {
   return offset < bytes.length ? (bytes[offset] ?? 0) : END_OF_INPUT;
 }
 
-/** Our runs allow message bodies 1,000 deep, inside an operation. This is well within the call stack. */
+/**
+ * Allows a message body nested 1,000 deep, the limit in our runs, inside an operation. This depth cannot
+ * overflow the call stack.
+ */
 const MAX_DEPTH = 1_100;
 /** Integers of up to this many digits are exact in a double. */
 const MAX_FAST_DIGITS = 15;
 
-/** V8 compares the strings that are property keys by identity, which speeds up every `f === "read"`. */
+/**
+ * Interns a string by using it as a property key. V8 then compares it by identity, which speeds up every
+ * `f === "read"`.
+ */
 function internalize(text: string): string {
   return Object.keys({ [text]: true })[0] ?? text;
 }
@@ -146,7 +152,10 @@ export class EdnReader {
     return this.#offset;
   }
 
-  /** The number of symbols, NaNs and infinities so far. It saves searching every value for them. */
+  /**
+   * The number of symbols, NaNs and infinities read so far. Callers need to search a value for them only if
+   * this count has changed.
+   */
   get unusualAtomCount(): number {
     return this.#unusualAtomCount;
   }
@@ -224,8 +233,8 @@ export class EdnReader {
   }
 
   /**
-   * The slow path of `peek`. It also skips values that `#_` discards, the Unicode spaces that text from a web
-   * page has, and comments. People annotate histories with the comments of other languages, too.
+   * The slow path of `peek`. Also skips values that `#_` discards, Unicode spaces (as in text copied from a
+   * web page) and comments. Accepts C and shell comments too, because people annotate histories with them.
    */
   #skipIgnored(): number {
     const bytes = this.#bytes;

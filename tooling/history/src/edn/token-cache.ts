@@ -27,7 +27,8 @@ export class TokenCache<Value> {
     const length = end - start;
     if (length > MAX_TOKEN_BYTES) return this.#create(bytes.subarray(start, end));
 
-    // Three bytes and the length separate a history's few tokens, and cost less than hashing every byte.
+    // Hash only three bytes and the length. That is enough for a history's few distinct tokens, and faster
+    // than hashing every byte.
     const first = bytes[start] ?? 0;
     const middle = bytes[start + (length >> 1)] ?? 0;
     const last = bytes[end - 1] ?? 0;

@@ -28,7 +28,7 @@ export class VectorCache {
   }
 }
 
-/** Only numbers and the lengths of vectors contribute. They are what varies in a history. */
+/** Hashes only numbers and vector lengths, because those are what varies in a history. */
 function hashRange(items: readonly Datum[], start: number, end: number): number {
   let hash = 0;
   for (let i = start; i < end; i++) {
@@ -50,8 +50,8 @@ function equalsRange(vector: readonly Datum[], items: readonly Datum[], start: n
 }
 
 /**
- * Equivalent to `slice`. Most vectors in a history are short, and all of them stay alive. V8 learns that for
- * an array literal, and then allocates it in the old generation instead of copying it there.
+ * Equivalent to `slice`, but uses array literals for short vectors, which are the most common. V8 learns that
+ * a literal's arrays are long-lived, and allocates them directly in the old generation.
  */
 function copyRange(items: readonly Datum[], start: number, end: number): readonly Datum[] {
   const first = items[start] ?? null;

@@ -1,6 +1,7 @@
 /**
- * Jepsen's human-readable history.txt: `process ⇥ type ⇥ f ⇥ value ⇥ error` (MAELSTROM.md section 9). Of some
- * runs, nothing else is left. Jepsen's log has the same lines after a prefix, among other messages.
+ * Jepsen's human-readable history.txt: `process ⇥ type ⇥ f ⇥ value ⇥ error` (MAELSTROM.md section 9). For
+ * some runs, it is the only remaining file. Jepsen's log contains the same lines with a prefix, among other
+ * messages.
  *
  * It has no timestamps, so an operation's time is its index: the order is right, but durations mean nothing.
  * It also does not mark a counter's final reads, which `final-reads.ts` infers.
@@ -33,17 +34,18 @@ interface LineHead {
   readonly end: number;
 }
 
-/** Terminals and editors turn the tabs between columns into spaces. */
+/** Accepts spaces between columns, because terminals and editors convert tabs to spaces. */
 const PLAIN_LINE_HEAD = /^(\d+|:?nemesis)[\t ]+:(invoke|ok|fail|info)[\t ]/;
 /**
- * The prefix varies with Jepsen's version and the log's destination, but ends with the logger's name. Its
- * first character and the absence of quotes rule out a log line in an EDN comment or string.
+ * Matches an operation in Jepsen's log. The prefix varies with Jepsen's version and the log's destination,
+ * but ends with the logger's name. To skip log lines inside EDN comments and strings, the prefix must not
+ * start with a comment character or contain a quote.
  */
 const LOG_LINE_HEAD =
   /^(?![;#/])[^"\n]{0,200}?\bjepsen\.(?:util|print)\b[-: ]+(\S+)[\t ]+:(invoke|ok|fail|info)[\t ]/m;
 const TEST_START = /\bjepsen\.core\b.*\bRunning test\b/;
 const MAX_LINE_HEAD_BYTES = 256;
-/** A log's first operation comes after the messages about setting up the cluster. */
+/** How far to search for a log's first operation, which follows the cluster setup messages. */
 const LOG_SEARCH_BYTES = 2 ** 20;
 
 function decodeLineHead(bytes: Uint8Array, { start, end }: Line): string {
@@ -76,7 +78,7 @@ function startsWithPlainLine(bytes: Uint8Array): boolean {
 function isLog(bytes: Uint8Array): boolean {
   if (startsWithPlainLine(bytes)) return false;
   const text = decodeLatin1(bytes.subarray(0, LOG_SEARCH_BYTES));
-  // The simple search spares other files the much slower pattern.
+  // Try a simple search first, because the full pattern is much slower.
   return /jepsen\.(?:util|print)\b/.test(text) && LOG_LINE_HEAD.test(text);
 }
 

@@ -140,13 +140,13 @@ class HistoryBuilder {
     const history = this.#history;
     applyKeyFields(history, this.#keys);
     const startTime = history[0]?.time ?? 0;
-    // Handwritten histories often have the same time everywhere.
+    // Treat the history as untimed if it starts and ends at the same time, as handwritten histories often do.
     const timed = this.#hasAllTimes && (history.length < 2 || startTime !== history.at(-1)?.time);
     if (this.#hasAllTimes) assertLineOrderMatchesTimes(history);
     if (!timed) {
       for (const op of history) op.time = op.index;
     } else if (!Number.isSafeInteger(startTime)) {
-      // Other tools than Jepsen use Unix time, but a run starts at 0.
+      // Shift Unix timestamps, which tools other than Jepsen write, so that the run starts at 0.
       for (const op of history) op.time -= startTime;
     }
     return { history, timed, ignoredFields: [...this.#ignoredFields] };

@@ -2,10 +2,10 @@
  * Matches replies to requests where nodes use a correlation id of their own instead of `in_reply_to`:
  * `{"type":"ack","id":3}` answers `{"type":"news","id":3,"value":7}`.
  *
- * The field can have any name. It counts as a correlation id for a message type if its value always repeats
- * the same field of a message of another type that came from the receiver, and if it has had several values.
- * Messages that lack the field, have a large value in it, or have `in_reply_to` are no evidence either way.
- * This is a heuristic: an acknowledgement that repeats a small payload matches too.
+ * The field can have any name. It counts as a correlation id for a message type if it takes several values,
+ * and each value echoes the same field of an earlier message, of another type, in the opposite direction.
+ * Messages that lack the field, have a large value in it, or have `in_reply_to` are ignored. This is a
+ * heuristic: an acknowledgement that repeats a small payload matches too.
  */
 
 import { getOrAdd } from "../collections/get-or-add.ts";
@@ -13,9 +13,9 @@ import { isExactList, isExactRecord, printExactJson } from "../exact-json.ts";
 import type { SendEvent } from "../trace/events.ts";
 import { typeOf } from "./run.ts";
 
-/** The evidence on one field of one message type. */
+/** Evidence for whether a field of one message type is a correlation id. */
 interface FieldEvidence {
-  /** False once a message had a value in the field that no earlier message from its receiver had. */
+  /** Becomes false when a value in this field echoes no earlier message in the opposite direction. */
   alwaysMatches: boolean;
   readonly matchedIds: Set<string>;
 }
@@ -48,7 +48,8 @@ export function matchRepliesByCorrelationId(
   messages: readonly SendEvent[],
   arrivedBefore: (request: SendEvent, reply: SendEvent) => boolean,
 ): ReadonlyMap<SendEvent, SendEvent> {
-  // A reply has another type than its request. This spares a long run of retries an index of all their fields.
+  // A reply and its request differ in type, so stop early if there is only one type. This avoids indexing a
+  // long series of retries.
   if (new Set(messages.map(typeOf)).size < 2) return new Map();
   const evidenceByField = new Map<string, FieldEvidence>();
   const recentByLinkAndId = new Map<string, readonly SendEvent[]>();

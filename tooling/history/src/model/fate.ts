@@ -1,4 +1,4 @@
-/** The fate of a message, and the faults that had a part in it. */
+/** Whether a message was delivered, dropped or left in flight, and which faults affected it. */
 import type { Nanoseconds } from "../operation.ts";
 import { NS_PER_MS } from "../time.ts";
 import type { DropReason, SendEvent } from "../trace/events.ts";
@@ -32,10 +32,13 @@ export function listTouchedMessages(run: Run, fault: Fault): readonly SendEvent[
   return [...run.messages.values()].filter((message) => hasTouched(fault, message, findFate(run, message)));
 }
 
-/** The harm that faults did to a message. */
+/** How faults affected a message. */
 export interface Disturbance {
   readonly kind: "lost" | "held-back" | "repeated";
-  /** When its receiver could read it, or its second copy. Null if that was not before the run ended. */
+  /**
+   * When the receiver could read the message (for a duplicate, the second copy). Null if that never happened
+   * during the run.
+   */
   readonly receivedAt: Nanoseconds | null;
 }
 
@@ -53,7 +56,10 @@ export function findDisturbance(run: Run, message: SendEvent): Disturbance | und
   return { kind: "held-back", receivedAt: Number.isFinite(receivedAt) ? receivedAt : null };
 }
 
-/** A repeat delays only the copy. A message from the instant at which a delay starts or ends may have escaped it. */
+/**
+ * Whether a link fault delayed the message. Ignores duplication, which delays only the copy. Checks the
+ * transit time, because a message sent just as the fault starts or ends may have escaped it.
+ */
 function hasDelayed(fault: Fault, message: SendEvent, fate: Fate): boolean {
   if (!("links" in fault)) return false;
   const ageMs =
@@ -68,7 +74,7 @@ function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
   const { src, dest } = message;
   const reason = fate.kind === "dropped" ? fate.reason : null;
   const endedAt = fate.kind === "in-flight" ? Number.POSITIVE_INFINITY : fate.at;
-  // Both ends count, because many events share an instant with the nemesis' operations.
+  // The interval is inclusive, because many events have the same timestamp as a nemesis operation.
   const covers = (at: Nanoseconds): boolean =>
     (fault.startedBy?.invokedAt ?? fault.from) <= at && at <= fault.to;
   switch (fault.kind) {
@@ -88,7 +94,7 @@ function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
     case "straggle":
       return covers(message.at) && fault.links.some((link) => link[0] === src && link[1] === dest);
     case "impairment": {
-      // A random delay leaves no mark in the trace.
+      // Check only for loss and duplication, because the trace does not record random delays.
       const isRepeated = fate.kind === "delivered" && fate.repeatedAt !== null;
       return (reason === "loss" || isRepeated) && !involvesClient(message) && covers(message.at);
     }

@@ -46,7 +46,7 @@ export type Fault = Interval & Targeted;
 export type ProcessFault = Extract<Fault, { readonly node: string }>;
 
 interface FaultTraits {
-  /** Whether it stops a node or a link for as long as it lasts. The others leave both working. */
+  /** Whether the fault stops a node or a link for its whole duration. */
   readonly isOutage: boolean;
   readonly losesMemory: boolean;
   /** Whether it can hold up a message for as long as it lasts, and so leave a correct node waiting. */
@@ -65,15 +65,15 @@ const TRAITS: { readonly [kind in Fault["kind"]]: FaultTraits } = {
   impairment: { isOutage: false, losesMemory: false, delaysMessages: false },
 };
 
-/** Returns the faults in the order of their starts. A partition that cuts no link is none. */
+/** Returns the faults sorted by start time. Omits partitions that cut no link. */
 export const listFaults: (run: Run) => readonly Fault[] = perRun((run) => {
   const faults = [...listInjectedFaults(run), ...listExits(run)];
   return faults.sort((a, b) => a.from - b.from);
 });
 
 /**
- * Whether a correct node may blame the test for a failed operation. Any operation of the nemesis counts, even
- * one that we do not know, and so do a node's exit and a dropped message.
+ * Whether the run contains a fault that could make an operation fail on a correct node: any nemesis operation
+ * (even an unknown one), a node exit or a dropped message.
  */
 export function hasFaults(run: Run): boolean {
   const hasNemesisActed = run.history.some(({ process }) => process === "nemesis");
@@ -138,7 +138,8 @@ function listInjectedFaults(run: Run): readonly Fault[] {
       if (current?.kind === "clock") {
         close(key, at, null);
       } else if (current !== undefined) {
-        // A start that repeats is the completion of one whose two values are equal, unless it cuts links.
+        // Skip a repeated start: it is a completion with the same value as its invocation. Partitions are the
+        // exception, and are merged.
         if (!("grudge" in current && "grudge" in targeted)) continue;
         targeted = { ...targeted, grudge: mergeGrudges(current.grudge, targeted.grudge) };
         close(key, at, null);
@@ -187,7 +188,7 @@ function mergeGrudges(earlier: Grudge, later: Grudge): Grudge {
   return merged;
 }
 
-/** A node that exits by itself is never restarted. */
+/** Lists node exits as faults that never end, because a node that exits by itself is not restarted. */
 function listExits({ nodeFaults }: Run): readonly Fault[] {
   const exits = nodeFaults.filter(({ fault }) => fault.fault === "exited");
   const to = Number.POSITIVE_INFINITY;

@@ -13,7 +13,8 @@ import { bodyField, type Exchange, exchangeOf, type Run } from "./run.ts";
 export function findLastExchange(run: Run, op: Operation): Exchange {
   const { request, reply } = findFollowUps(run).get(op.index) ?? exchangeOf(run, op.index);
   if (request === undefined || reply !== undefined) return { request, reply };
-  // A trace that is reconstructed from Maelstrom's journal links no reply to an indeterminate operation.
+  // Look up the reply, because a trace reconstructed from Maelstrom's journal does not link replies to
+  // indeterminate operations.
   const outcome = findOutcome(run, request, op.time - 1);
   return { request, reply: hasReturned(outcome) ? outcome.reply : undefined };
 }
@@ -40,7 +41,8 @@ const findFollowUps = perRun((run: Run): ReadonlyMap<number, Exchange> => {
     } else if (event.kind === "recv") {
       recordReply(latestByClient, run.messages.get(event.id));
     } else if (event.kind === "op" && hasFailed(event.op)) {
-      // `request` and `reply` are those of the operation's first RPC. Without a reply, none followed.
+      // `request` and `reply` refer to the operation's first RPC. If that RPC got no reply, the client sent
+      // no more.
       if (event.client === undefined || event.reply === undefined) continue;
       const latest = latestByClient.get(event.client);
       if (latest !== undefined && latest.request?.id !== event.request) followUps.set(event.op.index, latest);

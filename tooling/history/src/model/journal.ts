@@ -140,8 +140,8 @@ export class Journal {
   }
 
   /**
-   * Whether a message has an `in_reply_to`. Serializers write an unset field as null, and Go's as 0, which counts
-   * only if there is such a request.
+   * Whether a message has an `in_reply_to`. Serializers write an unset field as null, or as 0 in Go, so 0
+   * counts only if it matches a request.
    */
   isReply(message: SendEvent): boolean {
     const inReplyTo = bodyField(message, "in_reply_to") ?? null;
@@ -153,7 +153,10 @@ export class Journal {
     return this.#groups[message.id] !== undefined && !this.isReply(message);
   }
 
-  /** Whether any reply named a request's msg_id after it had arrived. If the id was reused, it may mean another. */
+  /**
+   * Whether any reply cited the request's msg_id after the request arrived. If the id was reused, that reply
+   * may belong to another request.
+   */
   mayBeAnswered(request: SendEvent): boolean {
     const reply = this.#groups[request.id]?.lastReply;
     return reply !== undefined && this.sendPosition(reply) > this.arrivalPosition(request);
@@ -192,7 +195,10 @@ export class Journal {
     this.#replyByRequestId[request.id] ??= message;
   }
 
-  /** A service also executes a request without a msg_id. It replies before it takes the next request. */
+  /**
+   * Matches a service's reply to a request that has no msg_id. That must be the last request delivered,
+   * because a service replies before it reads the next.
+   */
   #findRequestWithoutId({ src, dest }: SendEvent): SendEvent | undefined {
     if (!isService(src)) return undefined;
     const lastRequest = this.deliveriesTo(src).at(-1)?.message;

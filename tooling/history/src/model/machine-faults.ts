@@ -6,7 +6,7 @@
  *     power-loss   {"n1" {:point nil, :lost [{:kind "entry", :path "/data/log"}]}}
  *     skew-clock   {"n1" {:offsetMs -2000, :driftPercent 0}}
  *
- * The types are declared with `type`, because an `interface` is no `Datum`.
+ * The types are declared with `type`, because an `interface` is not assignable to `Datum`.
  */
 import { type Datum, isRecord, isVector } from "../datum.ts";
 
@@ -15,13 +15,16 @@ export const CRASH_SIDES = ["before", "after"] as const;
 /** The ways in which state leaves a process. A write is any change to the disk, such as a rename. */
 export const CRASH_EVENTS = ["send", "write", "sync"] as const;
 
-/** An event of a process, at which it is killed. */
+/** The event at which a process is killed. */
 export type CrashPoint = {
   readonly when: (typeof CRASH_SIDES)[number];
   readonly event: (typeof CRASH_EVENTS)[number];
   /** The type of the message that is sent. Null stands for any. */
   readonly type: string | null;
-  /** Counts from 1. A script counts such events from the fault's start, and a history within their instant. */
+  /**
+   * Which matching event triggers the kill, counting from 1. A script counts from the fault's start. A
+   * history counts only events with the same timestamp.
+   */
   readonly occurrence: number;
 };
 
@@ -42,7 +45,9 @@ export type Crash = {
 /** The error of a wall clock: it jumps by `offsetMs`, and then gains `driftPercent` of the time that passes. */
 export type ClockSkew = { readonly offsetMs: number; readonly driftPercent: number };
 
-/** Any other value, such as Jepsen's `:killed`, is a plain kill. */
+/**
+ * Parses the details of a kill. A value that is not a record, such as Jepsen's `:killed`, means a plain kill.
+ */
 export function readCrash(value: Datum): Crash {
   if (!isRecord(value)) return { point: null, lost: null };
   const lost = isVector(value.lost) ? value.lost.flatMap((write) => readLostWrite(write) ?? []) : null;

@@ -2,8 +2,8 @@
  * The nemesis' operations in a history (MAELSTROM.md section 6). The simulator writes them, and only this file
  * reads them. Histories store their names and values, so those cannot change.
  *
- * Each operation appears twice, both times as `info`. The invocation has a wish, such as `:minority`. The
- * completion has what was done, such as `{"n1" :killed}`.
+ * Each operation appears twice, both times as `info`. The invocation says what was requested, such as
+ * `:minority`. The completion says what was done, such as `{"n1" :killed}`.
  */
 import { type Datum, Float, isRecord, isVector, Keyword } from "../datum.ts";
 import type { Nanoseconds, Operation } from "../operation.ts";

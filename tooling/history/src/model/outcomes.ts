@@ -2,7 +2,7 @@
  * The outcome of a call: whether its sender got a reply that it could use, and if not, why. The sender may be
  * a client, or a node that calls a peer or a service. For the fate of a single message, see fate.ts.
  *
- * Whatever a report says about a reply comes from here. The messages alone would mislead: a late reply is
+ * Reports must use this module for any claim about a reply. The messages alone would mislead: a late reply is
  * recorded as a fault, and the network delivers to a process that has exited.
  */
 import { getOrAdd } from "../collections/get-or-add.ts";
@@ -25,7 +25,10 @@ export type CallOutcome =
   | { readonly kind: "undelivered"; readonly reply?: undefined }
   /** A reply to a client that has left never enters the network, so there may be no message. */
   | { readonly kind: "late"; readonly reply: SendEvent | undefined }
-  /** Beyond the first few, a node's late replies are only counted, so this one's may be among them. */
+  /**
+   * No reply is recorded, but there may have been a late one: the trace lists only a node's first few late
+   * replies, and counts the rest.
+   */
   | { readonly kind: "possibly-late"; readonly reply?: undefined }
   /** The request arrived after its receiver had exited. */
   | { readonly kind: "unread"; readonly reply?: undefined }
@@ -34,7 +37,7 @@ export type CallOutcome =
   /** The request arrived, and no reply was ever sent. */
   | { readonly kind: "unanswered"; readonly reply?: undefined };
 
-/** A node that had less time for a request may have been about to reply. */
+/** How long a node gets to reply before the request counts as ignored. */
 const TIME_TO_REPLY_NS: Nanoseconds = 1e9;
 
 /** @param deadline the last time at which the sender could use a reply; by default, the end of the run */
@@ -54,14 +57,14 @@ export function findOutcome(
   return { kind: typeOf(reply) === "error" ? "refused" : "answered", reply };
 }
 
-/** Whether the sender had a reply in time, if only an error. */
+/** Whether the sender received a reply in time, including an error reply. */
 export function hasReturned({ kind }: CallOutcome): boolean {
   return kind === "answered" || kind === "refused";
 }
 
 /**
- * Whether a reply that the sender could match was sent, or may have been, even if it was late or lost. An unmatched
- * reply is only an attempt to answer: no amount of patience would have completed the call.
+ * Whether a matching reply was sent, or may have been, even if it was late or lost. An unmatched reply does
+ * not count, because it could never have completed the call.
  */
 export function mayHaveReply({ kind, reply }: CallOutcome): boolean {
   if (kind === "unmatched") return false;
@@ -73,7 +76,10 @@ export function isUnanswered(run: Run, message: SendEvent): boolean {
   return Journal.of(run).isRequest(message) && findOutcome(run, message).kind === "unanswered";
 }
 
-/** Whether a request is unanswered, and neither the end of the run nor a stop of either party can be why. */
+/**
+ * Whether a request is unanswered for a reason other than the run ending, or its sender or receiver being
+ * stopped.
+ */
 export function isIgnored(run: Run, request: SendEvent): boolean {
   const arrivedAt = run.deliveries.get(request.id);
   if (arrivedAt === undefined || !isUnanswered(run, request) || mayBeUnread(run, request)) return false;
@@ -126,7 +132,10 @@ function identifyRequest(request: SendEvent): string {
   return `${request.src} ${typeof msgId === "number" ? msgId : ""}`;
 }
 
-/** A client takes the first reply from any node: a leader may answer a request that a follower passed on. */
+/**
+ * Indexes the first reply to each client request. It may come from any node, because a leader may answer a
+ * request that a follower forwarded.
+ */
 const indexClientReplies = perRun((run): ReadonlyMap<string, SendEvent | "late"> => {
   const replies = new Map<string, SendEvent | "late">();
   for (const message of run.messages.values()) {

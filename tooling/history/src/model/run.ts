@@ -48,13 +48,13 @@ export interface Run {
   /** Set if the history has an order but no times. Each `time` is then a position, which no report may show. */
   readonly isUntimed?: true;
   /**
-   * Set if the events come from Maelstrom's journal. They then lack the nodes' logs and exits, and the writers of
-   * messages, so no report may conclude anything from their absence.
+   * Set if the events come from Maelstrom's journal. The journal omits node logs, node exits and each
+   * message's `writer`, so reports must not draw conclusions from their absence.
    */
   readonly isReconstructed?: true;
   /** Set if a node exited during a Maelstrom run. Maelstrom does not record when, or whether others exited too. */
   readonly hasUntimedExits?: true;
-  /** Only for explanations, and only if the workload is not one of Maelstrom's. */
+  /** The expected replies of a workload that Maelstrom does not define. Used only for explanations. */
   readonly replies?: ReplyContract;
 }
 
@@ -103,7 +103,7 @@ export function runOfEvents(events: readonly TraceEvent[]): Run {
     else if (event.kind === "load") machineLoad = event;
   }
   const history = operations.map(({ op }) => op);
-  // Only findings need this index, and most runs have none.
+  // Built lazily, because only findings need this index, and most runs have no findings.
   const operationEvents = lazily(() => indexOperationEvents(history, operations));
   return {
     history,
@@ -142,7 +142,10 @@ function indexOperationEvents(
   return byIndex;
 }
 
-/** Runs once per operation, where rest and spread syntax would take a hundredth of a whole run. */
+/**
+ * Builds an invocation's event. Avoids rest and spread syntax, which would cost 1 % of the run time because
+ * this runs for every operation.
+ */
 function describeInvocation(
   invocation: Operation,
   completion: OperationEvent,

@@ -74,7 +74,8 @@ export const findUnmatchedReplies: (run: Run) => readonly UnmatchedReply[] = per
     const sentRequests = requestsByClient.get(client) ?? [];
     const next = sentRequests[countBefore(sentRequests, ({ request }) => request.id, id + 1)];
     const endId = next?.request.id ?? Number.POSITIVE_INFINITY;
-    // A message with neither the right receiver nor the right id cannot be told from any other.
+    // Consider only messages with the right receiver or the right id. Nothing would link any other message to
+    // this request.
     const candidates = [byReceiver.get(client), byInReplyTo.get(pending.msgId)]
       .flatMap((group = []) => sliceByIds(group, id + 1, endId))
       .sort((a, b) => a.id - b.id);
@@ -115,7 +116,10 @@ function isMeantAsReply(run: Run, index: ReplyIndex, message: SendEvent, pending
   return message.src === request.dest && hasWrongReceiver(run, index, message, pending);
 }
 
-/** Judges a message from any node to the right client, which the client could not match. */
+/**
+ * Whether an unmatched message to the right client, from any node, is a reply with a missing or wrong
+ * `in_reply_to`.
+ */
 function hasWrongInReplyTo(
   index: ReplyIndex,
   message: SendEvent,
@@ -125,13 +129,15 @@ function hasWrongInReplyTo(
   if (inReplyTo === undefined) return hasReplyType(message, request);
   // A client counts its msg_ids from 1. The first reply to one of its earlier requests is right, but late.
   const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
-  // A leader answers again if a follower forwards a request again, which says nothing about the next request.
+  // Also treat a duplicate from another node as merely late: a leader replies twice if a follower forwards a
+  // request twice.
   const isMerelyLate = isForEarlierRequest && (index.isFirst(message) || message.src !== request.dest);
   return !isMerelyLate;
 }
 
 /**
- * Judges a message from the right node to another receiver. It must fit the request, and not that receiver.
+ * Whether a message from the right node is a misaddressed reply: it matches the request, and its actual
+ * receiver was not expecting it.
  */
 function hasWrongReceiver(
   run: Run,
@@ -153,7 +159,10 @@ function hasReplyType(message: SendEvent, request: SendEvent): boolean {
   return typeOf(message) === "error" || typeOf(message) === `${typeOf(request)}_ok`;
 }
 
-/** Among clients that wait with the same msg_id, only an echo shows for which one a reply was meant. */
+/**
+ * Whether the reply's `echo` differs from the request's. Nothing else distinguishes clients that are waiting
+ * with the same msg_id.
+ */
 function echoesAnotherRequest(reply: SendEvent, request: SendEvent): boolean {
   const echo = bodyField(reply, "echo") ?? null;
   return echo !== null && printExactJson(echo) !== printExactJson(bodyField(request, "echo") ?? null);
@@ -161,7 +170,7 @@ function echoesAnotherRequest(reply: SendEvent, request: SendEvent): boolean {
 
 /** The nodes to which the receiver of a reply had sent a request with that msg_id. */
 function listAskedNodes(run: Run, reply: SendEvent, msgId: number): readonly string[] {
-  // A reply may have a msg_id too, but asks for nothing.
+  // Compare types to exclude replies, which may also have a msg_id.
   const isRequest = (message: SendEvent) =>
     bodyField(message, "msg_id") === msgId && typeOf(message) !== typeOf(reply);
   return Journal.of(run)

@@ -7,7 +7,7 @@ import { COMPRESSED_TRACE_FILE, type Files } from "./files.ts";
 import { hasHistory, isRun } from "./read-run.ts";
 import { withStoreError } from "./store-error.ts";
 
-/** A pipe can be read only once, but locating an error reads the history again. */
+/** Caches the contents of pipes. A pipe can be read only once, but locating an error rereads the history. */
 const pipeContents = new Map<string, Buffer>();
 
 /** Supplies the text of a pipe that the caller, or another process, has already read. */
@@ -73,7 +73,7 @@ export function findRuns(directory: string): readonly string[] {
     .map(({ name }) => join(directory, name))
     .sort()
     .flatMap(findRuns);
-  // A jepsen.log beside a store, such as saved output, must not hide the store's runs.
+  // Prefer the runs in subfolders, so that a stray jepsen.log, such as saved output, does not hide them.
   return runs.length === 0 && isRun(directory, disk) ? [directory] : runs;
 }
 

@@ -54,7 +54,8 @@ export function replaceLink(link: string, target: string): void {
       if (trySymlink(relative(dirname(link), target), temporary)) {
         renameSync(temporary, link);
       } else if (lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink()) {
-        // A link that another account created would keep pointing at an older run.
+        // Remove an existing link, created by another account, so that it does not keep pointing at an older
+        // run.
         rmSync(link);
       }
     } finally {
@@ -127,7 +128,10 @@ function writeAll(descriptor: number, bytes: Uint8Array): void {
 const MAX_SINGLE_MEMBER_BYTES = 150_000_000;
 /** A larger trace is compressed in chunks, because it may not fit in memory. Earlier versions chunked all. */
 export const COMPRESSION_CHUNK_BYTES: number = 2 ** 24;
-/** Every stored run waits for this. Level 5 takes two to three times as long, and saves a fifth of the bytes. */
+/**
+ * A fast level, because every stored run waits for compression. Level 5 takes two to three times as long, and
+ * saves only a fifth of the bytes.
+ */
 const GZIP_LEVEL = 2;
 
 /**

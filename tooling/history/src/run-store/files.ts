@@ -11,7 +11,7 @@ export interface Files {
    * @throws {Error} if there is no such file
    */
   read(path: string): Uint8Array;
-  /** Yields the content of an uncompressed file in pieces. Files that are in memory anyway do without. */
+  /** Yields an uncompressed file in chunks. In-memory file systems omit this method. */
   readInChunks?(path: string): Iterable<Uint8Array>;
   isFile(path: string): boolean;
   /** Returns the names in a folder, or null if there is no such folder. */

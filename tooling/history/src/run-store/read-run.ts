@@ -36,7 +36,7 @@ export interface StoredRun extends ParsedHistory {
   readonly arguments: readonly string[] | null;
   /** The command line that repeats one of our runs. */
   readonly command: string | null;
-  /** The lines of each node's stderr. Of a very long log, only a part is kept. */
+  /** The lines of each node's stderr. Very long logs are truncated. */
   readonly nodeLogs: ReadonlyMap<string, readonly string[]>;
   /** The number of lines in each file of node-logs, if those were read. */
   readonly nodeLogLengths?: ReadonlyMap<string, number> | undefined;
@@ -45,7 +45,7 @@ export interface StoredRun extends ParsedHistory {
 /** The names that a run's history file may have, in order of preference. */
 const HISTORY_FILES = ["history.edn", "history.json", "history.txt"];
 
-/** Maelstrom creates these before it starts a node. Repositories often ignore the first. */
+/** Files that Maelstrom creates before it starts a node. `jepsen.log` is often git-ignored. */
 const START_FILES = ["jepsen.log", "test.jepsen"];
 
 /** Enough for a dump of all goroutines, and far more than a report or a page shows. */
@@ -56,7 +56,7 @@ export function hasHistory(directory: string, files: Files): boolean {
   return findTraceFile(directory, files) !== null || findFirstFile(directory, HISTORY_FILES, files) !== null;
 }
 
-/** Whether a folder contains a run that Maelstrom began, but of which it stored no history. */
+/** Whether a folder contains a Maelstrom run that started but stored no history. */
 export function isAbortedRun(directory: string, files: Files): boolean {
   return !hasHistory(directory, files) && findFirstFile(directory, START_FILES, files) !== null;
 }
@@ -75,7 +75,8 @@ export function readStoredRun(directory: string, files: Files): StoredRun {
   const isAborted = isAbortedRun(directory, files);
   const parsed =
     trace === null && !isAborted ? readHistory(directory, files) : extractHistory(trace?.events ?? []);
-  // Without a history, nothing can be compared with results, so their damage must not matter.
+  // Skip the results of an aborted run. There is no history to compare them with, so a damaged file should
+  // not cause an error.
   const hasResults = !isAborted && files.isFile(joinPath(directory, "results.edn"));
   return {
     directory,
@@ -90,7 +91,10 @@ export function readStoredRun(directory: string, files: Files): StoredRun {
   };
 }
 
-/** The files in node-logs can be too large for memory. The trace has their beginnings and ends. */
+/**
+ * Takes the node logs from the trace, which contains the start and end of each. The files in node-logs can be
+ * too large for memory.
+ */
 function extractNodeLogs({ header, events }: Trace): StoredRun["nodeLogs"] {
   const logs = new Map<string, string[]>(header.nodes.toSorted().map((node) => [node, []]));
   for (const event of events) {

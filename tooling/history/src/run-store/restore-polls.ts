@@ -32,7 +32,7 @@ export function lacksPollResult({ type, f, value }: Operation): boolean {
   return type === "ok" && f === "poll" && itemsOf(itemsOf(value)?.[0])?.length === 1;
 }
 
-/** A damaged history.txt must not keep a run from opening whose history.edn is intact. */
+/** Returns no operations if history.txt is damaged, so that a run with an intact history.edn still opens. */
 function parseOrIgnore(bytes: Uint8Array): readonly Operation[] {
   try {
     return parseHistory(bytes).history;

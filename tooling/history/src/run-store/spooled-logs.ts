@@ -1,6 +1,6 @@
 /**
- * Holds the logs that are too long for a trace, until their run is stored or forgotten. Each is in a temporary
- * file without a name, so that none is left behind however the process ends.
+ * Holds logs that are too long for a trace until their run is stored or discarded. Each log goes to an
+ * unlinked temporary file, so nothing is left behind however the process ends.
  */
 import { closeSync, openSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +15,10 @@ function closeAll(descriptors: Descriptors): void {
   descriptors.clear();
 }
 
-/** A run is a value that many commands pass around, and none knows when it is needed for the last time. */
+/**
+ * Closes the files on garbage collection, because many commands pass a run around and none knows when it is
+ * last used.
+ */
 const finalizer = new FinalizationRegistry(closeAll);
 
 let fileCount = 0;
@@ -38,7 +41,7 @@ export class SpooledLogs {
     return [...this.#descriptors.keys()];
   }
 
-  /** Writes a node's log to a file, in place of what that has. */
+  /** Copies a node's log to `path`, overwriting the file. */
   copyTo(node: string, path: string): void {
     const source = this.#descriptors.get(node);
     if (source === undefined) return;

@@ -1,4 +1,4 @@
-/** The reason why Maelstrom exited with code 255 and gave no verdict, as its log has it (MAELSTROM.md 2.6). */
+/** Why Maelstrom exited with code 255 and no verdict, according to its log (MAELSTROM.md 2.6). */
 export type TestCrash = NodeExited | InitFailed | NotStarted | OtherCrash;
 
 /** A node's process exited by itself. Maelstrom notices this only at teardown. */
@@ -21,7 +21,7 @@ interface InitFailed {
 interface NotStarted {
   readonly kind: "not-started";
   readonly program: string;
-  /** The system's number for the error, and its words for it. */
+  /** The system error number. `reason` is its description. */
   readonly errno: number | null;
   readonly reason: string;
 }

@@ -1,6 +1,9 @@
 import { symlinkSync } from "node:fs";
 
-/** Linux reports EPERM on exFAT, as Windows does for an ordinary account. Network and FUSE mounts report the others. */
+/**
+ * Error codes that mean symlinks are unsupported. EPERM comes from exFAT on Linux and from unprivileged
+ * Windows accounts, and the others from network and FUSE mounts.
+ */
 const UNSUPPORTED_CODES: readonly unknown[] = ["EPERM", "ENOTSUP", "EOPNOTSUPP", "ENOSYS"];
 
 /** Creates a symbolic link. Returns false if the file system or the account does not allow links. */

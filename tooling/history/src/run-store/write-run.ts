@@ -50,9 +50,12 @@ export interface RunStore extends TraceSink {
   readonly directory: string;
   /** @throws {StoreError} if this event, or a buffered earlier one, cannot be written */
   write(event: TraceEvent): void;
-  /** Replaces the first events of the trace with as many more detailed ones of the same run. Nothing may be written after it. */
+  /**
+   * Replaces the first `events.length` events of the trace with more detailed versions. Nothing may be
+   * written afterwards.
+   */
   replaceTrace(events: readonly TraceEvent[]): void;
-  /** Replaces the logs that the trace has only in part with the whole ones. No event may be written after it. */
+  /** Replaces the truncated node logs with the complete ones. No event may be written afterwards. */
   replaceLogs(logs: SpooledLogs): void;
   /** Writes files that the nodes left into the run's folder. */
   saveFiles(files: readonly SavedFile[]): void;

@@ -42,7 +42,7 @@ export type DataRace = {
 
 /** A call of `Lock` or `RLock`, which waits or has succeeded. */
 export type LockCall = {
-  /** The id of the thread. Stored traces have it under this name, in every language. */
+  /** The thread id. Stored traces use this field name for every language. */
   readonly goroutine: number;
   readonly unit?: ConcurrencyUnit;
   readonly message: number | null;
@@ -104,7 +104,7 @@ export type ThreadWait = {
  */
 export type BlockedHandler = {
   readonly fault: "blocked-handler";
-  /** Oldest first. `wait` and `holder` describe the first. */
+  /** The waiting threads, oldest first. `wait` and `holder` describe the oldest. */
   readonly handlers: readonly { readonly message: number | null; readonly age: Nanoseconds }[];
   readonly wait: ThreadWait;
   /** The thread that holds the mutex, if they wait for one. */
@@ -127,8 +127,8 @@ export type LockGap = {
   readonly unlock: SourceLine;
   readonly lock: SourceLine;
   /**
-   * If helpers unlock and lock, these are their calls in the innermost function that runs both. One is absent if
-   * that function unlocks or locks by itself, and both are if it is unknown.
+   * If helper functions do the unlocking and locking, their call sites in the innermost common caller. A
+   * field is absent if that caller unlocks or locks directly. Both are absent if the caller is unknown.
    */
   readonly unlockCaller?: SourceLine;
   readonly lockCaller?: SourceLine;
@@ -143,7 +143,7 @@ export type Preemption = {
   readonly message: number | null;
   /** The first few messages whose handlers ran meanwhile. */
   readonly overtakenBy: readonly number[];
-  /** Set if the preemption fell into such a gap. */
+  /** Set if the preemption occurred within a `LockGap`. */
   readonly gap: LockGap | null;
   /** Set if the hooks cannot tell one mutex from another, as in Rust. `gap` is then null. */
   readonly mayBeInGap?: boolean;

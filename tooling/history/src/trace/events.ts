@@ -67,7 +67,10 @@ export function senderOf(message: SendEvent | undefined): string | undefined {
   return message?.writer ?? message?.src;
 }
 
-/** The common objects are spelled out, because V8 takes many times as long to add a field to a spread. */
+/**
+ * Creates a send event. The common cases use plain object literals, because spreading is many times slower in
+ * V8.
+ */
 export function createSendEvent(
   at: Nanoseconds,
   { id, src, dest, body }: Pick<SendEvent, "id" | "src" | "dest" | "body">,
@@ -114,15 +117,18 @@ export interface LogEvent {
 
 /** An exception that a node's code has not caught. */
 export type ThrownException = {
-  /** The `setup` is the function that registers the handlers. Its exception keeps the node from starting. */
+  /**
+   * Where the exception was thrown. `setup` is the function that registers the handlers, and an exception
+   * there stops the node from starting.
+   */
   readonly origin: "handler" | "timer" | "setup" | "callback";
   /** The error's name and the first line of its message. */
   readonly message: string;
-  /** The author's lines on its stack, innermost first. */
+  /** The stack frames in the user's code, innermost first. */
   readonly frames: readonly Pick<SourceLocation, "file" | "line">[];
   /** The number of lines that it takes in the node's log, including this one. */
   readonly lineCount: number;
-  /** The id of the message whose handler it has ended. */
+  /** The id of the message whose handler threw. */
   readonly request?: number;
   /** Set if the handler has returned this body, which the library has refused to send. */
   readonly invalidReply?: { readonly body: Json; readonly note: string | null };
@@ -170,7 +176,10 @@ export type NodeFault =
       readonly signal: string | null;
       readonly stdout: readonly string[];
       readonly stderr: readonly string[];
-      /** Set if the process ended in the callback of a timer. Only a host that knows the `source` of messages can tell. */
+      /**
+       * Set if the process exited in a timer callback. Recorded only by hosts that also record the `source`
+       * of messages.
+       */
       readonly timer?: TimerOrigin;
     }
   | { readonly fault: "trailing-text"; readonly line: string; readonly text: string }
@@ -205,8 +214,8 @@ export type NodeFault =
   | { readonly fault: "repeated"; readonly of: string; readonly count: number };
 
 /**
- * All that Maelstrom's log shows of a line which it does not quote: that its `body` was no object, that the line
- * itself was none, that it was empty or an empty value, that its envelope was wrong, or nothing.
+ * What was wrong with a line that Maelstrom's log does not quote: its `body` was not an object, the line
+ * itself was not an object, it was empty or an empty value, its envelope was wrong, or the log does not say.
  */
 export type UnquotedLine = "body" | "no-object" | "empty" | "envelope" | "unknown";
 
@@ -214,7 +223,7 @@ export type UnquotedLine = "body" | "no-object" | "empty" | "envelope" | "unknow
 export type TimerOrigin = {
   /** The time since that call. */
   readonly age: Nanoseconds;
-  /** The author's lines that were on the stack, innermost first. */
+  /** The stack frames in the user's code, innermost first. */
   readonly lines: readonly Pick<SourceLocation, "file" | "line">[];
 };
 
@@ -245,7 +254,7 @@ export interface MachineLoad {
   readonly samples?: readonly LoadSample[];
 }
 
-/** The waits for a processor in a short time. Waits that the nodes have caused themselves are left out. */
+/** Time spent waiting for a CPU during a short interval. Excludes waits that the nodes caused themselves. */
 export interface LoadSample {
   readonly durationMs: number;
   /** The workbench's longest single wait, by which it may have delayed any message. */
@@ -259,11 +268,14 @@ export interface LoadSample {
 export interface NodeLoad {
   readonly node: string;
   readonly waitedMs: number;
-  /** The time for which the node ran or was ready to, whoever kept it waiting. */
+  /** How long the node was running or runnable, regardless of what kept it waiting. */
   readonly awakeMs: number;
 }
 
-/** Ends a run in real time. The verdict depends on it: a node is not to blame for a busy machine's delays. */
+/**
+ * The last event of a real-time run. The verdict uses it to avoid blaming a node for delays caused by CPU
+ * load.
+ */
 export interface LoadEvent extends MachineLoad {
   readonly kind: "load";
   readonly at: Nanoseconds;

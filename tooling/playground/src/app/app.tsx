@@ -62,13 +62,14 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
   const showFailedRun = ({ run, displayed }: GradingFailure): void => {
     const { options, seed } = run;
     if (displayed !== null) runState.display(displayed);
-    // The learner keeps working in a short run. The official one is too long, and the smoke run too sparse for limits.
+    // Only preview official tests and the smoke run, so that the user keeps working with a short run. An
+    // official test is too long, and the smoke run has too few requests to measure limits.
     const { planned } = run;
     const isPreview = planned !== null && (planned.kind !== "hard" || planned.name === "smoke");
     if (isPreview) controls.startPreview({ options, seed });
     else controls.changeSettings({ options, seed });
   };
-  // The run that failed grading is more useful than the short run that passed, so it is shown unasked.
+  // Automatically show the run that failed grading, which is more useful than the short run that passed.
   const gradingFailure = grading?.failure ?? null;
   useEffect(() => {
     if (gradingFailure?.displayed != null) showFailedRun(gradingFailure);
@@ -139,12 +140,12 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
   );
 }
 
-/** A step stays solved, whatever the learner tries in it afterwards. */
+/** A step stays solved even if the user edits its code afterwards. */
 function isStepSolved({ id }: Step): boolean {
   return loadCode("solved", id) !== null;
 }
 
-/** Returns the limits as the displayed run measured them, or as the official run did if grading failed. */
+/** Returns the limits as measured by the displayed run, or by the official test if grading failed. */
 function chooseLimits(step: Step, runState: RunState, grading: Grading | null): readonly LimitResult[] {
   const { displayed, isSlow } = runState;
   let limits: readonly LimitResult[] = [

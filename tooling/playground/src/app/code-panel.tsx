@@ -23,7 +23,7 @@ export function CodePanel({ sectionRef, step, onReplace, ...editorProps }: Props
     if (code === null || code === editorProps.code) return null;
     const replace = (): void => {
       onReplace(code);
-      // The button disappears now, and the focus would be lost with it.
+      // Move the focus to the panel, because the button is about to disappear.
       sectionRef.current?.focus();
     };
     return (

@@ -16,7 +16,7 @@ interface Props {
   readonly run: Run | null;
   /** Receives the source line of the step under the pointer. */
   readonly onHighlightLine?: ((line: number | null) => void) | undefined;
-  /** Whether the learner has scrolled down to the details, which must then stay in place. */
+  /** Whether the user has scrolled down to the details, which must then stay in place. */
   readonly isScrolled?: () => boolean;
 }
 
