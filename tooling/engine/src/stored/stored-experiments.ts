@@ -1,4 +1,4 @@
-/** The experiments on a failed run. They are stored with it, because its trace cannot tell their results. */
+/** Stores the results of experiments on a failed run, which cannot be derived from its trace. */
 import { type Experiments, isFaultName, type Trial } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath, type SavedFile } from "@gossip-glomers/history";
 import { isObject, readJson } from "./json-file.ts";
@@ -10,7 +10,7 @@ export function toExperimentsFile(experiments: Experiments): SavedFile {
   return { path: EXPERIMENTS_FILE, content: new TextEncoder().encode(`${JSON.stringify(experiments)}\n`) };
 }
 
-/** Returns null if the file is missing or malformed. The run's report is of use without it. */
+/** Returns null if the file is missing or malformed, because the report works without it. */
 export function readStoredExperiments(directory: string, files: Files): Experiments | null {
   const content = readJson(joinPath(directory, EXPERIMENTS_FILE), files);
   if (!isObject(content)) return null;

@@ -22,7 +22,7 @@ export function readStoredFindings(directory: string, files: Files): readonly Fi
   return [...(findings ?? []), notice];
 }
 
-/** Returns null if the file is missing or malformed. The verdict and the messages are of use without it. */
+/** Returns null if the file is missing or malformed, because the verdict and messages are still useful. */
 function readFindingsFile(path: string, files: Files): readonly Finding[] | null {
   try {
     const findings: unknown = JSON.parse(readUtf8(files, path));
@@ -114,7 +114,9 @@ const hasFindingShape = objectWith({
   }),
 });
 
-/** Tests the fields that reports read. They show the stored text, and never render its phrases again. */
+/**
+ * Validates only the fields that reports read. Reports show the stored text, and never re-render its phrases.
+ */
 export function isFinding(value: unknown): value is Finding {
   return hasFindingShape(value);
 }

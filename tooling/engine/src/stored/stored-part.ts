@@ -1,6 +1,6 @@
 /**
- * Why the part of a challenge did not pass, stored with the run that its verdict names. The trace cannot tell: it
- * does not say which challenge it served, and a valid run may still breach the challenge's page or miss a limit.
+ * Records why a challenge part did not pass, alongside the run that decided it. The trace is not enough: it
+ * does not name the challenge, and a valid run may still violate a requirement or miss a limit.
  */
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath } from "@gossip-glomers/history";
@@ -18,13 +18,13 @@ export interface StoredPart {
   readonly outcome: "failed" | "not judged";
   /** A few words for each reason, as in the table of results. */
   readonly shortfalls: readonly string[];
-  /** The same in a newcomer's words. Earlier releases did not store them. */
+  /** The shortfalls, reworded for beginners. Earlier releases did not store these. */
   readonly screenShortfalls?: readonly string[];
   /** The finding that fails the part, or null if the run's own first error does. */
   readonly finding: Finding | null;
 }
 
-/** Returns null if the file is missing or malformed. The run's report is of use without it. */
+/** Returns null if the file is missing or malformed, because the report works without it. */
 export function readStoredPart(directory: string, files: Files): StoredPart | null {
   const content = readJson(joinPath(directory, PART_FILE), files);
   return isStoredPart(content) ? content : null;

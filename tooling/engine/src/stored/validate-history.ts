@@ -97,7 +97,10 @@ export function findWorkloadProblem(
   return findStrayKey(history) ?? findChangedArguments(history);
 }
 
-/** A checker would skip an unknown function, or mistake a lock for a register. */
+/**
+ * Finds an operation that the workload does not define. A checker would skip it, or mistake a lock for a
+ * register.
+ */
 function findUnknownFunction(history: readonly Operation[], workload: Workload): HistoryProblem | null {
   const known = workload.functions;
   const position = history.findIndex(
@@ -110,8 +113,8 @@ function findUnknownFunction(history: readonly Operation[], workload: Workload):
 }
 
 /**
- * One `[key value]` pair makes the checker expect keys everywhere, and blame the first operation without one.
- * If most operations have no key, the pair is what is wrong.
+ * Finds a `[key value]` pair in a history whose operations mostly have no key. The checker would otherwise
+ * expect keys everywhere, and blame the wrong operation.
  */
 function findStrayKey(history: readonly Operation[]): HistoryProblem | null {
   let keyedCount = 0;

@@ -79,7 +79,10 @@ export class Watchdog {
     return null;
   }
 
-  /** A worker measures its own memory only between steps. Within one, the growth of the process stands in. */
+  /**
+   * A worker can measure its own memory only between steps. During a step, use the growth of the process as
+   * an estimate.
+   */
   #estimateMemory(sample: Sample): number {
     if (sample.run !== this.#stepStart?.run || sample.step !== this.#stepStart.step) this.#stepStart = sample;
     const growth = (sample.residentMegabytes ?? 0) - (this.#stepStart.residentMegabytes ?? 0);

@@ -40,7 +40,7 @@ import {
   reviewStages,
 } from "./final-phase.ts";
 
-/** The way in which a request of one type is asked again. */
+/** Describes how to retry one type of request in the final phase. */
 export interface Renewal {
   /**
    * Returns the fields in which the copy differs from the request that has failed.
@@ -50,11 +50,11 @@ export interface Renewal {
   renew(request: ExactRecord, newValue: number, history: readonly Operation[]): ExactRecord;
   /** Set if later replies of this type do not show that the node has recovered. */
   readonly ignoresLaterReplies?: true;
-  /** Set if the earlier stages already need a success of this type. An error is then no reason to ask again. */
+  /** Set if earlier stages already require this request type to succeed, so that errors need no retry. */
   readonly hasSucceededEarlier?: true;
   /**
-   * Replaces `renew` after an error, if a working node may refuse that copy too, with an error code of its choice.
-   * Returns null if there is no request that it must accept.
+   * Replaces `renew` after an error, if a correct node might refuse that copy too, with any error code.
+   * Returns a request that the node must accept, or null if there is none.
    */
   renewRefused?(history: readonly Operation[]): ExactRecord | null;
 }
@@ -139,7 +139,10 @@ function listUnserved(
   return [...requests.values()];
 }
 
-/** They cannot if a node without a client may be the leader, or if the run has failed already. */
+/**
+ * Whether error replies can affect the verdict. They cannot if a node without a client may be the leader, or
+ * if the run has already failed.
+ */
 function canRefusalsDecide(
   finalPhase: FinalPhase,
   options: FinalOptions,
@@ -190,7 +193,8 @@ async function askAgain(connection: Connection, value: Datum): Promise<Completio
     await connection.call(message<Payload, Payload>(String(type)), payload);
     return { type: "ok" };
   } catch (error) {
-    // Some workloads record a timeout as an exception, which the history could not tell from an error reply.
+    // Record timeouts explicitly. Some workloads record them as exceptions, which look like error replies in
+    // the history.
     if (error instanceof RpcTimeout) return { type: "info", error: keyword("net-timeout") };
     throw error;
   }

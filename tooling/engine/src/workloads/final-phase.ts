@@ -16,7 +16,10 @@ import {
 } from "@gossip-glomers/simulator/workloads";
 import type { WorkloadOptions } from "./workload-options.ts";
 
-/** A short `--recovery` must not turn one timeout of 5 s into a dead node. */
+/**
+ * The minimum retry time, so that with a short `--recovery`, a single 5 s timeout does not mark a node as
+ * dead.
+ */
 const MIN_PATIENCE_SECONDS = 10;
 
 export type FinalOptions = Pick<
@@ -28,7 +31,7 @@ export interface FinalPhase extends FinalPhaseRules {
   listStages(options: FinalOptions): readonly FinalStage[];
 }
 
-/** Returns how long a question is repeated. */
+/** Returns how long the final phase retries a request. */
 export function computePatience(recoverySeconds: number): Nanoseconds {
   return seconds(Math.max(recoverySeconds, MIN_PATIENCE_SECONDS));
 }
@@ -65,7 +68,7 @@ export function createStage(
 
 interface Review {
   isSettledBy(attempt: Attempt): boolean;
-  /** Whether a client has left its last question open. */
+  /** Whether a client's last request never got an acceptable answer. */
   hasGivenUp(client: number): boolean;
 }
 
@@ -88,7 +91,9 @@ export function reviewStages(
   };
 }
 
-/** Maps the first client of each node. With fewer clients than nodes, some nodes have none. */
+/**
+ * Calls `transform` for the first client of each node. With fewer clients than nodes, some nodes are skipped.
+ */
 export function mapNodes<T>({ nodes, concurrency }: FinalOptions, transform: (client: number) => T): T[] {
   return Array.from({ length: Math.min(nodes.length, concurrency) }, (_, client) => transform(client));
 }

@@ -1,7 +1,7 @@
 /**
- * The final phase of the transactional workloads. Each node reads every key. Then come two rounds in the quiet
- * cluster, in which each node writes a key of its own and then reads those of all nodes. The first round's keys
- * are new, so its writes cross no others. In the second, each node overwrites the key of the next.
+ * The final phase of the transactional workloads. Each node reads every key. Two rounds follow in the idle
+ * cluster, in which each node writes one key and then reads the keys of all nodes. The first round uses new
+ * keys, to avoid conflicts with earlier writes. In the second, each node overwrites the next node's key.
  */
 import { type FinalPhaseRules, findDivergedKeys, inspectFinalReads } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, keyword, type Operation } from "@gossip-glomers/history";

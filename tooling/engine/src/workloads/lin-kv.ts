@@ -59,7 +59,10 @@ export function createLinKvWorkload({
   };
 }
 
-/** A correct store refuses most cas operations, and with bad luck all of them. It never refuses a write. */
+/**
+ * Whether the failure is a normal refusal. A correct store refuses most cas operations, and with bad luck all
+ * of them, but never a write.
+ */
 export function isLinKvRefusal(completion: Operation): boolean {
   const error = readErrorName(completion);
   if (completion.f === "cas" && error === "precondition-failed") return true;

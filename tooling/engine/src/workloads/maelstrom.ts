@@ -75,7 +75,7 @@ function listConflictingTransactions(write: string): readonly string[] {
 
 const finalReads = { ...askEveryClient({ f: "read", value: null }), asksMaelstromsReads: true };
 
-/** A node may treat an add of 0 apart from all others, because it needs no write. */
+/** Retries with a delta of 1, because a node may special-case an add of 0, which needs no write. */
 const COUNTER_RENEWALS: Renewals = { add: { renew: () => ({ delta: 1 }) } };
 
 export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } = {

@@ -16,7 +16,7 @@ import {
   withoutReached,
 } from "./kafka/offsets.ts";
 
-/** The most keys in one transaction by default. */
+/** The default maximum transaction length. */
 const KEYS_PER_TRANSACTION = 4;
 
 /** Kafka's final polls last for ten seconds themselves, so its probe needs only the newest messages. */
@@ -28,7 +28,10 @@ export const probeEcho: RecoveryProbe = async (askAll) =>
 export const probeUniqueIds: RecoveryProbe = async (askAll) =>
   (await askAll(({ call }) => call(uniqueIds.generate, {}))) !== null;
 
-/** Every node must have every value that was not refused. One of unknown outcome might still arrive. */
+/**
+ * Requires every node to have every value that was not refused, including values of unknown outcome, which
+ * might still arrive.
+ */
 export const probeBroadcast: RecoveryProbe = async (askAll, history) => {
   const values = listPossibleUpdates(history, "broadcast");
   const reads = await askAll(

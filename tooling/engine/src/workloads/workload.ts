@@ -37,7 +37,10 @@ export interface Workload {
   readonly replies?: ReplyContract;
   /** Whether a failed operation got a regular answer, such as "already locked", which the checker verifies. */
   readonly isAnswer?: (completion: Operation) => boolean;
-  /** Whether a failed operation was refused for the state that it found. See `JudgeOptions`. */
+  /**
+   * Whether an operation failed because of the current state, like a cas with a wrong precondition. See
+   * `JudgeOptions`.
+   */
   readonly isRefusal?: (completion: Operation) => boolean;
 }
 

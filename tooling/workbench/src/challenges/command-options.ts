@@ -18,7 +18,7 @@ export interface ChallengesOptions extends ProgramRequest {
   readonly store: string;
 }
 
-/** Without its hard runs, or with other options, a part is not passed in full. */
+/** Whether a pass counts in full, which requires the extra tests and the default options. */
 export function isFullTest({ official, testArguments }: ChallengesOptions): boolean {
   return !official && testArguments.length === 0;
 }

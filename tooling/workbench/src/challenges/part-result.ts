@@ -1,4 +1,4 @@
-/** The result of a part: its verdict, and the report on it. It must survive JSON, because a child process may send it. */
+/** A part's verdict and report. Must be JSON-serializable, because a child process may send it. */
 import type { Verdict } from "@gossip-glomers/engine";
 import type { Headline } from "@gossip-glomers/report";
 import type { MovedRun } from "@gossip-glomers/report/terminal";
@@ -12,7 +12,7 @@ export type PartResult =
 
 export interface Decision {
   readonly verdict: Verdict;
-  /** Set if the program was our guess, and has not run as a node. */
+  /** Set if the program was auto-detected, and did not start as a node. */
   readonly falseStart: FalseStart | null;
 }
 
@@ -31,11 +31,11 @@ export interface Report extends Result {
   readonly text: string;
   /** The headline and cause in `text`. They may describe a shrunk run, while the findings describe the original. */
   readonly lead?: Headline;
-  /** Why the challenge has the hard run that failed, or empty. */
+  /** Why the failed extra test applies to this challenge, or empty. */
   readonly basis: string;
   /** Whether the explanation leaves the remedy to the challenge's hints. */
   readonly withholdsRemedy?: boolean;
-  /** The date for the conclusion to name, if a node has read it. */
+  /** The simulated date to show in the conclusion, if a node read the wall clock. */
   readonly wallClockDay?: string | undefined;
   /** The URL of the run's HTML report. A run that crashed has none. */
   readonly pageUrl: string | null;
@@ -43,7 +43,7 @@ export interface Report extends Result {
   readonly logs?: string | undefined;
   /** Warnings that are shown even if the challenge passed. */
   readonly notes: readonly string[];
-  /** The execution that threw the exception of which a pass warns. */
+  /** The code listing for an exception that a passing part warns about. */
   readonly listing?: string | undefined;
 }
 

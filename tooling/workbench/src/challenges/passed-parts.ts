@@ -20,7 +20,10 @@ import { toProcess } from "../program/runtimes/detect.ts";
 
 const FILE_NAME = "passed.json";
 
-/** No path from the store begins with a slash. Its value is no list, so an older release finds no pass in it. */
+/**
+ * Cannot clash with a program's key, which is a relative path. Older releases ignore the entry, because its
+ * value is not a list.
+ */
 const FAILURES_KEY = "/failed";
 
 /** Marks a pass whose `code` is the `codeDigest` of a snapshot. */
@@ -30,7 +33,7 @@ const DIGEST_METHOD = "reachable-inputs";
 const ALL_CODE_METHOD = "inputs";
 
 export interface Pass {
-  /** The part's id. This type is the format of the file, which fixes the field's name. */
+  /** The part's id. The name `row` is part of the file format. */
   readonly row: string;
   /** The digest of the program's code. Null if the release stored none. */
   readonly code: string | null;
@@ -71,7 +74,10 @@ function getKey({ subject, directory, store }: ProgramPlace): string {
   return relative(store, resolve(directory, toProcess(subject, directory).file));
 }
 
-/** A program for Deno or Bun keeps its results, whether it is named by its file or by the command that starts it. */
+/**
+ * Lists the keys of a program's aliases, so that a Deno or Bun program keeps its results whether it is named
+ * by file or by command.
+ */
 function listOtherKeys(place: ProgramPlace): readonly string[] {
   return listAliases(place.subject, place.directory).map((subject) => getKey({ ...place, subject }));
 }
@@ -95,14 +101,18 @@ export async function addOlderDigests(
   return { ...(await complete(snapshot)), aliases: await Promise.all(aliases.map(complete)) };
 }
 
-/** A command line has other inputs than a module, so a pass is compared under the name with which it was stored. */
+/**
+ * Snapshots each alias that has stored passes. A command line and a module have different inputs, so a pass
+ * must be compared under its original name.
+ */
 async function snapshotAliases(place: ProgramPlace): Promise<readonly InputSnapshot[]> {
   const { directory, store } = place;
   const passesByProgram = readPasses(store);
   const stored = listAliases(place.subject, directory).filter((subject) =>
     passesByProgram.has(getKey({ ...place, subject })),
   );
-  // Only `--changed` compares the variables and our version, and it skips no part for a pass on the other clock.
+  // Use placeholders for the environment and version. Only `--changed` compares them, and it ignores passes
+  // from the other clock.
   const context = { directory, env: {}, version: "" };
   const snapshots = await Promise.all(stored.map((subject) => snapshotInputs(subject, store, context)));
   return snapshots.filter((snapshot) => snapshot !== null);
@@ -135,7 +145,10 @@ export function listUnchangedParts(snapshot: InputSnapshot): readonly string[] {
   return listParts(listPasses(snapshot.scope).filter((pass) => hasSameInputs(pass, snapshot)));
 }
 
-/** A failure undoes a pass of the same version. It leaves others alone: the node for 3e rightly fails 3d. */
+/**
+ * Stores the results. A failure removes a pass of the same program version only, because the node for 3e may
+ * rightly fail 3d.
+ */
 export function recordResults(snapshot: InputSnapshot, results: readonly PartSummary[]): void {
   const { scope } = snapshot;
   const passesByProgram = new Map(readPasses(scope.store));
@@ -175,7 +188,10 @@ export function recordResults(snapshot: InputSnapshot, results: readonly PartSum
   writeOutputFile({ flag: "--store", path: join(scope.store, FILE_NAME) }, `${JSON.stringify(record)}\n`);
 }
 
-/** An older pass of this code gets the new digests. So does one of unknown code, which counts until the next change. */
+/**
+ * Gives an older pass of the same code the new digests. A pass without a digest gets them too, and so counts
+ * until the next change.
+ */
 function upgradePass(pass: Pass, snapshot: InputSnapshot): Pass {
   const upgraded = { ...pass, code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
   if (isCurrentUnderAlias(pass, snapshot))
@@ -222,7 +238,7 @@ function isFromSnapshot({ digestMethod }: Pass | Failure): boolean {
   return digestMethod === DIGEST_METHOD || digestMethod === ALL_CODE_METHOD;
 }
 
-/** Returns the digests by the method that made those of a result. */
+/** Returns the snapshot's digests, computed by the same method as the stored result's. */
 function selectDigests({ digestMethod }: Pass | Failure, snapshot: InputSnapshot): Digests {
   return digestMethod === ALL_CODE_METHOD ? snapshot.digestAllCode() : snapshot;
 }
@@ -241,7 +257,7 @@ function hasSameCode(result: Pass | Failure, snapshot: InputSnapshot): boolean {
   return code === olderDigests.get(digestMethod);
 }
 
-/** Keeps each part's latest pass, and its costliest, with which a later part may be compared. */
+/** Keeps each part's latest pass, and the pass with the highest `msgs/op`, as a baseline for later parts. */
 function prunePasses(passes: readonly Pass[]): readonly Pass[] {
   const kept = new Set<Pass | undefined>();
   for (const id of listParts(passes)) {

@@ -30,7 +30,7 @@ type Place = Pick<Context, "directory" | "env" | "version" | "buildId">;
 export interface Progress {
   /** The status of each part that has a program in the table, by its id. */
   readonly statuses: ReadonlyMap<string, PartStatus>;
-  /** For a part that another program in a folder below has got further with, the best such result. */
+  /** The best result from a subfolder, for each part on which a different program there got further. */
   readonly elsewhere: readonly FolderResult[];
 }
 
@@ -41,7 +41,7 @@ export interface FolderResult {
   readonly folder: string;
 }
 
-/** What one store says of one program on one part. */
+/** One program's status on one part, according to one store. */
 interface Standing extends FolderResult {
   /** The absolute path of the program. */
   readonly program: string;
@@ -82,8 +82,8 @@ export async function readProgress(
 }
 
 /**
- * Returns the ids of the parts that any version of their program has passed, in any of the folders. One file grows
- * through the parts of a challenge, and the node for 3e may fail 3d.
+ * Returns the ids of the parts that any version of their program has passed, in any of the folders. Old
+ * versions count because users extend one file from part to part, and the node for 3e may fail 3d.
  *
  * @param folders - absolute paths, which need not exist
  */
@@ -105,7 +105,7 @@ export function listSolvedIds(
   return ids;
 }
 
-/** As within one store, a failure of the present code undoes its pass. */
+/** Returns the best status, unless the current code has failed in any store. */
 function combineStandings(standings: readonly Standing[]): PartStatus {
   if (standings.some(({ status, isCurrent }) => status === "failed" && isCurrent)) return "failed";
   return findBest(standings)?.status ?? "not run";
@@ -119,7 +119,7 @@ function rank(status: PartStatus): number {
   return STATUS_ORDER.indexOf(status);
 }
 
-/** @param folder - the one for which the table was made, relative to the working directory */
+/** @param folder - the table's folder, relative to the working directory */
 async function readStandings(
   table: ProgramTable,
   folder: string,
@@ -170,12 +170,12 @@ export function listEntries(directory: string): readonly string[] {
   try {
     return readdirSync(directory).map((name) => join(directory, name));
   } catch {
-    // The user may enter a folder, but not list it.
+    // The folder may be accessible without being listable.
     return [];
   }
 }
 
-/** A folder without results is not searched for programs. */
+/** Chooses programs only for parts with stored results, to avoid searching folders that have none. */
 function chooseForRecordedParts(parts: readonly Part[], storeName: string, place: Place): ProgramTable {
   const ids = listRecordedParts(resolve(place.directory, storeName));
   const recorded = parts.filter(({ id }) => ids.includes(id));
@@ -183,7 +183,7 @@ function chooseForRecordedParts(parts: readonly Part[], storeName: string, place
   try {
     return chooseForParts(recorded, { flags: NO_FLAGS, hasParts: true }, new Folder(place));
   } catch (error) {
-    // Its `glomers.json` is invalid, which a command in that folder reports.
+    // Skip a folder with an invalid `glomers.json`. Commands run in that folder report the error.
     if (error instanceof OptionError) return new Map();
     throw error;
   }

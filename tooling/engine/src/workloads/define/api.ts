@@ -7,7 +7,7 @@
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** The type of a field of a message. `t` has them all. */
+/** The type of a message field. Build one with `t`. */
 export interface Schema<Value = unknown> {
   readonly kind: string;
   /** A phantom field that carries the type. It never exists at run time. */
@@ -91,7 +91,7 @@ export type Request<M extends Messages> = {
   [Type in keyof M & string]: Flatten<{ readonly type: Type } & RequestFields<M[Type]>>;
 }[keyof M & string];
 
-/** A request, and what came of it. */
+/** A request and its outcome. */
 export type Call<M extends Messages> = {
   [Type in keyof M & string]: CallBase<Type, RequestFields<M[Type]>> & Outcome<M[Type]>;
 }[keyof M & string];
@@ -109,7 +109,7 @@ interface CallBase<Type, Fields> {
   readonly startedAtMs: number;
   /** The time of the reply. Infinity if the outcome is unknown. */
   readonly endedAtMs: number;
-  /** Whether the request came from `final`, or without that, from the phase that `--final-phase` adds. */
+  /** Whether the request came from `final` or, if the workload has no `final`, from `--final-phase`. */
   readonly isFinal: boolean;
 }
 
@@ -198,8 +198,9 @@ export interface Model<M extends Messages, State> {
    */
   readonly leadsTo?: (state: NoInfer<State>, reply: ReadReply<M>) => boolean;
   /**
-   * Whether a call of unknown outcome can be taken to have had no effect, like an enqueue of a value that
-   * nobody got. Each such call multiplies the orders to check. If some order needs it, a correct node fails.
+   * Whether a call of unknown outcome can be assumed to have had no effect, like an enqueue whose value was
+   * never dequeued. This speeds up checking, because each such call multiplies the orders to try. Ignoring a
+   * call that a valid order needs makes a correct node fail.
    */
   readonly canIgnore?: (call: Call<M>, history: readonly Call<M>[]) => boolean;
   /** Prints a state for the report. */

@@ -40,7 +40,10 @@ export function createChecker(definition: Definition): Checker {
   };
 }
 
-/** Only a plain true ignores a call, so that a careless predicate cannot fail a correct node. */
+/**
+ * Ignores a call only if the predicate returns exactly `true`, so that a careless predicate cannot fail a
+ * correct node.
+ */
 function adaptCanIgnore(
   canIgnore: UncheckedFunction,
   calls: readonly Call[],
@@ -52,7 +55,10 @@ function adaptCanIgnore(
   return ({ invokedAt }) => caller.watch(() => canIgnore(byStart.get(invokedAt), history)) === true;
 }
 
-/** A `Model` has one list of errors, but an error is an observation only for the messages that declare it. */
+/**
+ * Clears errors that only other messages declare. A `Model` has a single list of errors, and would treat them
+ * as regular answers.
+ */
 function withoutUndeclaredErrors(run: Run, messages: Messages): Run {
   const names = new Set([...messages.values()].flatMap(({ errors }) => [...errors.keys()]));
   const anyMessage = { errors: names };
@@ -77,7 +83,8 @@ function findViolations(
 ): readonly InvariantViolation[] {
   const caller = new UserFunction(locate, ["invariant"]);
   const collect = (): unknown => {
-    // The list is a copy, which the invariant may sort. A generator runs only when it is iterated.
+    // Pass a copy, which the invariant may sort. Iterate the result here, so that a generator runs inside the
+    // guard.
     const returned = invariant([...calls]);
     return isIterable(returned) ? [...returned] : returned;
   };

@@ -62,7 +62,10 @@ async function invoke(
   }
 }
 
-/** If a reply leaves out an optional field, the request's field of that name must not stand in for it. */
+/**
+ * Drops request fields that share a name with a reply field, so that they cannot be mistaken for an omitted
+ * optional reply field.
+ */
 function omitReplyFields({ reply }: Message, request: Payload): Payload {
   return Object.fromEntries(Object.entries(request).filter(([name]) => !Object.hasOwn(reply, name)));
 }

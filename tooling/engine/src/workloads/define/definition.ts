@@ -82,7 +82,7 @@ function parseParts(input: unknown): Omit<Definition, "locate"> {
   };
 }
 
-/** The store has links with these names beside the folders of the workloads. */
+/** Reserved, because the store has links with these names next to the workload folders. */
 const STORE_LINKS = ["current", "latest"];
 
 function parseName(name: unknown): string {
@@ -214,7 +214,7 @@ function parseObject(
 
 function parseFunction(input: unknown, part: PartPath): UncheckedFunction {
   if (!isFunction(input)) throw unexpected(part, "a function", input);
-  // Reported now, and not only when a run is over and its history is checked.
+  // Reject async functions now, rather than after the run, when its history is checked.
   if (input.constructor.name.startsWith("Async")) {
     throw new MalformedPart(part, "is async, but must return its result immediately: remove async and await");
   }

@@ -1,4 +1,6 @@
-/** Keeps a workload's code from reading the clock or unseeded randomness, with which no run would repeat. */
+/**
+ * Stops a workload's code from using the clock or unseeded randomness, which would make runs unrepeatable.
+ */
 
 /** Thrown at the call of a forbidden function, so its stack has the caller's line. */
 export class ForbiddenCall extends Error {
@@ -12,7 +14,7 @@ export class ForbiddenCall extends Error {
   }
 }
 
-/** A library may keep a reference to a guarded function, which must then work again outside the guard. */
+/** Checked on every call, because a library may keep a guarded function and call it after the guard ends. */
 let isGuarding = false;
 
 /** Runs synchronous code in which the clock and `Math.random` throw `ForbiddenCall`. */
@@ -64,7 +66,10 @@ function guardDate(original: DateConstructor): DateConstructor {
   });
 }
 
-/** Returns a function that undoes the replacement. `performance` inherits `now`, so there it deletes. */
+/**
+ * Returns a function that undoes the replacement. An inherited property, such as `performance.now`, is
+ * restored by deleting the override.
+ */
 function replaceProperty(owner: object, key: string, value: unknown): () => void {
   const original = Object.getOwnPropertyDescriptor(owner, key);
   Object.defineProperty(owner, key, { value, configurable: true, writable: true });

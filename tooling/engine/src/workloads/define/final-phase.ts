@@ -13,7 +13,7 @@ import type { Definition, Messages } from "./definition.ts";
 import { encodeValue } from "./operation-value.ts";
 import { type CallList, generateFinalOperations, generateOperation } from "./requests.ts";
 
-/** Only a working store gives these errors, whether or not a message declares them. */
+/** Errors that show a working store, and so count as answers even if no message declares them. */
 const RESULTS: ReadonlySet<unknown> = new Set([
   "key-does-not-exist",
   "key-already-exists",

@@ -11,7 +11,9 @@ export type MessageOperation = ModelOperation<string, Payload, Payload>;
 
 type Step = Model<unknown, MessageOperation>["step"];
 
-/** A search takes millions of steps, so only the first of each message are tested for determinism. */
+/**
+ * A search takes millions of steps, so only this many calls of each step function are tested for determinism.
+ */
 const PURITY_TESTS_PER_STEP = 20;
 
 export function createModel(
@@ -43,7 +45,8 @@ function adaptLeadsTo(
   locate: Locate,
 ): (state: unknown, read: MessageOperation) => boolean {
   const caller = new UserFunction(locate, ["model", "leadsTo"]);
-  // An error has no reply. Only a plain false merges states, so a forgotten return cannot change a verdict.
+  // `output` is undefined for an error. Merge states only on exactly `false`, so that a forgotten `return`
+  // cannot change a verdict.
   return (state, { output }) => output === undefined || caller.watch(() => leadsTo(state, output)) !== false;
 }
 
@@ -151,7 +154,7 @@ function parseTransition(
   if (violation !== null) {
     return `which breaks messages.${message.type}.reply: ${violation.path.slice(1)} ${violation.message}`;
   }
-  // A field that the step leaves open has the right value, whichever the node chose.
+  // Accept the node's value for any field that the step leaves out.
   const output: Payload = Object.assign({}, observed, reply);
   return state === undefined ? { output } : { state, output };
 }

@@ -31,7 +31,10 @@ export interface Payload {
   readonly [field: string]: Json;
 }
 
-/** A field that both have, such as `txn`, counts once. The completion then holds the reply's. */
+/**
+ * Lists the request and reply fields. A shared field, such as `txn`, appears once, and holds the reply's
+ * value in a completion.
+ */
 function listFieldNames({ request, reply }: Message): readonly string[] {
   return Object.keys({ ...request, ...reply });
 }

@@ -20,7 +20,10 @@ export function validateOperation({ name, messages }: Definition, f: string, val
   }
 }
 
-/** A history may hold more than the workload reads. In a script, that is a typing mistake. */
+/**
+ * Whether the value has fields that the request lacks. A history may have those, but in a script they are a
+ * typo.
+ */
 function hasSurplus({ request, reply }: Message, value: Datum): boolean {
   if (Object.keys(request).length === 0) return value !== null;
   const isMapOfFields = Object.keys({ ...request, ...reply }).length > 1 && isRecord(value);

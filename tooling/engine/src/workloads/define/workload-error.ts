@@ -1,4 +1,4 @@
-/** Reports a mistake in the code of a workload, so that it is never taken for one of the node. */
+/** Reports a bug in a workload's code, so that it is never mistaken for a bug in the node. */
 import { parseStack, type StackFrame } from "@gossip-glomers/history";
 import { OptionError } from "../../options/option.ts";
 
@@ -24,7 +24,7 @@ export interface SourceLocation {
  */
 export type Locate = (part: PartPath, stack: string) => SourceLocation | null;
 
-/** The kind of user's code that has a mistake, as messages name it. */
+/** The kind of user code that has the mistake, as named in error messages. */
 export type CodeRole = "workload" | "invariants file";
 
 export interface Mistake {

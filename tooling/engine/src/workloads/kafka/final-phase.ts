@@ -3,7 +3,8 @@
  * some commits of other nodes. Then come Maelstrom's final polls, which read and commit every log, and each node
  * lists its commits again.
  *
- * Those polls do not test whether a node still answers: one for all logs may take a correct node too long.
+ * The final polls are not used to test whether a node still responds, because polling all logs may take a
+ * correct node too long.
  */
 import { type FinalPhaseRules, findClient, findUnlistedCommit, LIST_OFFSETS } from "@gossip-glomers/checkers";
 import {
@@ -88,7 +89,10 @@ function rewindToNewestMessages(offsets: ExactJson | undefined, history: readonl
   return Object.fromEntries(chosen.slice(0, KEYS_PER_REQUEST));
 }
 
-/** A node may refuse a commit that does not advance each of its keys, and may take 0 for "no commit". */
+/**
+ * Builds a commit that advances one key to an offset above 0. A correct node may refuse any other commit, and
+ * may treat 0 as "no commit".
+ */
 function createAdvancingCommit(history: readonly Operation[]): ExactRecord | null {
   const committed = findKnownOffsets(history.filter(({ f }) => f === "poll"));
   const known = [...findKnownOffsets(history)];
@@ -101,8 +105,8 @@ function listCommitListings(keys: ReadonlySet<string>): readonly OpSpec[] {
 }
 
 /**
- * An assign lists the committed offsets of its keys, and no checker reads the answer. The oldest commits are chosen,
- * because they have had the most time to arrive.
+ * Requests other nodes' commits with an assign, whose answer no checker reads. Picks the oldest commits,
+ * which have had the most time to replicate.
  */
 function askForForeignCommits(own: ReadonlySet<string>, others: ReadonlySet<string>): readonly OpSpec[] {
   const keys = [...others].filter((key) => !own.has(key));
@@ -110,8 +114,8 @@ function askForForeignCommits(own: ReadonlySet<string>, others: ReadonlySet<stri
 }
 
 /**
- * Returns the keys whose commit some nodes have acknowledged: a poll succeeds only if its commit does. Any node may
- * keep the commits in its memory, so only those count that were made after the last crash of one.
+ * Returns the keys whose commits the selected nodes acknowledged. A successful poll implies a successful
+ * commit. Only commits after the last crash count, because any node may be holding them in memory.
  */
 function listCommittedKeys(
   history: readonly Operation[],
@@ -124,7 +128,7 @@ function listCommittedKeys(
   for (const operation of history.slice(recoveredAt + 1)) {
     if (!includesNode(findClient(operation, concurrency) % nodes.length)) continue;
     for (const [key, offset] of getPolledOffsets(operation)) {
-      // Many nodes take 0 for "no commit". A consumer starts at 0 either way.
+      // Skip offset 0, which many nodes treat as "no commit". A consumer starts at 0 either way.
       if (offset > 0) keys.add(key);
     }
   }

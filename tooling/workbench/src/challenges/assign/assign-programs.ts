@@ -1,4 +1,4 @@
-/** Makes the table from part to program for `glomers challenges`, or decides that it runs the solutions. */
+/** Maps each part to a program for `glomers challenges`, or decides to run the solutions instead. */
 import { OptionError, PARTS, type Part } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import { rejectFailedSearchOnWindows } from "../../cli/windows.ts";
@@ -29,7 +29,7 @@ import { findPackageProgram, isInOwnMonorepo, isInWorkspace } from "./solutions.
 
 export interface ProgramRequest {
   readonly flags: ProgramFlags;
-  /** The parts for a program of the user's. */
+  /** The parts to run if the program is the user's own. */
   readonly ownIds: readonly string[];
   /** Whether the command line names any parts. */
   readonly hasParts: boolean;
@@ -49,7 +49,7 @@ export interface Assignment {
 }
 
 /**
- * Returns null if the solutions are meant.
+ * Returns null if the solutions should run instead of the user's programs.
  *
  * @throws {OptionError} if a part that was asked for has no program, or if no part has one
  */
@@ -70,7 +70,7 @@ export async function createProgramTable(
   const answers = new Map<string, ChosenProgram | null>();
   for (const [part, choice] of table) {
     if ("subject" in choice || (!hasParts && choice.contenders.length === 0)) continue;
-    // The parts of a challenge often have the same contenders, and the user is asked only once.
+    // Ask only once for the parts of a challenge that have the same candidates.
     const key = identifyQuestion(part, choice);
     if (!answers.has(key)) answers.set(key, await pickProgram(askWhichProgram(part), choice, flags, context));
     const picked = answers.get(key) ?? null;
@@ -83,7 +83,10 @@ export async function createProgramTable(
   throw createUnassignedError(part, choice, folder, context);
 }
 
-/** A package often has both a bin and a module that exports `server`. If the guess is open, its manifest decides. */
+/**
+ * Uses package.json to choose a program for parts that are still unassigned. A package often has both a bin
+ * and a module that exports `server`.
+ */
 async function addPackagePrograms(
   table: Map<Part, ChosenProgram | NoChoice>,
   { flags, virtual }: ProgramRequest,
@@ -99,7 +102,7 @@ async function addPackagePrograms(
   }
 }
 
-/** Without parts, `glomers.json` alone says which parts are attempted. */
+/** If the user names no parts and `glomers.json` exists, only the parts listed there are attempted. */
 export function chooseForParts(
   parts: readonly Part[],
   request: Pick<ProgramRequest, "flags" | "hasParts">,
@@ -117,8 +120,8 @@ export function chooseForParts(
 }
 
 /**
- * Chooses as if there were no `glomers.json`. Without parts, a program is not tried on challenges of which its code
- * and its name know nothing.
+ * Chooses programs as if there were no `glomers.json`. If the user names no parts, skips challenges that
+ * neither a program's code nor its name refers to.
  */
 export function draftTable(
   parts: readonly Part[],
@@ -139,14 +142,17 @@ export function draftTable(
   return table;
 }
 
-/** Returns null if the guessed program may run although nobody has asked for its part. */
+/**
+ * Rejects a guess that is too weak to run on a part that the user did not name. Returns null to accept it.
+ */
 function withholdGuess({ candidate, evidence }: Guess, part: Part, folder: Folder): NoChoice | null {
   if (evidence?.kind === "command" || evidence?.kind === "template") return null;
   if (evidence?.kind === "earlier part" && isNamedByTask(folder.contents, getGoal(part))) return null;
   const namesMessages = evidence?.kind === "name" || evidence?.kind === "messages";
   if (namesMessages && candidate.canReply) return null;
   const ranked = rankPrograms(folder.contents, getGoal(part));
-  // Code that names the messages but cannot reply may read logs, or be a node with a broken import. So we ask.
+  // Ask the user about code that mentions the messages but cannot reply. It may be a log parser, or a node
+  // with a broken import.
   return { ranked, contenders: namesMessages ? ranked.slice(0, 1) : [] };
 }
 
@@ -168,7 +174,7 @@ export function listUnassigned(table: ProgramTable): readonly Question[] {
   return [...table].flatMap(([part, choice]) => ("subject" in choice ? [] : [[part, choice] as const]));
 }
 
-/** Returns the parts that do have a program, although it is not clear which. */
+/** Returns the parts that have candidate programs, but no clear choice. */
 export function listOpenQuestions(table: ProgramTable): readonly Question[] {
   return listUnassigned(table).filter(([, { contenders }]) => contenders.length > 0);
 }
@@ -177,7 +183,10 @@ export function identifyQuestion({ challenge }: Part, { contenders }: NoChoice):
   return JSON.stringify([challenge, contenders.map(({ candidate, args }) => [candidate.entry, args])]);
 }
 
-/** A pass of our solutions must not be taken for the user's, so they run only where no other program is meant. */
+/**
+ * Whether to run the solutions. They run only if no other program could be meant, so that users never mistake
+ * our pass for theirs.
+ */
 function meansSolutions(
   request: ProgramRequest,
   parts: readonly Part[],

@@ -1,6 +1,6 @@
 /**
- * Drafts entries of `glomers.json` for the parts whose program is not certain. A draft is a comment, so it cannot
- * run. What we do not know is an empty string, which the parser refuses if the owner leaves it so.
+ * Drafts `glomers.json` entries for parts whose program is uncertain. Drafts are commented out, so they
+ * cannot run. Unknown values are empty strings, which the parser rejects until the user fills them in.
  */
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
@@ -77,14 +77,16 @@ function omitRepeats(proposals: readonly Proposal[]): readonly Proposal[] {
   return [...byEntry.values()];
 }
 
-/** Lists the owner's commands for which no program was found, as in a language whose build we do not know. */
+/**
+ * Lists the user's commands that match no discovered program, for example in a language that we cannot build.
+ */
 function listUnresolvedCommands({ commands, targets, templates }: FolderContents): readonly OwnerCommand[] {
   const resolved = new Set(targets.map(({ command }) => command));
   const readmes = new Set([...templates.values()].map(({ readme }) => readme));
   return commands.filter((command) => !resolved.has(command) && !readmes.has(command.file));
 }
 
-/** Some owners keep each command in a comment of its program. The guess does not read those. */
+/** Finds commands in source comments, where some users keep them. Automatic detection ignores these. */
 function listCommandsInSources(root: string): readonly OwnerCommand[] {
   const files = selectLiveFiles(omitMaelstrom(listCodeFiles(root))).filter(isProgramSource);
   return files.flatMap((file) => parseOwnerCommands(file, readSource({ root }, file).replaceAll("`", " ; ")));
@@ -94,7 +96,9 @@ function isProgramSource(file: string): boolean {
   return isSource(file) && !/\.(sh|bash)$/.test(file);
 }
 
-/** The build is left to fill in even if the executable exists, because an old one must not pass for the source. */
+/**
+ * Leaves `build` for the user to fill in even if the executable exists, so that a stale binary is not tested.
+ */
 function proposeCommand(command: OwnerCommand, directory: string): Proposal {
   const file = locateExecutable(command, directory);
   const args = [...readOperands(command), ...command.args];
@@ -104,14 +108,17 @@ function proposeCommand(command: OwnerCommand, directory: string): Proposal {
   };
 }
 
-/** Maelstrom gives the program the `fast` of `--bin node fast --rate 10` too. At a line's end, that may be prose. */
+/**
+ * Returns the positional arguments that Maelstrom passes to the program, such as `fast` in
+ * `--bin node fast --rate 10`. Ignores words at the end of a line, which may be prose.
+ */
 function readOperands({ context, bin }: OwnerCommand): readonly string[] {
   const following = context.slice(context.lastIndexOf(bin) + 1);
   const end = following.findIndex((word) => !/^\w[\w=.,:-]*$/.test(word));
   return context.includes(bin) && following[end]?.startsWith("--") ? following.slice(0, end) : [];
 }
 
-/** Returns the path from the project's folder, or nothing if only a shell can tell. */
+/** Returns the executable's path from the project folder, or "" if it needs shell expansion. */
 function locateExecutable({ bin, file }: OwnerCommand, directory: string): string {
   const path = bin.replace(/^\$\{?HOME\}?\//, "~/").replace(OWN_FOLDER, "");
   if (/[$`{]/.test(path)) return "";
@@ -125,7 +132,7 @@ function locateExecutable({ bin, file }: OwnerCommand, directory: string): strin
   return isFromRoot ? join(".", path) : beside;
 }
 
-/** Which of several programs solves which of several parts is left open too. */
+/** Leaves the key empty if several programs tie for several parts. */
 function formatDraft({ ids, proposals }: Group): Draft {
   const parts = formatKey(ids);
   const isTie = proposals.length > 1;
@@ -138,7 +145,7 @@ function formatDraft({ ids, proposals }: Group): Draft {
   };
 }
 
-/** A line break in a file's name would end the comment. */
+/** Escapes control characters, because a line break in a file name would end the comment. */
 function formatComment(text: string): string {
   const toEscape = (character: string): string =>
     `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;

@@ -35,7 +35,7 @@ export function identifyProgram(program: string): { language: TemplateName | nul
     .slice(0, MAX_PROGRAM_DEPTH + 1)
     .entries()) {
     const language = findTemplateLanguage(folder);
-    // Its program may be the compiler's output, `dist/bin.js`.
+    // Accept any depth for the library template, whose program may be `dist/bin.js`.
     if (language === "library") return { language, folder };
     if (language !== null && index <= depth) return { language: byExtension ?? language, folder };
   }

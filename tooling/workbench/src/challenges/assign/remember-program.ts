@@ -21,12 +21,12 @@ export async function rememberIfNamed(
 ): Promise<void> {
   const hasNewBuild = context.argv.some((word) => /^--build(=|$)/.test(word));
   if (program.origin !== "named" && !hasNewBuild) return;
-  // The next command would be refused too, although it names no program.
+  // Do not remember a program that fails to load, or the next command would fail too, even without naming it.
   if (program.language !== null && !(await canLoad(program))) return;
   await rememberProgram({ program, parts: selectPartsToRemember(program, parts, context) }, context);
 }
 
-/** The parts get the same result from `load`, and report its error. */
+/** Swallows load errors, because the parts call `load` again and report them. */
 async function canLoad(program: BuiltProgram): Promise<boolean> {
   try {
     await program.load().catch((error: unknown) => {
@@ -40,8 +40,9 @@ async function canLoad(program: BuiltProgram): Promise<boolean> {
 }
 
 /**
- * A program from outside the folder does not replace the folder's own: someone who tries another's solution once
- * would get its passes afterwards. A program with a build is made from this folder, wherever the build puts it.
+ * Keeps a program from outside the folder from replacing the folder's own. Otherwise, a user who tries
+ * someone else's solution once would keep seeing its passes. A program with a build command counts as inside
+ * the folder, wherever its output goes.
  */
 function selectPartsToRemember(
   { subject, path }: BuiltProgram,
@@ -53,7 +54,7 @@ function selectPartsToRemember(
   return parts.filter((part) => !("subject" in guessProgram(NO_FLAGS, getGoal(part), folder)));
 }
 
-/** Also says so, if the folder ran another program until now. */
+/** Remembers the program, and tells the user if it replaces another. */
 export async function rememberProgram(assignment: Assignment, context: Context): Promise<void> {
   const { program, parts } = assignment;
   if (parts.length === 0) return;

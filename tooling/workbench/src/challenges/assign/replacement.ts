@@ -1,8 +1,8 @@
 /**
  * Works out what remembering a program changes in a folder, and how to undo that.
  *
- * A remembered program also serves the other parts of its challenge, by the rules of `choose-program.ts`. So those
- * rules are asked before the change, after it, and after the command that is meant to undo it.
+ * A remembered program also serves the other parts of its challenge, by the rules in `choose-program.ts`. So
+ * we evaluate those rules three times: before the change, after it, and after the proposed undo command.
  */
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -25,7 +25,10 @@ interface Naming {
   readonly parts: readonly Part[];
 }
 
-/** The record is deleted only where no single command brings back the program of every part. */
+/**
+ * How to undo a replacement. We suggest deleting the record only if no single command restores every part's
+ * program.
+ */
 type Undo =
   | { readonly by: "naming"; readonly ids: readonly string[]; readonly subject: Subject }
   | { readonly by: "deleting"; readonly path: string };
@@ -47,7 +50,7 @@ export async function findReplacement(naming: Naming, place: Place): Promise<Rep
   try {
     return await compareChoices(naming, place);
   } catch (error) {
-    // A named program runs even beside an invalid `glomers.json`. Nothing else does, so nothing is replaced.
+    // With an invalid `glomers.json`, only a named program can run, so there is nothing to replace.
     if (error instanceof OptionError) return null;
     throw error;
   }
@@ -62,7 +65,8 @@ async function compareChoices({ program, parts }: Naming, place: Place): Promise
   const { kind } = program.entry;
   const ids = parts.map(({ id }) => id);
   const deletion: Undo = { by: "deleting", path: locateRecord(place) };
-  // A workspace runs its solutions, which no remembered flag can name. Searching it would take seconds.
+  // In a workspace, only deleting the record restores the solutions. Return early, because searching it would
+  // take seconds.
   if (before.config === null && isInWorkspace(place.directory)) return { ids, kind, undo: deletion };
 
   const affected = listAffectedParts(parts);

@@ -73,7 +73,10 @@ function formatEntries(table: ProgramTable, context: Context): readonly string[]
   return [...entries];
 }
 
-/** The shell has expanded `--bin ~/go/bin/node`, to a path that is wrong on the next machine. */
+/**
+ * Makes an absolute path relative to the project or home folder. The shell expands `--bin ~/go/bin/node` to a
+ * path that is wrong on other machines.
+ */
 function toPortable(options: Subject, context: Context): Subject {
   const { file } = options;
   if (!isAbsolute(file)) return options;
@@ -95,7 +98,9 @@ function describeGaps(table: ProgramTable, hasDrafts: boolean): readonly string[
   return [`\nWithout an entry, ${ids} will not be attempted.`, ...advice, ENTRY_RULES];
 }
 
-/** The file is committed, so only a path inside the folder is of use. */
+/**
+ * Finds the JSON schema inside the project. `glomers.json` is committed, so an outside path would be useless.
+ */
 function locateSchema({ directory, installDirectory }: Context): string | undefined {
   const paths = [join(directory, "node_modules/glomers/dist"), installDirectory].map((folder) =>
     join(folder, SCHEMA_FILE),

@@ -102,7 +102,7 @@ export async function findSolutions(
   );
 }
 
-/** Whether the table is of solutions. It never mixes them with the user's programs. */
+/** Whether the table holds solutions, which are never mixed with the user's programs. */
 export function isSolutionTable(table: ReadonlyMap<Part, ChosenProgram | NoChoice>): boolean {
   return [...table.values()].some((choice) =>
     "subject" in choice ? choice.origin === "solutions" : choice.unsolvedReason !== undefined,
@@ -132,7 +132,10 @@ export function findWorkspace(directory: string): string | null {
   return listAncestors(directory).find(hasSolution) ?? null;
 }
 
-/** Anybody may have a `packages/echo`. Those packages are solutions only if the workspace says so, or if they are ours. */
+/**
+ * Whether the workspace's packages are solutions: either ours, or declared in `glomers.json`. The name
+ * `packages/echo` alone is not enough.
+ */
 function hasSolutions(workspace: string): boolean {
   if (readConfig(workspace)?.isSolutions) return true;
   return PARTS.some(({ challenge }) =>
@@ -140,7 +143,10 @@ function hasSolutions(workspace: string): boolean {
   );
 }
 
-/** Whether the folder lies in a monorepo of the user's own, which only `--solutions` takes for a workspace of solutions. */
+/**
+ * Whether the folder is in the user's own monorepo, which counts as a solutions workspace only with
+ * `--solutions`.
+ */
 export function isInOwnMonorepo(directory: string): boolean {
   const root = findWorkspace(directory);
   return root !== null && !hasSolutions(root);
@@ -156,7 +162,10 @@ export async function findPackageProgram(
   return "missing" in lookup ? null : displayPath(lookup.file, directory);
 }
 
-/** A learner's folder may be inside our clone too, but not in one of its own folders. */
+/**
+ * Whether the folder is the root of a solutions workspace, or under its `packages` or `tooling`. Other
+ * folders in our clone may be the user's.
+ */
 export function isInWorkspace(directory: string): boolean {
   const root = findWorkspace(directory);
   if (root === null || !hasSolutions(root)) return false;

@@ -51,7 +51,7 @@ export function formatCd(folder: string): string {
   return `cd ${shellQuote(toFolderOperand(folder))}`;
 }
 
-/** A command would take a leading hyphen for an option. */
+/** Prefixes `./`, so that a leading hyphen is not parsed as an option. */
 function toFolderOperand(folder: string): string {
   return folder.startsWith("-") ? `./${folder}` : folder;
 }
@@ -64,7 +64,7 @@ function listLoopWords(part: Part, { output }: Surroundings): readonly string[] 
   return ["challenges", part.id, ...(output.interactive ? ["--watch"] : [])];
 }
 
-/** The way to begin a part. Its folder is an absolute path. */
+/** How to begin a part. `folder` is an absolute path. */
 export type Step = { readonly part: Part } & (
   | { readonly kind: "stay"; readonly words: readonly string[] }
   | { readonly kind: "enter"; readonly folder: string }
@@ -123,7 +123,7 @@ export function planNextStep(
   return { part: next, command: formatStep(planStep(passed, next, program, shared, context), context) };
 }
 
-/** Returns the way from a part to any other. */
+/** Plans how to get from the passed part to `next`, which may be any other part. */
 export function planStep(
   passed: Part,
   next: Part,
@@ -135,7 +135,10 @@ export function planStep(
   return words === null ? planStart(next, program.path, context) : { kind: "stay", part: next, words };
 }
 
-/** Passes over the next parts of the same workload, as long as these metrics miss their limits too. */
+/**
+ * Returns the last of the consecutive parts of this workload whose limits these metrics miss, starting at
+ * `part`.
+ */
 export function findLastMissedPart(part: Part, metrics: Metrics): Part {
   const next = findNextPart(part);
   if (next === undefined || getWorkload(next) !== getWorkload(part)) return part;
@@ -153,7 +156,7 @@ export function listLaterParts(part: Part): readonly Part[] {
   return COURSE.slice(COURSE.indexOf(toOfficialPart(part)) + 1);
 }
 
-/** A variant with partitions, such as 3d+f, has the task of its official part. */
+/** Maps a variant with partitions, such as 3d+f, to its official part. */
 export function toOfficialPart({ id }: Part): Part {
   const part = COURSE.find((official) => official.id === id.replace("+f", ""));
   if (part === undefined) throw new Error(`${id} is the variant of no official part`);
@@ -172,7 +175,8 @@ function listNextWords(
   const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
   const isSameWorkload = getWorkload(next) === getWorkload(passed);
   if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
-  // Named again, the program would be remembered for one more part, where the way back that was printed misses it.
+  // Do not name a remembered program again. That would remember it for one more part, which the printed undo
+  // command would miss.
   const isRemembered = isSameProgram && own.origin === "remembered" && isDeepStrictEqual(own.entry, entry);
   const needsOptions = own === null || (origin === "named" && !isRemembered);
   const finalArgs = needsOptions ? entry.args : args;
@@ -183,7 +187,10 @@ function listNextWords(
   ];
 }
 
-/** Returns what `glomers challenges` would run on a part in a folder, if anything speaks for that program. */
+/**
+ * Returns the program that `glomers challenges` would run on a part in a folder, unless it is a guess without
+ * any evidence.
+ */
 function findOwnProgram(
   part: Part,
   place: Pick<Context, "directory" | "env">,
@@ -194,7 +201,7 @@ function findOwnProgram(
   return choice.guess?.evidence === null ? null : choice;
 }
 
-/** Another workload needs a new node, which goes beside the old one. */
+/** Returns the folder for a new workload's node, next to the old node's folder. */
 export function locateNodeFolder(part: Part, oldProgram: string, { directory }: Surroundings): string {
   const { folder } = identifyProgram(oldProgram);
   return join(folder === null ? directory : dirname(folder), part.challenge);

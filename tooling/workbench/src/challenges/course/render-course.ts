@@ -1,4 +1,7 @@
-/** Renders what only a terminal shows of the course: the idea of a solved part, the progress, and the ending. */
+/**
+ * Renders the course text that appears only in a terminal: a solved part's key idea, the progress, and the
+ * ending.
+ */
 import { join, relative, resolve } from "node:path";
 import { COURSE_ENDING, getTask, type Part } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/history/store";
@@ -26,7 +29,7 @@ export function describeProgress(solved: readonly Part[]): string {
   return `Progress: ${solved.length} of ${COURSE.length} parts solved.`;
 }
 
-/** Follows a pass after which no later part is open. */
+/** Renders the ending, shown after a pass once all later parts are solved. */
 export function renderEnding(solved: readonly Part[], context: Installation): readonly string[] {
   const { output } = context;
   const openIds = COURSE.filter((part) => !solved.includes(part)).map(({ id }) => id);
@@ -41,7 +44,7 @@ export function renderEnding(solved: readonly Part[], context: Installation): re
 }
 
 /**
- * Shows how to take a node on our library's template to Maelstrom. Other programs get no lines.
+ * Shows how to run a node made from our library template on Maelstrom. Returns no lines for other programs.
  *
  * @param program - the absolute path of the node that has passed the part
  */
@@ -78,7 +81,8 @@ export function renderCourseList(
 }
 
 /**
- * The package `glomers` has no manual, so only a build in a clone can name a file on this machine.
+ * Returns a manual page's local path in a clone, or else its repository path, because the `glomers` package
+ * does not include the manual.
  *
  * @param page - a path in the repository
  */

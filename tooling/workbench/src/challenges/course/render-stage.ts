@@ -1,4 +1,4 @@
-/** Renders what a watch with keys adds below the report of a round. */
+/** Renders the text that interactive watch mode adds below each round's report. */
 import { relative } from "node:path";
 import { createStyle, escapeControls } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../cli/context.ts";

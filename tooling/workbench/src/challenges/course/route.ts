@@ -35,7 +35,9 @@ export function planRoute([next, ...others]: readonly Part[]): Route {
   return { next, afterLimits: canSkip ? others.find((part) => !hasLimits(part)) : undefined };
 }
 
-/** A part with limits asks only for efficiency, and no later challenge builds on it. */
+/**
+ * Whether a part has performance limits. Such a part can be skipped, because no later challenge builds on it.
+ */
 export function hasLimits({ limit }: Part): boolean {
   return limit !== null && limit.length > 0;
 }
@@ -58,7 +60,10 @@ export function listSolvedParts(
   return COURSE.filter(({ id }) => solvedIds.includes(id));
 }
 
-/** The learner chooses the first folder's name. One from another template belongs to a course in another language. */
+/**
+ * Lists the parent folder and the siblings made from the same template, because users name the first folder
+ * freely. Another template means a course in another language.
+ */
 function listTemplateNeighbours(program: string): readonly string[] {
   const { folder } = identifyProgram(program);
   if (folder === null) return [];

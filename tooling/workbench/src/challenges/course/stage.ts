@@ -1,4 +1,4 @@
-/** Reads where a watch stands in the course, after one of its rounds. */
+/** Determines the user's position in the course after a round of watch mode. */
 import { join, resolve } from "node:path";
 import { OptionError, type Part } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/history/store";
@@ -26,7 +26,7 @@ export interface Stage {
   readonly isAtEnd: boolean;
   /** Null until the round has passed, and at the end. */
   readonly nextStep: Step | null;
-  /** Leads past the parts with limits, if the user is working on one, or if one is next. */
+  /** Skips the parts with performance limits, if the current or next part has any. */
   readonly skipStep: Step | null;
   /** Leads to the first earlier part that is not solved. */
   readonly backStep: Step | null;
@@ -47,7 +47,7 @@ export async function readStage(
   const { part: watchedPart, program } = findCurrent(table, hasPassed, reportedPartId);
   const { subject, entry, origin } = program;
   const part = toOfficialPart(watchedPart);
-  // An executable that has failed to build does not exist.
+  // Fall back to the given path, because the executable does not exist if its build failed.
   const path = await resolveSubjectPath(subject, context.directory).catch(() =>
     resolve(context.directory, subject.file),
   );
@@ -62,7 +62,7 @@ export async function readStage(
     try {
       return planStep(part, next, { entry, origin, path }, listSharedWords(options), context);
     } catch (error) {
-      // The user is editing `glomers.json`, and the round has reported its error.
+      // Ignore an invalid `glomers.json`, which the round has already reported.
       if (error instanceof OptionError) return null;
       throw error;
     }

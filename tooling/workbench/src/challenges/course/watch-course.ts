@@ -1,7 +1,7 @@
 /**
- * `challenges --watch` in a terminal: a watch whose keys give the hints, the task and the list, and lead on to the
- * next part. A key that leads on runs the commands that a pass prints without keys, so it can do nothing that they
- * cannot. In particular, `glomers new` refuses a folder that is not empty.
+ * Interactive `challenges --watch`. Keys show hints, the task and the list of parts, or move on to another
+ * part. Moving on runs the same commands that a pass would otherwise print, so it has the same safeguards. In
+ * particular, `glomers new` refuses a folder that is not empty.
  */
 import type { Part } from "@gossip-glomers/engine";
 import { layOutCommand } from "../../cli/command-layout.ts";
@@ -44,7 +44,10 @@ class CourseWatch {
   readonly #options: ChallengesOptions;
   readonly #tools: CourseTools;
   readonly #context: Context;
-  /** The context of a command that the user would type, because the shell does not follow us to another folder. */
+  /**
+   * The context for commands that the user would type. Their shell stays in its own folder when we move to
+   * another.
+   */
   readonly #shell: Context;
   /** The number of hints that the user has seen, by the part's id. */
   readonly #hintCounts = new Map<string, number>();
@@ -67,7 +70,7 @@ class CourseWatch {
       this.#printWayBack();
       return code;
     }
-    // The progress is read from the store of the same name in each folder.
+    // Keep `--store` in the new folder, because progress is read from the same store name in every folder.
     const words = step.kind === "stay" ? step.words : listSharedWords(this.#options).store;
     const args = ["challenges", step.part.id, "--watch", ...words];
     const directory = "folder" in step ? step.folder : this.#context.directory;
@@ -129,7 +132,7 @@ class CourseWatch {
     return { key: "h", label: `hint ${number} of ${HINT_COUNT}`, perform };
   }
 
-  /** A round clears the screen, so the task brings back the hints that the user has seen. */
+  /** Also reprints the hints seen so far, because each round clears the screen. */
   #printTask(part: Part): Effect {
     this.#printLines([renderTaskText(part, undefined, this.#context.output)]);
     return this.#printSeenHints(part);
@@ -148,17 +151,20 @@ class CourseWatch {
       return this.#printLines([layOutCommand(advice, output)]);
     }
     if (step.kind === "create") {
-      // The next screen replaces what the command prints, unless that is an error.
+      // Print only errors, because the next round clears the screen anyway.
       const quiet: Context = { ...this.#shell, output: { ...output, print: () => {} } };
       const code = await this.#tools.runCommand(listCreateWords(step, this.#shell), quiet);
       if (code !== exitCode.valid) return null;
     }
-    // This part's watch stops, and `run` then starts that of the step.
+    // Stop watching this part. `run` then starts watching the chosen one.
     this.#chosenStep = step;
     return "stop";
   }
 
-  /** After a key has led to another part, the command in the shell's history would start at the first one again. */
+  /**
+   * Prints the command that resumes this part, because the one in the shell's history would restart at the
+   * original part.
+   */
   #printWayBack(): void {
     const { directory, argv, programArgs, output } = this.#context;
     const words = [...argv, ...(programArgs.length > 0 ? ["--", ...programArgs] : [])];

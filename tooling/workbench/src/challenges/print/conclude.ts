@@ -105,8 +105,8 @@ function hasRunInRealTime(attempt: PartResult | undefined): boolean {
 }
 
 /**
- * Returns the command that makes a part's official run in real time, or nothing if it is unclear how to get an
- * executable. The command is `test`, because `challenges` would remember the `--bin` for all later runs.
+ * Returns the command that runs a part's official test in real time, or nothing if it is unclear how to get
+ * an executable. It uses `test`, because `challenges` would remember the `--bin` for all later runs.
  */
 export function listRealTimeCommand(
   part: Part,
@@ -126,9 +126,9 @@ interface Failure {
   readonly test: TestResult;
   /** Null if the part did not run to its end. */
   readonly decided: DecidedPart | null;
-  /** Whether the lines above are one screen, without the table of results. */
+  /** Whether the output so far is a short report, without the table of results. */
   readonly isBrief: boolean;
-  /** Whether the lines above have the part's report, whose links then follow here. */
+  /** Whether the part's report was printed, so that its links should follow. */
   readonly isExplained: boolean;
   readonly seed: number;
   readonly sharedWords: SharedWords;
@@ -150,7 +150,7 @@ export async function concludeFailure(
     sentences.push(`${stateVerdict(part.id, decided.verdict.run)} ${decided.report.basis}`.trim());
   } else if (first !== undefined && verdict !== "unknown") {
     const place = first.file === null ? "" : ` at ${first.file}:${first.line}`;
-    // The lines above are the error itself.
+    // Do not repeat the error, which was just printed.
     const reason = isBrief && first.kind === "cannot-run" ? "the program cannot be run." : first.headline;
     sentences.push(`Challenge ${part.id} failed${place}: ${reason}`);
   }
@@ -166,7 +166,8 @@ export async function concludeFailure(
   }
   lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
-  // A user who began with `glomers new` is learning. Others need a hint only if the report stops short of a remedy.
+  // Always offer a hint in a project from `glomers new`, whose user is learning. Otherwise, offer it only if
+  // the report withholds the fix.
   if ((program.guess?.isTemplate || report?.withholdsRemedy) && verdict === "failed" && !hasKeys)
     lines.push(labelCommand("Hint", buildHintCommand(part), output));
   if (isExplained && report?.wallClockDay)

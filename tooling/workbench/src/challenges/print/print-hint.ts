@@ -18,8 +18,8 @@ export const hintOption: Option<string | true | null> = {
 };
 
 /**
- * Without a part, the value may be meant as one, as in `--hint 3b`. It is a hint's number if it can be: there is
- * such a hint, and the folder shows which part the user is working on.
+ * Prints a hint. If no part is named, the value may be a part, as in `--hint 3b`. It is read as a hint number
+ * if that hint exists and we can tell which part the user is working on.
  *
  * @throws {OptionError} if there is no such hint, or it is not clear which part is meant
  */
@@ -61,7 +61,7 @@ export async function printHint(
   return exitCode.valid;
 }
 
-/** Of a whole challenge, such as 3, the current part is meant, or else the first. */
+/** For a whole challenge, such as 3, picks the user's current part, or else the first. */
 async function chooseAmong(
   named: readonly Part[],
   options: ChallengesOptions,
@@ -75,8 +75,9 @@ async function chooseAmong(
 }
 
 /**
- * Returns the first part after the last one that has ever passed, among those that have a program. Earlier parts do
- * not count, although they are `changed` or `failed`: one program grows through them, and the node for 3e may fail 3d.
+ * Returns the part after the last one that ever passed, among those that have a program. Skips earlier parts
+ * even if they are `changed` or `failed`: users extend one program from part to part, and the node for 3e may
+ * fail 3d.
  */
 async function findCurrentPart(
   parts: readonly Part[],

@@ -47,7 +47,8 @@ export async function printList(
   const { elsewhere } = progress;
   const [first, ...others] = parts;
   const isOneTask = first !== undefined && first.limit !== null && others.length === 0 && !options.solutions;
-  // A table of several parts says what would run. A single task leads to a node of its own instead.
+  // For a single task, hide another challenge's node, so that we suggest creating a new one. A table still
+  // shows what would run.
   const borrowedIds = isOneTask ? listBorrowedIds(choices ?? new Map(), progress.statuses) : [];
   const table = choices && withoutPrograms(choices, borrowedIds);
   const statuses = new Map([...progress.statuses].filter(([id]) => !borrowedIds.includes(id)));
@@ -82,7 +83,10 @@ export async function printList(
   return exitCode.valid;
 }
 
-/** A template's node would be run on any part that is asked for, but it is not the program of another challenge. */
+/**
+ * Lists the parts that would run another challenge's template node, only because a template is the default
+ * for any named part.
+ */
 function listBorrowedIds(table: ProgramTable, statuses: Progress["statuses"]): readonly string[] {
   const ids: string[] = [];
   for (const [{ id }, choice] of table) {
@@ -97,7 +101,7 @@ function withoutPrograms(table: ProgramTable, ids: readonly string[]): ProgramTa
   return new Map([...table].map(([part, choice]) => [part, ids.includes(part.id) ? none : choice]));
 }
 
-/** Leads a learner, whose nodes come from `glomers new`, to the first challenge after those that have one. */
+/** For a user of `glomers new`, plans how to begin the challenge after the last one that they started. */
 function planNewChallenge(
   table: ProgramTable,
   elsewhere: readonly FolderResult[],
@@ -144,7 +148,10 @@ function describeCourse(table: ProgramTable, store: string, context: Context): r
   return [describeProgress(listSolvedParts(program, [], store, context))];
 }
 
-/** Among the folders of `glomers new`, a part without a program is only one that the learner has yet to begin. */
+/**
+ * Suggests `--save` for parts without a program, unless all programs come from `glomers new`. A gap then only
+ * means that the user has not begun that part.
+ */
 function adviseOnGaps(table: ProgramTable): readonly string[] {
   const hasGaps = listUnassigned(table).some(([, { isUnattempted }]) => !isUnattempted);
   const programs = listAssignments(table).map(({ program }) => program);

@@ -12,7 +12,7 @@ interface TableLine {
   readonly mark: string;
 }
 
-/** A longer program pushes only its own reason to the right. */
+/** A longer program overflows on its own line, instead of widening the whole column. */
 const MAX_PROGRAM_WIDTH = 50;
 
 const MAX_NAMED_CONTENDERS = 3;
@@ -70,7 +70,7 @@ function describePart({ id }: Part, choice: ChosenProgram | NoChoice): Omit<Tabl
   return { ids: [id], program: `${shown.join(" or ")}?`, reason };
 }
 
-/** Its code may handle the part's messages in a way that we do not recognise. */
+/** Mentions a program that is named after the part, because it may have handlers that we do not recognise. */
 function offerNamesake({ ranked }: NoChoice): string {
   const namesake = ranked.find((program) => program.candidate.isNode && isNamedForGoal(program));
   if (namesake === undefined) return "";

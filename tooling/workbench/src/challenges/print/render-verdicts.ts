@@ -74,7 +74,10 @@ function classifyGap({ contenders, isUnattempted }: NoChoice): Gap {
   return contenders.length > 0 ? "unclear" : "not found";
 }
 
-/** Lists the notes of parts that have passed, and says that they have: a note may begin with "not tested". Many parts have the same note. */
+/**
+ * Lists each distinct note of the passing parts once. Each line says "passed", because a note may begin with
+ * "not tested".
+ */
 export function listNotes(results: readonly PartSummary[]): readonly string[] {
   const idsByNote = new Map<string, readonly string[]>();
   for (const result of results) {
@@ -89,11 +92,11 @@ export function listNotes(results: readonly PartSummary[]): readonly string[] {
 export interface Headline {
   readonly id: string;
   readonly text: string;
-  /** Prints the whole report. */
+  /** The command that prints the whole report. */
   readonly command: string;
 }
 
-/** As in the report that precedes the headlines. */
+/** Matches the indentation of the report above the headlines. */
 const ID_WIDTH = 9;
 
 /** Gives a headline to each failure whose report is not shown. */

@@ -1,4 +1,4 @@
-/** Starts the long runs of a part before the short ones have ended, and knows which have overlapped. */
+/** Starts a part's long runs before its short ones have ended, and tracks which runs overlapped. */
 import { setImmediate } from "node:timers/promises";
 import type { PlannedRun } from "@gossip-glomers/engine";
 import type { UnsavedRun } from "../../run/run-and-store.ts";
@@ -18,8 +18,8 @@ export class EarlyRuns {
   /**
    * Starts a run in the background, once the machine has room for it.
    *
-   * @param isBesideSimulation - virtual time keeps a core busy, so such a run does not wait for room. It starts in a later
-   *   turn of the event loop, so that the current run keeps the worker that is warm.
+   * @param isBesideSimulation - if true, does not wait for an idle core, because the simulation keeps one
+   * busy. The run starts in a later turn of the event loop, so that the current run keeps the warm worker.
    */
   startEarly(planned: PlannedRun, options: StartOptions, isBesideSimulation = false): void {
     if (this.#early.has(planned)) return;

@@ -1,4 +1,4 @@
-/** Tells which failure is the first in the order of the challenges, although parts may be decided in any order. */
+/** Determines which failure comes first in challenge order, although parts may finish in any order. */
 import { PART_IDS } from "@gossip-glomers/engine";
 
 export class FailureOrder {
@@ -20,7 +20,10 @@ export class FailureOrder {
     return settle;
   }
 
-  /** Waits for the earlier parts that have started. A part that has not may need the caller's job. */
+  /**
+   * Whether no earlier part has failed. Waits only for parts that have started, because the others may need
+   * the caller's job slot.
+   */
   async isFirst(id: string): Promise<boolean> {
     for (const earlier of PART_IDS.slice(0, PART_IDS.indexOf(id))) {
       if (await this.#failures.get(earlier)) return false;

@@ -1,4 +1,4 @@
-/** The one loop of second attempts, on our simulator and on Maelstrom: ask the engine's table, run, examine. */
+/** The retry loop, shared by our simulator and Maelstrom: ask the engine's rules, run, examine. */
 import {
   type Attempt,
   type Attempts,
@@ -10,7 +10,7 @@ import {
   settle,
 } from "@gossip-glomers/engine";
 
-/** A second attempt that the table asks for. */
+/** A retry that the rules request. */
 export interface Repeat<A extends Attempt> {
   readonly cause: Cause;
   readonly conditions: Conditions;
@@ -33,7 +33,7 @@ export async function makeAttempts<A extends Attempt>(
   }
 }
 
-/** Returns the line that announces a repeat for which the other parts must end first. */
+/** Returns the notice for a retry that must wait until the other parts have ended. */
 export function describeRepeatAlone(run: RunName, cause: Cause): string {
   const circumstance = cause === "load" ? "The machine was too busy for" : "Other parts ran in parallel with";
   return `${circumstance} the ${nameRun(run)}. Rerunning it alone.`;

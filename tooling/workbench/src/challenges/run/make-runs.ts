@@ -1,4 +1,4 @@
-/** Loads a part's program, and executes the part's plan with a runner for each clock that it comes to need. */
+/** Loads a part's program and executes its plan, creating a runner for each clock on demand. */
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import {
@@ -24,7 +24,10 @@ import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
 import type { PartContext, PartTask } from "./task.ts";
 import { createVirtualRunner } from "./virtual-runner.ts";
 
-/** Each worker needs a second core, on which V8 compiles and collects. With fewer cores, two runs only get slower. */
+/**
+ * Each worker needs a second core for V8's compiler and garbage collector. With fewer cores, two parallel
+ * runs are slower.
+ */
 const MIN_CORES_TO_SIMULATE_AHEAD = 4;
 
 /** @throws {OptionError} if the program or module cannot be started */
@@ -53,7 +56,7 @@ export async function makeRuns(
 
   function openGuest(guest: TestSubject): void {
     const executor = createExecutor(task, guest, context, onProgress);
-    // The solutions are tested on Maelstrom.
+    // Plan a process run only for the user's programs, because our solutions are tested on Maelstrom.
     if (guest.kind === "guest" && task.presentation.isOwnProgram)
       plan = planRuns(part, { isOfficialOnly, processRun: guest.runtime.processRun });
     const official = plan.find(({ kind }) => kind === "official");
@@ -76,7 +79,10 @@ export async function makeRuns(
     });
   }
 
-  /** To load the program is an attempt too, so the table decides what becomes of one that virtual time cannot load. */
+  /**
+   * Loads the program as an attempt, so that the retry rules decide what to do if virtual time cannot load
+   * it.
+   */
   async function load(conditions: Conditions): Promise<Attempt> {
     try {
       const isMove = mayMove && conditions.clock === "real";
@@ -86,7 +92,7 @@ export async function makeRuns(
       if (mayMove && resolved.kind === "guest" && resolved.realTimeNeed !== undefined)
         return { conditions, signs: { hasFailed: true, realTimeNeed: resolved.realTimeNeed } };
       if (resolved.kind === "bin") runners.real = openProcess({ subject, resolved });
-      // Real time is a better judge than any fallback.
+      // Disable the fallback loader, because moving to real time gives a more reliable verdict.
       else if (mayMove && resolved.kind === "guest") openGuest({ ...resolved, loadFallback: undefined });
       else openGuest(resolved);
       return { conditions, signs: { hasFailed: false } };
@@ -122,7 +128,8 @@ export async function makeRuns(
   }
 
   const first = await load(getFirstConditions(task.subject.kind === "bin" ? "real" : "virtual", mayMove));
-  // Even an interrupted part needs a runner, which then ends its run at once.
+  // Ignore interruptions here, because even an interrupted part needs a runner, which then ends its run at
+  // once.
   const { counted } = await makeAttempts(
     first,
     ({ conditions }) => load(conditions),
@@ -136,7 +143,10 @@ export async function makeRuns(
   }
 }
 
-/** The runs of a server may leave state in their worker, so they must all get the same one, in order. */
+/**
+ * False for server modules, which may leave state in their worker, so all their runs must use the same worker
+ * in order.
+ */
 function maySimulateAhead(subject: TestSubject): boolean {
   const isIndependent = subject.kind === "guest" && !subject.runtime.mayShareState;
   return isIndependent && availableParallelism() >= MIN_CORES_TO_SIMULATE_AHEAD;
