@@ -34,7 +34,7 @@ export default defineConfig({
   description: "Six solutions to the Gossip Glomers in TypeScript, and a tester for your own.",
   srcDir: "pages",
   outDir: "dist/manual",
-  // All addresses are relative, so that one build works under any path.
+  // Use relative URLs, so that one build works under any path.
   base: "./",
   head: [["link", { rel: "icon", href: favicon }]],
   transformPageData({ relativePath, frontmatter }) {

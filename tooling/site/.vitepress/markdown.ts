@@ -1,4 +1,4 @@
-/** Makes VitePress read a page as GitHub does. */
+/** Makes VitePress render Markdown as GitHub does. */
 import { posix } from "node:path";
 import { flowchart } from "@mermaid-js/diagram-flowchart";
 import mermaid from "@mermaid-js/mermaid-base";
@@ -6,7 +6,10 @@ import type { MarkdownOptions, MarkdownRenderer } from "vitepress";
 import { toAnchor } from "../../ci/test/documents.ts";
 import { findPage } from "../scripts/pages.ts";
 
-/** The start of anything but the HTML that our pages use. Vue would take `<T>` for a component. */
+/**
+ * Matches any `<` that does not start a tag used in our pages. Unescaped, Vue would treat `<T>` as a
+ * component.
+ */
 const UNKNOWN_TAG = /<(?!\/?(a|br|details|img|summary)\b|!--)/g;
 
 /** Arrows, box-drawing characters and marks such as ✓. */
@@ -28,7 +31,8 @@ export const markdown: MarkdownOptions = {
         options.tokenizeTimeLimit = 0;
       },
     },
-    // A phone may take a symbol from a font of another width, which would shift a report's columns.
+    // Wrap each symbol in a cell, because a phone's fallback font may differ in width and misalign a report's
+    // columns.
     { postprocess: (html) => html.replace(SYMBOL, '<span class="cell">$&</span>') },
   ],
   config(md) {

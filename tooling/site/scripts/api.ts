@@ -27,7 +27,7 @@ interface Manifest {
 function listEntryPoints(library: string): string[] {
   const folder = join(root, "packages", library);
   const { exports }: Manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-  // The other exports are JSON files, and a module that has only a side effect.
+  // Skip the other exports: JSON files and a side-effect-only module.
   return Object.values(exports).flatMap(({ types }) =>
     types?.endsWith("/index.d.ts") ? [join(folder, types)] : [],
   );
@@ -74,12 +74,13 @@ export async function writeApi(folder: string): Promise<void> {
     for (const reflection of Object.values(project.reflections)) {
       if (reflection.isDeprecated()) project.removeReflection(reflection);
     }
-    // TypeDoc names a module by its folder, such as `protocol/dist/gossip`.
+    // Remove `/dist`, because TypeDoc names modules by folder, as in `protocol/dist/gossip`.
     for (const module of project.getChildrenByKind(ReflectionKind.Module)) {
       module.name = module.name.replace("/dist", "");
     }
   });
-  // Table rows have no heading to collide with, and existing links to them must keep working.
+  // Remove the prefix from table row anchors, so that existing links keep working. They cannot collide with
+  // headings.
   app.renderer.on(PageEvent.END, (page) => {
     page.contents = page.contents?.replace(/(?<=#|id=")api-(?=property-|type-[a-z])/g, "") ?? "";
   });

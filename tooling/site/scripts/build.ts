@@ -23,7 +23,7 @@ cpSync(join(root, "docs/pictures/failure.svg"), "pages/public/failure.svg");
 await writeApi("pages/api");
 
 await build();
-// The playground links to the manual only here. `glomers play` serves the same page without a manual.
+// Add the link to the manual here, because `glomers play` serves the same page without a manual.
 const playground = readFileSync("../playground/dist/index.html", "utf8");
 writeFileSync(
   "dist/index.html",

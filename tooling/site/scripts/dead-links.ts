@@ -1,6 +1,6 @@
 /**
- * Checks the built pages. The tests of the documents cover the Markdown as GitHub shows it, but not the menus, the
- * front page or the API, and VitePress checks no anchors.
+ * Finds dead links in the built site. The Markdown tests do not cover the menus, front page or API, and
+ * VitePress does not check anchors.
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

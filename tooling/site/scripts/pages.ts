@@ -1,16 +1,16 @@
-/** The repository's Markdown pages, with their links fitted to the site. */
+/** The repository's Markdown pages, with links rewritten for the site. */
 import { posix } from "node:path";
 import { relink } from "@gossip-glomers/config/relink";
 import { type Document, documents } from "../../ci/test/documents.ts";
 
 const { GITHUB_SERVER_URL = "https://github.com", GITHUB_REPOSITORY } = process.env;
 
-/** Only a workflow knows the repository's address. Without it, a link to a source file becomes its path. */
+/** Known only in GitHub Actions. Without it, links to source files become plain paths. */
 export const repositoryUrl = GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` : undefined;
 
 const baseUrl = repositoryUrl && `${repositoryUrl}/blob/main`;
 
-/** GitHub Pages leaves out hidden folders. */
+/** Renames `.github`, because GitHub Pages omits hidden folders. */
 const toSitePath = (path: string): string => path.replace(/^\.github\//, "github/");
 
 const sitePaths = new Set(documents.map(({ path }) => toSitePath(path)));
@@ -21,7 +21,7 @@ export function findPage(path: string): string | undefined {
   return candidates.find((candidate) => sitePaths.has(candidate));
 }
 
-/** Returns the address at which GitHub edits a page's source. Generated pages, such as the API's, have none. */
+/** Returns a page's GitHub edit URL. Generated pages, such as the API reference, have none. */
 export function findEditUrl(sitePath: string): string | undefined {
   const source = documents.find(({ path }) => toSitePath(path) === sitePath);
   return repositoryUrl && source && `${repositoryUrl}/edit/main/${source.path}`;

@@ -21,18 +21,18 @@
  *     turn NOW WALL_MS WALL_NS STEPS PAUSE_MS LENGTH    run until all threads wait; the payload is for stdin.
  *                                                       STEPS is -1 if no pause is planned
  *     answer LENGTH                                     go on with the turn, after a last effect `ask` or `more`
- *     inspect NOW 0                                     the run is over: report what is left to say
+ *     inspect NOW 0                                     the run is over: report any remaining effects
  *
  * `process-guest.ts` applies these effects, and leaves all others to the language's `ProcessInstrumentation`:
  *
  *     out BYTES ..., err BYTES           a write, with a character for each byte
  *     exit CODE, signal NAME             the process has ended
  *     wall                               the program has read the wall clock for the first time
- *     unsupported ACTION [FILE LINE]     it cannot go on without what only real time has, and has ended
+ *     unsupported ACTION [FILE LINE]     it has ended, because it needs a feature that requires real time
  *     divergence ACTION [FILE LINE]      it goes on, but differs so much from a real one that a failure proves nothing
  *     ask ...                            it needs the instrumentation's answer
- *     more                               it has many effects, and sends these ahead
- *     frame FUNCTION FILE LINE           a frame of the author's, innermost first
+ *     more                               this is a partial batch, and more effects follow
+ *     frame FUNCTION FILE LINE           a stack frame in user code, innermost first
  *
  * A runner that knows only addresses gives the place of `unsupported` and `divergence` in its own form.
  *

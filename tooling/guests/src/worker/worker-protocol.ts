@@ -28,7 +28,7 @@ export const SLOT = {
   pendingBatches: 6,
   /** 1 while the worker waits for the main thread to change the working directory. */
   awaitsChdir: 7,
-  /** The id of a node's process for which the worker has long been waiting, or 0. */
+  /** The PID of a slow node process that is blocking the worker, or 0. */
   slowProcess: 8,
 } as const;
 
@@ -82,7 +82,7 @@ export type Report<Note, Summary> =
   | Output
   | { readonly kind: "result"; readonly result: JobResult<Summary> };
 
-/** The values of scripted operations may have keywords too, so they travel as EDN. */
+/** Encodes the values of scripted operations as EDN, because they may contain keywords. */
 export function encodeTestCase<Case extends TestCase>(testCase: Case): Case {
   return mapScriptedValues(testCase, printEdn);
 }

@@ -1,4 +1,4 @@
-/** How the installer reports progress and failure. */
+/** The installer's progress and error types. */
 
 /** A failed installation. The message says what failed and ends with what to do. */
 export class InstallError extends Error {

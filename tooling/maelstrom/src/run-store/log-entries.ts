@@ -51,7 +51,7 @@ const MAX_FRAMES = 32;
 const STACK_FRAME = /^\s+at ([\w.$/<>-]+)\(/;
 const OMITTED_FRAMES = /^\s*\.\.\. \d+ (?:common frames omitted|more)$/;
 
-/** The line after this one is a node's, even if it looks like an entry or a frame. */
+/** The line after this marker is a node's output, even if it looks like a log entry or stack frame. */
 const BEFORE_QUOTED_LINE = "which was not well-formed JSON:";
 
 /** Parses a whole log. Lines before the first entry, such as JVM warnings, are skipped. */
@@ -73,7 +73,8 @@ export function* parseLog(lines: Iterable<string>): Iterable<LogEntry> {
       continue;
     }
     if (head !== null) yield { ...head, message: message.trimEnd(), frames };
-    // A file has one layout. A line in another one is quoted from a node, whose logger may be the same as Jepsen's.
+    // Stick to the file's layout. Lines in other layouts are quoted from nodes, which may use the same logger
+    // as Jepsen.
     else if (FILE_LAYOUT.test(line)) layouts = [FILE_LAYOUT];
     head = next;
     message = next.message;

@@ -1,8 +1,9 @@
 /**
- * Reads in Jepsen's log what the results omit: the output after which Maelstrom stopped reading a node, and how far
- * a test came before it crashed or was stopped (MAELSTROM.md 2.6 and 4.2). The log is never in memory as a whole.
+ * Streams Jepsen's log to extract what the results omit: the output that made Maelstrom stop reading a node,
+ * and how far a test got before it crashed or was stopped (MAELSTROM.md 2.6 and 4.2).
  *
- * The result has only facts. The engine turns them into the events of a run, which is explained like any other.
+ * The result contains only facts. The engine turns them into run events, and explains that run like any
+ * other.
  */
 
 import { type Files, joinPath, type Nanoseconds, readLines, type TestCrash } from "@gossip-glomers/history";
@@ -13,7 +14,7 @@ import { parseRejectedOutput, type RejectedOutput } from "./rejected-output.ts";
 /** The stages of a test, in their order. Maelstrom stores the history between `running` and `analysing`. */
 export type TestStage = "starting" | "initialising" | "running" | "tearing-down" | "analysing";
 
-/** The start of the entry with which each stage begins. */
+/** The log message prefix that begins each stage. */
 const STAGE_STARTS: readonly (readonly [stage: TestStage, start: string])[] = [
   ["initialising", "launching "],
   ["running", "Relative time begins now"],
@@ -22,7 +23,7 @@ const STAGE_STARTS: readonly (readonly [stage: TestStage, start: string])[] = [
 ];
 
 interface Rejection {
-  /** On the clock of the history or, if there is none, of the journal. */
+  /** Time since the start of the history or, if there is none, of the journal. */
   readonly at: Nanoseconds;
   readonly node: string;
   readonly output: RejectedOutput;
@@ -35,7 +36,7 @@ export interface RunLog {
   readonly crash: TestCrash | null;
   /** Whether a signal, such as that of Ctrl-C, stopped the test before it had stored a history. */
   readonly isInterrupted: boolean;
-  /** The nodes that Maelstrom has set up, in any order. Empty for any other test of Jepsen. */
+  /** The nodes that Maelstrom set up, in any order. Empty for other Jepsen tests. */
   readonly nodes: readonly string[];
   /** The outputs after which Maelstrom stopped reading a node. */
   readonly rejections: readonly Rejection[];
@@ -54,7 +55,7 @@ export function readRunLog(directory: string, files: Files): RunLog | null {
 export function summarizeLog(entries: Iterable<LogEntry>): RunLog {
   const stageTimes = new Map<TestStage, number | null>();
   const nodes = new Set<string>();
-  // A node's reader dies of its first failure.
+  // Keep only each node's first failure, because it kills the reader thread.
   const readerFailures = new Map<string, LogEntry>();
   const operations = new OperationLog();
   let crash: TestCrash | null = null;
@@ -62,7 +63,7 @@ export function summarizeLog(entries: Iterable<LogEntry>): RunLog {
   let areNodesStopping = false;
   for (const entry of entries) {
     const { at, thread, logger, message } = entry;
-    // With --log-stderr, a node's own lines are entries too.
+    // Skip the nodes' own output, which --log-stderr adds to the log.
     if (thread.endsWith(" stderr")) continue;
     const entered = findStage(entry);
     if (entered !== undefined && !stageTimes.has(entered)) stageTimes.set(entered, at);
@@ -121,7 +122,7 @@ function toRejection(entry: LogEntry, origin: number | null): Rejection {
 const EXITED =
   /Node (\S+) crashed with exit status (-?\d+)\. Before crashing, it wrote to STDOUT:\n\n([\s\S]*?)(?:\n\nAnd to STDERR:\n\n([\s\S]*?)(?:\n\nFull STDERR logs|$)|$)/;
 const NO_INIT = /Expected node (\S+) to respond to an init message[^\n]*/;
-/** Only a node is started in a directory of its own. Maelstrom also runs git, gnuplot and dot. */
+/** "in directory" distinguishes a node from the other programs that Maelstrom runs: git, gnuplot and dot. */
 const NO_PROGRAM = /Cannot run program "([^\n]*?)" \(in directory "[^\n]*?"\): ([^\n]*)/;
 /** Java 17 writes `error=13, Permission denied`, and Java 25 `Exec failed, error: 13 (Permission denied)`. */
 const SYSTEM_ERROR = /(\d+)\W+(.*?)\W*$/;

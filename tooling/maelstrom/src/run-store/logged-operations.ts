@@ -27,7 +27,7 @@ export function isOperation({ message }: LogEntry): boolean {
 export class OperationLog {
   /** The first operations. A long run has more than fit into memory. */
   readonly kept: LoggedOperation[] = [];
-  /** Counts all lines of clients, and not only those that are kept. */
+  /** Counts all client operations, including those not kept. */
   readonly counts: Record<OperationType, number> = { invoke: 0, ok: 0, fail: 0, info: 0 };
   /** The function and the value of each process's open operation. */
   readonly #openCalls = new Map<string, string>();
@@ -39,7 +39,7 @@ export class OperationLog {
       this.#addCrash(entry);
       return;
     }
-    // Kafka's workload crashes clients on purpose, which is no operation on a node.
+    // Do not count the Kafka workload's deliberate client crashes, which never reach a node.
     if (process !== ":nemesis" && !call.startsWith(":crash\t") && isOperationType(type)) this.counts[type]++;
     if (this.#keptChars >= MAX_KEPT_CHARS) return;
     if (type === "invoke") this.#openCalls.set(process, call);
@@ -60,7 +60,7 @@ export class OperationLog {
   #keep({ at, thread }: LogEntry, content: Pick<LoggedOperation, "line" | "exception">): void {
     this.#keptChars += content.line.length + (content.exception?.message.length ?? 0);
     const worker = WORKER.exec(thread)?.[1];
-    // Without the copy, each line would keep in memory the whole chunk of the file that it is a slice of.
+    // Copy the strings, because a slice would keep its whole file chunk in memory.
     this.kept.push({ ...structuredClone(content), at, worker: worker === undefined ? null : Number(worker) });
   }
 }

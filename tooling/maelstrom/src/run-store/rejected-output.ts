@@ -11,7 +11,7 @@ import {
 } from "@gossip-glomers/history";
 import type { LogEntry } from "./log-entries.ts";
 
-/** A line that is no message, or the fault itself if that does not follow from a line alone. */
+/** The invalid line, or a fault if it cannot be derived from a line alone. */
 export type RejectedOutput = { readonly line: string } | { readonly fault: NodeFault };
 
 const NOT_JSON = /printed a line to STDOUT which was not well-formed JSON:\n([^\n]*)/;
@@ -33,7 +33,8 @@ export function parseRejectedOutput({ message: exception, frames }: LogEntry): R
   // The client has left between Maelstrom's check of the address and the delivery.
   const client = CLOSED_CLIENT.exec(exception)?.[1];
   if (client !== undefined) return { fault: { fault: "late-reply", line: "", client, request: null } };
-  // Maelstrom takes the line, and then its body, for an object without a check. Only the stack tells the two apart.
+  // Maelstrom assumes that both the line and its body are objects. Only the stack trace shows which one was
+  // not.
   if (!frames.some((frame) => frame.startsWith("maelstrom.process$keywordize_keys")))
     return { fault: UNKNOWN_FAULT };
   const isAboutBody = frames.some((frame) => frame.startsWith("clojure.core$update."));
@@ -77,7 +78,10 @@ function parseAddressFault(field: "dest" | "src", printed: string): NodeFault {
   };
 }
 
-/** A space in the name of a field makes the body ambiguous, but the addresses come before it. */
+/**
+ * Parses only the envelope and `in_reply_to`, for a body that is ambiguous because a field name contains a
+ * space.
+ */
 function readWithoutBody(printed: string): ExactRecord | null {
   const envelope = readPrintedRecord(printed.replace(/, :body .*/s, "}"));
   if (envelope === null) return null;

@@ -3,7 +3,10 @@ import DefaultTheme, { VPHomeFeatures, VPHomeHero } from "vitepress/theme";
 import { h } from "vue";
 import "./style.css";
 
-/** The sidebar is taller than the screen, and the stock theme leaves it scrolled to the top. */
+/**
+ * Scrolls the sidebar to the current page. It is taller than the screen, and the default theme leaves it at
+ * the top.
+ */
 function revealCurrentPage(): void {
   const sidebar = document.querySelector(".VPSidebar");
   const link = sidebar?.querySelector(".is-active > .item");

@@ -2,8 +2,8 @@
  * Dispatches each effect that an instrumented Rust node reports to its handler in the simulator:
  *
  *     stack ID OFFSETS             names a stack: its return addresses in the executable, innermost first
- *     out BYTES [STACK]            has a stack only in the repeat of a failure, and only if it begins a line
- *     unsupported ACTION STACK     and so `divergence`
+ *     out BYTES [STACK]            has a stack only when replaying a failure, and only if it begins a line
+ *     unsupported ACTION STACK     `divergence` has the same form
  *     ran THREAD                   the effects that follow are this thread's
  *     read                         it has read from stdin
  *     pause MS, resume STACK       it is preempted; it goes on
@@ -12,7 +12,7 @@
  *
  * A recording has these too:
  *
- *     ask OFFSET                   wants the byte 1 if the basic block at this offset has a line of the author's
+ *     ask OFFSET                   asks whether the basic block at this offset is user code (byte 1 if so)
  *     blocks OFFSETS               the thread has begun these blocks
  *     stops STACK                  it is about to wait or to be paused
  *     started THREAD               it has started another
