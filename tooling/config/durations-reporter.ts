@@ -3,7 +3,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Reporter, TestModule } from "vitest/node";
 
-/** Returns a path relative to the package. Turborepo caches the slow tier's file, so a cached run has it too. */
+/**
+ * Returns a path relative to the package. Turborepo caches the slow tier's file, and restores it on a cache
+ * hit.
+ */
 export function getDurationsFile(tier: "slow" | "nightly"): string {
   return `.turbo/${tier}-durations.json`;
 }

@@ -1,8 +1,8 @@
 /**
- * An esbuild plugin that ends each bundled script with the licences of the packages in it.
+ * An esbuild plugin that appends the licences of the bundled packages to each script.
  *
- * Those licences require their text in every copy, and esbuild keeps only the few that stand in a source
- * comment. A comment travels with its script, even into a page that somebody saves or shares.
+ * Those licences require their text in every copy, but esbuild keeps only the few that appear in source
+ * comments. Appending them as a comment keeps them with the script, even in a saved or shared page.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -13,11 +13,14 @@ type EsbuildPlugin = NonNullable<Options["esbuildPlugins"]>[number];
 /** The bytes that each input file contributes to an output file, as in esbuild's metafile. */
 type BundleInputs = Readonly<Record<string, { readonly bytesInOutput: number }>>;
 
-/** Matches a path up to the folder of its package. A plugin's virtual module, `namespace:path`, has none. */
+/**
+ * Matches the package folder at the start of a path. Does not match a plugin's virtual module,
+ * `namespace:path`.
+ */
 const PACKAGE_FOLDER = /^[^:]*node_modules\/(?:@[^/]+\/)?[^/]+/;
 const LICENCE_FILE = /^(licen[cs]e|copying|notice|thirdpartynotice)/i;
 
-/** It changes the outputs in memory, so it needs `write: false`, which tsup sets. */
+/** The plugin edits the outputs in memory, so it needs `write: false`, which tsup sets. */
 export const licenceNotices: EsbuildPlugin = {
   name: "licence-notices",
   setup({ initialOptions, onEnd }) {
@@ -62,6 +65,7 @@ function readLicence(folder: string): { readonly name: string; readonly licence:
   if (files.length === 0 && typeof license !== "string") throw new Error(`${name} states no licence`);
   const texts = files.map((file) => readFileSync(join(folder, file), "utf8"));
   const text = texts.length === 0 ? `Licence: ${license}` : texts.join("\n");
-  // A browser turns CRLF into LF, after which a script no longer has the hash in its page's policy.
+  // Normalise line endings, as browsers do. Otherwise the script would not match its hash in the page's
+  // Content Security Policy.
   return { name, licence: text.replace(/\r\n?/g, "\n").trim() };
 }

@@ -1,4 +1,4 @@
-/** The first lines of a solution's bin, which tell the user of an old Node what it lacks. */
+/** Generates the Node version check at the top of each solution's bin. */
 import { readFileSync } from "node:fs";
 
 /**
@@ -8,13 +8,13 @@ import { readFileSync } from "node:fs";
 export const SYNTAX_TARGET = "node16.11";
 
 /**
- * Returns the check for the package in the working directory.
+ * Returns the check's source code for the package in the working directory.
  *
- * Node parses a whole file before it runs any of it, so a Node before `SYNTAX_TARGET` never gets to the check. Its
- * syntax error quotes the first line that it cannot parse. That line is the one with the static block, which is new
- * in Node 16.11, and it has the sentence too.
+ * Node parses a whole file before running it, so a Node older than `SYNTAX_TARGET` never reaches the check.
+ * Its syntax error quotes the first line that it cannot parse. So the first line contains both the version
+ * requirement and a static block, which needs Node 16.11.
  *
- * @param attemptsFrom - the oldest Node on which the bin goes on after the sentence, such as "16.11"
+ * @param attemptsFrom - the oldest Node on which the bin keeps running after the warning, such as "16.11"
  */
 export function renderNodeCheck(attemptsFrom: string): string {
   const { bin, engines } = JSON.parse(readFileSync("package.json", "utf8"));

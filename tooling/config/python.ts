@@ -32,7 +32,9 @@ export function listPythons(): readonly TestedPython[] {
   return found === null ? [] : [found];
 }
 
-/** Returns the interpreter for the tests that need only one, or says that they are skipped. */
+/**
+ * Returns the interpreter for the tests that need only one. If there is none, warns that they are skipped.
+ */
 export function findPythonOrWarn(): TestedPython | null {
   const found = findPython();
   if (found !== null) return found;
@@ -44,8 +46,8 @@ export function findPythonOrWarn(): TestedPython | null {
 }
 
 /**
- * Returns a PATH on which `python3` is the interpreter for the tests. The machine's own may be too old or too new. Or it
- * is a shell script of pyenv or asdf, whose lookup of the interpreter takes longer than most nodes run.
+ * Returns a PATH on which `python3` is the interpreter for the tests. The default `python3` may be too old or
+ * too new, or a pyenv or asdf shim that takes longer to start than most nodes run.
  */
 export function pathWithPython(): string {
   const path = process.env.PATH ?? "";
@@ -62,7 +64,10 @@ export function pathWithPython(): string {
   return `${folder}${delimiter}${path}`;
 }
 
-/** Prefers `python3`, then an interpreter that the contributor has named, and then one such as `python3.12`. */
+/**
+ * Prefers `python3`, then an interpreter from `GLOMERS_TEST_PYTHONS`, then a versioned command such as
+ * `python3.12`.
+ */
 function findPython(): TestedPython | null {
   const versions = listTestedVersions();
   const isTested = (python: Description | null): python is Description =>
@@ -89,7 +94,7 @@ function listNamedPythons(): readonly TestedPython[] {
   });
 }
 
-/** Lists them from the newest to the oldest. */
+/** Lists the tested Python versions, newest first. */
 function listTestedVersions(): readonly string[] {
   const path = join(import.meta.dirname, "../guests/src/python/tested-versions.json");
   const range: { oldest: string; newest: string } = JSON.parse(readFileSync(path, "utf8"));

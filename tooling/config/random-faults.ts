@@ -1,10 +1,10 @@
 /**
  * Tests a property of a cluster after a random history of partitions, restarts and writes.
  *
- * A bound on time is easy to meet from a clean start. It breaks in the states that earlier faults leave behind,
+ * A time bound is easy to meet from a clean start. It breaks in the states that earlier faults leave behind,
  * such as a node that follows a former hub, or that has a wrong idea of what a peer holds.
  *
- * `FAULT_RUNS=10000` replaces the few histories that every test run takes, and `FC_SEED` draws others.
+ * Set `FAULT_RUNS=10000` to test more histories, or `FC_SEED` to test different ones.
  */
 import fc from "fast-check";
 
@@ -12,7 +12,7 @@ const DEFAULT_RUNS = 100;
 const MAX_STEPS = 10;
 const MAX_PAUSE_MS = 4_000;
 
-/** The methods that this file needs of a cluster of `protocol/testing`, which is built on this package. */
+/** A subset of `Cluster` from `protocol/testing`, redeclared because `protocol` depends on this package. */
 interface Cluster {
   node(id: string): { restart(): Promise<unknown> };
   advance(ms: number): Promise<void>;
@@ -24,7 +24,10 @@ interface ClusterOptions {
   readonly loses: (message: { readonly src: string; readonly dest: string }) => boolean;
 }
 
-/** A backlog of several messages, and the time in which a restarted node must have it at 10 ms of latency. */
+/**
+ * A backlog that spans several messages, and a restarted node's time limit for catching up at 10 ms of
+ * latency.
+ */
 export const BACKLOG = {
   entryCount: 15_000,
   /** A second, and a round trip for every 5,000 entries. */
@@ -44,7 +47,7 @@ export interface Aftermath<C extends Cluster> {
   readonly cluster: C;
   /** A random node. */
   readonly nodeId: string;
-  /** The nodes that it can reach, including itself. */
+  /** The nodes that `nodeId` can reach, including itself. */
   readonly side: readonly string[];
   /** The values of the history's writes. A crash may have lost some. */
   readonly values: readonly number[];
@@ -63,7 +66,7 @@ interface History {
   readonly nodeId: string;
 }
 
-/** @param defaultRuns - the number of histories, which a costly check lowers */
+/** @param defaultRuns - the number of histories. Lower it for a slow check. */
 export async function checkAfterRandomFaults<C extends Cluster>(
   subject: Subject<C>,
   check: (aftermath: Aftermath<C>) => Promise<void>,
@@ -81,7 +84,8 @@ function drawHistory(nodeCount: number): fc.Arbitrary<History> {
     fc.record({ kind: fc.constant("cut"), nodeIds: fc.subarray(nodeIds) }),
     fc.record({ kind: fc.constantFrom("restart", "write", "write"), nodeId }),
   );
-  // Short pauses let an event meet the messages of the one before, and long ones its timeouts.
+  // After a short pause, an event races with the previous event's messages. After a long one, it races with
+  // its timeouts.
   const pauseMs = fc.oneof(fc.nat(MAX_PAUSE_MS / 10), fc.nat(MAX_PAUSE_MS));
   const steps = fc.array(fc.record({ event, pauseMs }), { maxLength: MAX_STEPS });
   return fc.record({ nodeIds: fc.constant(nodeIds), seed: fc.nat(1_000), steps, nodeId });

@@ -1,4 +1,4 @@
-/** Fits the links of a page to a copy that has only some files of the repository, such as a packed package. */
+/** Rewrites a page's links for a partial copy of the repository, such as a packed package. */
 import { posix } from "node:path";
 
 /** Code comes first, so that `handlers[type](body)` is not taken for a link. */
@@ -12,7 +12,10 @@ interface Copy {
   readonly baseUrl?: string | undefined;
 }
 
-/** A link to a file that the copy lacks leads to the web, or else becomes that file's path in the repository. */
+/**
+ * Points links to missing files at `baseUrl`. Without a `baseUrl`, replaces each such link with the file's
+ * repository path.
+ */
 export function relink(markdown: string, { page, hasFile, baseUrl }: Copy): string {
   return markdown.replace(CODE_OR_RELATIVE_LINK, (match, text?: string, target?: string, anchor?: string) => {
     if (target === undefined) return match;

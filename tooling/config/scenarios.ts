@@ -1,12 +1,12 @@
 /**
- * The common parts of the packages' `model.test.ts`: JSON values, faults, and a network that suffers them.
+ * Shared helpers for the packages' `model.test.ts`: JSON values, faults, and a faulty network.
  *
- * Each of those tests draws a scenario, plays it in virtual time, and checks every reply against a model of its
- * package's guarantees. `FC_SEED` draws other scenarios, and `FAULT_RUNS` replaces their number.
+ * Each test generates a scenario, runs it in virtual time, and checks every reply against a model of the
+ * package's guarantees. Set `FC_SEED` for different scenarios, or `FAULT_RUNS` to change their number.
  */
 import fc from "fast-check";
 
-/** The `Json` of `protocol`, which is built on this package. */
+/** A copy of `Json` from `protocol`, which depends on this package. */
 type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 interface Route {
@@ -23,7 +23,7 @@ export type Fault =
 
 export interface Scenario<Event> {
   readonly nodeIds: readonly string[];
-  /** Decides the fate of each message. */
+  /** Seeds the random loss and latency of messages. */
   readonly seed: number;
   readonly lossRate: number;
   /** The share of messages that are slow, so that whole operations overtake them. */
@@ -41,7 +41,10 @@ interface Shape<Event> {
   readonly nodeIds: readonly string[];
   readonly event: fc.Arbitrary<Event | Fault>;
   readonly maxSteps: number;
-  /** Short pauses let an event meet the messages of the one before, and long ones its timeouts. */
+  /**
+   * After a short pause, an event races with the previous event's messages. After a long one, it races with
+   * its timeouts.
+   */
   readonly pauseMs: fc.Arbitrary<number>;
   readonly maxSlowLatencyMs: fc.Arbitrary<number>;
 }
@@ -51,7 +54,10 @@ export const CALM_MS = 15_000;
 
 const MAX_FAST_LATENCY_MS = 5;
 
-/** Removing a step changes the fate of all later messages, so shrinking to the end takes minutes. */
+/**
+ * Limits shrinking, which would take minutes, because removing a step changes how all later messages are
+ * delivered.
+ */
 const MAX_SHRINKS = 100;
 
 /** Values that code tends to confuse with each other, or with a missing value. */
@@ -115,8 +121,8 @@ interface LastCopyShape<Event> {
 }
 
 /**
- * Draws scenarios at the edge of a guarantee under crashes, where random events seldom get. In each episode, all
- * nodes that have a write restart, except for one survivor, which is out of reach while the others write again.
+ * Generates worst-case crash scenarios, which random events seldom produce. In each episode, all nodes that
+ * hold a write restart, except for one survivor, which is unreachable while the others write again.
  */
 export function drawLastCopyScenario<Event>(shape: LastCopyShape<Event>): fc.Arbitrary<Scenario<Event>> {
   const { nodeIds } = shape;
@@ -132,7 +138,7 @@ export function drawLastCopyScenario<Event>(shape: LastCopyShape<Event>): fc.Arb
   });
 }
 
-/** The first of `nodeIds` are the victims, and the next one is the survivor. */
+/** The first `victimCount` nodes of `nodeIds` restart, and the next one is the survivor. */
 function drawLastCopyEpisode<Event>(shape: LastCopyShape<Event>): fc.Arbitrary<Step<Event>[]> {
   const { nodeIds, victimCount, drawWrite } = shape;
   const victims = nodeIds.slice(0, victimCount);
@@ -151,7 +157,7 @@ function drawLastCopyEpisode<Event>(shape: LastCopyShape<Event>): fc.Arbitrary<S
   addStep(fc.constant(separate([[...victims, ...survivor], bystanders])));
   addStep(drawWriteOn(victims), [1_000, 6_000]);
   addStep(drawWriteOn(victims), [0, 1, 5, 20]);
-  // This write dies with the victims, so nothing may claim that it is safe.
+  // This write is lost when the victims restart, so no node may report it as durable.
   addStep(fc.constant(separate([victims, survivor, bystanders])));
   addStep(drawWriteOn(victims), [0, 1, 20, 500]);
   for (const nodeId of victims) addStep(fc.constant({ kind: "restart", nodeId }), [0, 0, 20]);
@@ -180,11 +186,15 @@ export async function checkScenarios<Drawn>(
 ): Promise<void> {
   const property = fc.asyncProperty(fc.limitShrink(scenarios, MAX_SHRINKS), check);
   const numRuns = Number(process.env.FAULT_RUNS ?? defaultRuns);
-  // By default the first runs draw small scenarios, and there are too few runs to spare them.
+  // Disable fast-check's bias towards small scenarios in the first runs, because there are too few runs to
+  // waste any.
   await fc.assert(property, { numRuns, unbiased: true });
 }
 
-/** Decides the fate of each message. Its methods suit the options of a cluster of `protocol/testing`. */
+/**
+ * Decides which messages are lost, delayed or duplicated. Pass its methods as cluster options to
+ * `protocol/testing`.
+ */
 export class FaultyNetwork {
   cutLinks: readonly string[] = [];
   /** Suspends all faults, including the cuts. */

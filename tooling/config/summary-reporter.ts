@@ -17,7 +17,8 @@ export class SummaryReporter extends MinimalReporter {
   }
 
   override reportTestSummary(files: RunnerTestFile[], errors: unknown[], leakCount: number): void {
-    // A file that fails to load has no failed test, so the counts alone would look like a pass.
+    // Print the full summary on any error. A file that fails to load has no failed test, so the counts would
+    // look like a pass.
     if (errors.length > 0 || this.#modules.some((module) => !module.ok())) {
       super.reportTestSummary(files, errors, leakCount);
       return;

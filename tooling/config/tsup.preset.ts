@@ -38,8 +38,8 @@ export function bin(entry: Record<string, string>): Options {
 /**
  * A challenge: its server as a library for workbench and tests, and its bin for Maelstrom.
  *
- * @param attemptsFrom - On a Node that `engines` excludes, the bin says so. From this version on, it then runs
- * anyway, because released bins did. The default is the first Node with the global `crypto`.
+ * @param attemptsFrom - The bin warns on any Node that `engines` excludes. From this version on, it still
+ * runs after the warning, as released bins do. The default is the first Node with the global `crypto`.
  */
 export function challenge({ attemptsFrom = "19" } = {}): Options[] {
   const banner = { js: renderNodeCheck(attemptsFrom) };

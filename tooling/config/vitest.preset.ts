@@ -44,7 +44,7 @@ export const preset: ViteUserConfig = {
 };
 
 /**
- * A file's name says which tier it is in. A name without one of these, `NAME.test.ts`, is in the tier `quick`.
+ * A file's suffix selects its tier. A plain `NAME.test.ts` is in the tier `quick`.
  *
  * - `NAME.slow.test.ts`: whole commands, compilers, a browser, or many random runs. None depends on the real clock.
  * - `NAME.real.test.ts`: the few tests on the real clock. They run last, and one at a time.
@@ -59,14 +59,15 @@ export interface TierSettings {
   readonly reporters?: Reporter[];
 }
 
-/** @param mode - Vitest's `--mode`. If that is no tier, all tiers are selected. */
+/** @param mode - Vitest's `--mode`. If it does not name a tier, all tiers are selected. */
 export function selectTier(mode: string): TierSettings {
   const isNamed = NAMED_TIERS.includes(mode);
   const include = [isNamed ? `{src,test}/**/*.${mode}.test.ts` : "{src,test}/**/*.test.ts"];
   const exclude = [...EXCLUDED_FILES];
   if (mode === "quick") exclude.push(`**/*.{${NAMED_TIERS.join(",")}}.test.ts`);
 
-  // These tiers share the processors with compilers, so a run in real time could miss a timeout.
+  // Forbid real time in these tiers. They compete with compilers for CPU, which could cause spurious
+  // timeouts.
   const runsUnderLoad = mode === "quick" || mode === "slow";
   const env: Record<string, string> = runsUnderLoad ? { GLOMERS_TEST_FORBID_REAL_TIME: "1" } : {};
   const recordsDurations = mode === "slow" || mode === "nightly";

@@ -1,6 +1,6 @@
 import { type Node, RpcError } from "@gossip-glomers/protocol";
 
-/** Maelstrom's clients time out after 5 s, and need our error before. */
+/** Maelstrom's clients time out after 5 s, so the error reply must be sent before then. */
 const REQUEST_TIME_LIMIT_MS = 4_500;
 
 /** Settles like `work`, or rejects at the time limit. The error is indefinite, because the work goes on. */

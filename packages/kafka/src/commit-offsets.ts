@@ -2,8 +2,8 @@ import { isRpcError, RpcError } from "@gossip-glomers/protocol";
 import type { Logs } from "./logs.ts";
 
 /**
- * Commits the offsets of several keys. A definite error tells the client that nothing has changed, but one
- * key's error speaks only for that key.
+ * Commits the offsets of several keys. A definite error tells the client that nothing has changed, so it is
+ * replaced by a timeout if another key may have been committed.
  *
  * @throws {RpcError} a definite error only if every key has failed with one
  */

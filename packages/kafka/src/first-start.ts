@@ -14,7 +14,7 @@ import { isRpcError, type Node } from "@gossip-glomers/protocol";
 
 /** Resolves once this node's marker is stored, to true if this incarnation has stored it. */
 export async function registerStart(node: Node): Promise<boolean> {
-  // The runtime of unit tests knows the answer, and has no lin-kv unless the test attaches one.
+  // In unit tests, the runtime supplies the answer, because lin-kv exists only if the test attaches it.
   if (node.runtime.isFirstStart !== undefined) return node.runtime.isFirstStart;
 
   const markers = linKv<number>(node, { deadlineMs: Number.POSITIVE_INFINITY });

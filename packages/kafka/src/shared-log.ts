@@ -111,7 +111,7 @@ export class SharedLog<Command extends Json, Result> {
     }
   }
 
-  /** Reads fail at once when the node is shutting down, so a retry without a pause would spin. */
+  /** Catches up, or sleeps if that fails. Reads fail at once during shutdown, so a retry would spin. */
   async #catchUpOrPause(): Promise<void> {
     try {
       await this.#slots.catchUp();
@@ -160,7 +160,7 @@ export class SharedLog<Command extends Json, Result> {
     }
   }
 
-  /** No client waits for this work itself, and the next lost or won slot repeats it. */
+  /** Ignores RPC errors, because no client waits for this work and the next slot claim repeats it. */
   #runInBackground(work: Promise<void>): void {
     work.catch((error: unknown) => {
       if (!isRpcError(error)) this.#node.log.error(`The shared log failed: ${error}`);

@@ -12,7 +12,7 @@
 import { Deadline, type LinKv, linKv } from "@gossip-glomers/kv-client";
 import { isRpcError, type Json, message, type Node, RpcError } from "@gossip-glomers/protocol";
 
-/** After this long without a reply to a compare-and-set, reading the slot is the quicker way to its fate. */
+/** After this long without a reply to a compare-and-set, it is quicker to read the slot to see who won. */
 const CLAIM_TIMEOUT_MS = 1_000;
 
 /** Bounds the parallel reads of a backlog. */

@@ -14,7 +14,7 @@ export class Aborted {
   }
 }
 
-/** Calls `listener` on abort, or immediately if that has already happened. Returns how to unsubscribe. */
+/** Calls `listener` on abort, or immediately if already aborted. Returns a function that unsubscribes. */
 export function onAbort(signal: AbortSignal | undefined, listener: (reason: unknown) => void): () => void {
   if (signal === undefined) return () => {};
   if (!signal.aborted) return whenAborted(signal, () => listener(signal.reason));

@@ -44,7 +44,7 @@ export function parseWithSchema<Output>(
   try {
     const result = schema["~standard"].validate(payload);
     if ("then" in result) {
-      // Waiting would let a later message overtake this one.
+      // Reject async schemas, because waiting would let a later message overtake this one.
       result.catch(() => {});
       return { violation: { path: "", message: "cannot be validated: the schema must be synchronous" } };
     }

@@ -11,6 +11,6 @@ export interface Violation {
 /** Validates a body. Returns the first violation, or null if the body is valid. */
 export type Check = (body: unknown) => Violation | null;
 
-/** A payload that is ready for its receiver, or the reason why the body has none. */
+/** A validated payload, or the violation that made the body invalid. */
 export type Parsed<Payload = object> =
   { readonly payload: Payload; readonly violation?: undefined } | { readonly violation: Violation };

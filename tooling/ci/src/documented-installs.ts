@@ -1,4 +1,6 @@
-/** The commands with which our pages install something. The checks type these words, and add no option of their own. */
+/**
+ * Extracts the install commands from the docs, so that the checks can run them without adding any options.
+ */
 
 /** Returns the command for a git URL, with `"$GIT_URL"` in place of the page's address, which no test may fetch. */
 export function findGitInstall(page: string): string {

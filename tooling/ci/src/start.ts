@@ -21,7 +21,10 @@ If npm reports EACCES, add --prefix ~/.local to the install, and put ~/.local/bi
 
 const BIN = "tooling/glomers/dist/bin.js";
 
-/** This script runs on the toolchain's Node. Returns what `glomers` says if it cannot run on the user's. */
+/**
+ * Returns the error that `glomers` prints if it cannot run on the user's Node. This script itself runs on the
+ * toolchain's Node.
+ */
 function findRefusal(): string | null {
   const folders = (process.env.PATH ?? "").split(delimiter);
   const shellPath = folders.filter((folder) => !folder.includes("node_modules/.bin")).join(delimiter);
@@ -37,7 +40,8 @@ const forwarded = args.filter((argument) => argument !== "--real");
 process.on("SIGINT", () => {});
 const command = [BIN, "challenges", "--solutions", ...timeFlags, ...forwarded];
 const refusal = findRefusal();
-// The reports print commands to type next. Through pnpm, those get the toolchain's Node too.
+// If `glomers` cannot run on the user's Node, make reports suggest commands through pnpm, which uses the
+// toolchain's Node.
 const env =
   refusal === null ? process.env : { ...process.env, GLOMERS_COMMAND: "npx -y pnpm@12 exec ./glomers" };
 const { status } = spawnSync(process.execPath, command, { env, stdio: "inherit" });

@@ -1,5 +1,5 @@
 /**
- * Measures how many messages, and how many megabytes, each kind of guest handles in 30 s of CPU time. An official run
+ * Measures how many messages and megabytes each kind of guest handles in 30 s of CPU time. An official test
  * takes that long in real time, so these are the figures for `guests/src/host/budgets.ts`.
  *
  *     node bench/budgets.ts [go javascript python rust server]
@@ -23,8 +23,8 @@ const RUN = "test -w echo --node-count 2 --concurrency 20 --rate 100 --time-limi
 );
 
 /**
- * Makes the measured process print its CPU time, and that of its main thread. The main thread stores and judges,
- * which it does in real time too, so only the rest counts.
+ * Makes the measured process print its total and main-thread CPU time. The main thread's time is subtracted,
+ * because it stores and judges the run, which is also necessary in real time.
  */
 const PRINT_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify([process.cpuUsage(), process.threadCpuUsage()])))`;
 
@@ -41,7 +41,7 @@ const MANY_MESSAGES: Load = { rounds: 40, size: 1 };
 const LARGE_MESSAGES: Load = { rounds: 2, size: 200 };
 const MANY_TIMERS: Load = { ...LIGHT, wakeups: 5_000 };
 
-/** The nodes of `RUN`, and its virtual seconds. */
+/** The node count of `RUN`, multiplied by its duration in virtual seconds. */
 const NODE_SECONDS = 2 * 5;
 
 const glomers = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
@@ -90,7 +90,7 @@ function formatRounded(figure: number): string {
 const names = process.argv.slice(2);
 for (const [name, listArguments] of Object.entries(GUESTS)) {
   if (names.length > 0 && !names.includes(name)) continue;
-  // The first run includes the self-test, and Cargo's build.
+  // Discard the first run, which includes the self-test and Cargo's build.
   if (PROCESS_GUESTS.includes(name)) measure(name, listArguments(LIGHT));
   const light = measure(name, listArguments(LIGHT));
   const extrapolate = (load: Load, quantity: "messages" | "megabytes"): string => {

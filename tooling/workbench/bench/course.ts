@@ -1,6 +1,6 @@
 /**
- * Measures a learner's way through the challenges in TypeScript: each part with the previous part's solution, and then
- * with its own. A step is one `glomers challenges` in a new project, until its report is complete.
+ * Measures a user working through the challenges in TypeScript. Each part is run with the previous part's
+ * solution, and then with its own. A step is one complete `glomers challenges` in a new project.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -42,10 +42,12 @@ interface Job {
 }
 
 interface Settings {
-  /** This build, and then its rival, if it has one. */
+  /** This build's executable, followed by the one to compare with, if any. */
   readonly bins: readonly string[];
   readonly rounds: number;
-  /** Runs one step on each of these cores at a time. If there are none, each step has the whole machine. */
+  /**
+   * Steps run in parallel, each pinned to one of these cores. If empty, steps run one at a time, unpinned.
+   */
   readonly cores: readonly string[];
   readonly scratch: string;
 }
@@ -117,7 +119,10 @@ function createTemplate(bin: string, scratch: string): string {
   return join(cwd, "template");
 }
 
-/** The builds take turns, and also in going first, so that a drift of the machine slows them equally. */
+/**
+ * Alternates the builds, and reverses their order each round, so that changes in machine speed affect both
+ * equally.
+ */
 function* listJobs(steps: readonly Step[], { bins, rounds }: Settings): Generator<Job> {
   for (let round = 0; round < rounds; round++) {
     for (const step of steps) {

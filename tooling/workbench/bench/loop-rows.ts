@@ -1,10 +1,10 @@
-/** The waits that `loop.ts` measures. */
+/** The benchmark cases for `loop.ts`. */
 
 export interface Row {
   readonly id: string;
   readonly wait: Wait;
   readonly challenge: string;
-  /** A file in `nodes/`, or one of the TypeScript template. */
+  /** A file in `nodes/` or in the TypeScript template. */
   readonly node: string;
   readonly way: "--module" | "--bin";
 }

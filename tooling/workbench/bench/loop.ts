@@ -1,5 +1,6 @@
 /**
- * Measures how long a learner waits for `glomers challenges`, on the nodes in `nodes/`, and for the root's `start`.
+ * Measures how long a user waits for `glomers challenges` on the nodes in `nodes/`, and for the root's
+ * `start` script.
  *
  *     node bench/loop.ts [--against COMMIT|FOLDER|real-time] [--rows python,go-save,start] [--rounds 5] [--cores 0,1]
  *
@@ -38,7 +39,7 @@ type Measure = () => number | Promise<number>;
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-bench-loop-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
-// The user's remembered programs and passes are neither read nor changed.
+// Use a temporary state folder, to avoid reading or changing the user's remembered programs and passes.
 process.env.XDG_STATE_HOME = join(scratch, "state");
 
 function matches(id: string, selector: string): boolean {
@@ -57,7 +58,7 @@ function listBins(rival: string | undefined): readonly string[] {
   return rival === undefined || rival === REAL_TIME ? [OWN_BIN] : [OWN_BIN, rival];
 }
 
-/** Returns the measure of this build, and then that of its rival, if it has one. */
+/** Returns a function that measures this build, followed by one for the `--against` build, if any. */
 function listMeasures(row: Row | typeof START, rival: string | undefined): readonly Measure[] {
   const bins = listBins(rival);
   if (row === START) return bins.map((bin) => () => measureStart(bin, scratch));
@@ -69,7 +70,10 @@ function listMeasures(row: Row | typeof START, rival: string | undefined): reado
   });
 }
 
-/** The two take turns, and also in going first, so that a drift of the machine slows them equally. */
+/**
+ * Alternates the measurements, and reverses their order each round, so that changes in machine speed affect
+ * both equally.
+ */
 async function measureRounds(measures: readonly Measure[], rounds: number): Promise<readonly number[][]> {
   const series = measures.map((measure) => ({ measure, seconds: [] as number[] }));
   for (let round = 0; round < rounds; round++) {

@@ -1,4 +1,4 @@
-/** Measures one wait of a user, in seconds of wall time. */
+/** Measures how long a user waits for a result, in seconds of wall time. */
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Row } from "./loop-rows.ts";
 
-/** @param project - the folder that `createProject` has made for the row's node */
+/** @param project - the folder that `layOutNode` created for the row's node */
 export async function measureWait(bin: string, row: Row, project: string): Promise<number> {
   switch (row.wait) {
     case "save":
@@ -27,7 +27,7 @@ export function measureStart(bin: string, scratch: string): number {
   const clone = mkdtempSync(join(scratch, "clone-"));
   execFileSync("git", ["clone", "--quiet", repository, clone], { stdio: "ignore" });
   try {
-    // A new user has no cache but pnpm's store.
+    // Start with empty caches, except for pnpm's store, as a new user would.
     const env = { TURBO_CACHE_DIR: undefined, NODE_COMPILE_CACHE: undefined, TMPDIR: createFolder(scratch) };
     return measureCommand(["npx", "-y", "pnpm@12", "start"], { cwd: clone, env, exitCode: 0 });
   } finally {
@@ -67,7 +67,7 @@ function getHandlersFile(node: string): string {
   return node.endsWith(".rs") ? "src/main.rs" : node;
 }
 
-/** Renames a type of message, so that the handlers' code is one that no cache has seen. */
+/** Gives a message type a unique name, so that the edited handlers miss every build cache. */
 function editSource(source: string): string {
   const edited = source.replaceAll(/"gossip\d*"/g, `"gossip${Date.now()}"`);
   if (edited === source) throw new Error("editSource: the file has no gossip, so a save would build nothing");
@@ -75,7 +75,8 @@ function editSource(source: string): string {
 }
 
 function measureChallenge(bin: string, row: Row, cwd: string, exitCode: number): number {
-  // Any short run fills the build cache, whatever its verdict, and makes the self-test.
+  // Warm up with a short run, which fills the build cache and runs the self-test. Its verdict does not
+  // matter.
   const hasBuild = row.way === "--module" || row.node.endsWith(".rs");
   if (hasBuild) spawnSync(process.execPath, listShortRunArguments(bin, row), { cwd, stdio: "ignore" });
   return measureCommand([process.execPath, ...listChallengeArguments(bin, row)], { cwd, exitCode });

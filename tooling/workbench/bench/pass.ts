@@ -1,6 +1,6 @@
 /**
- * Measures the CPU time of a pass beside another build: of `glomers challenges` on the nodes in `nodes/`, and of
- * the root's `start` script after its build.
+ * Compares the CPU time of passing runs with another build. It measures `glomers challenges` on the nodes in
+ * `nodes/`, and the root's `start` script, excluding its build.
  *
  *     node bench/pass.ts [--against COMMIT|FOLDER] [--rows 3d.js,5b.js,3d.go,5b.go,start] [--rounds 1]
  *
@@ -20,7 +20,7 @@ const BASELINE = "c6e03fe5";
 interface Row {
   readonly id: string;
   readonly name: string;
-  /** The arguments of `glomers challenges` that select the rows. */
+  /** The arguments of `glomers challenges` that select the parts. */
   readonly args: readonly string[];
   /** A file in `nodes/`. Null for our own solutions. */
   readonly node: string | null;
@@ -39,13 +39,16 @@ interface Times {
   readonly wallSeconds: number;
 }
 
-/** Node cannot tell the CPU time of a child. The last line of the shell's `times` has it, as user and system time. */
+/**
+ * Node cannot report a child's CPU time, so use the shell's `times`, whose last line gives the user and
+ * system time.
+ */
 const RUN_AND_PRINT_TIMES = '"$@" >&2 && times';
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-bench-pass-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
-/** The user's remembered programs and passes are neither read nor changed. */
+/** Uses a temporary state folder, to avoid reading or changing the user's remembered programs and passes. */
 const env = { ...process.env, XDG_STATE_HOME: join(scratch, "state") };
 
 function listProgramArguments({ node }: Row): string[] {
@@ -53,7 +56,7 @@ function listProgramArguments({ node }: Row): string[] {
   return ["--module", node.endsWith(".go") ? "." : node];
 }
 
-/** Any short run fills the caches of Go's build and of Node's compiler, whatever its verdict. */
+/** Fills Go's build cache and Node's compile cache with a short run, whose verdict does not matter. */
 function fillCaches(bin: string, row: Row, cwd: string): void {
   const shortRun = [bin, "test", "-w", "echo", ...listProgramArguments(row), "--time-limit", "0.1"];
   spawnSync(process.execPath, shortRun, { cwd, env, stdio: "ignore" });

@@ -18,7 +18,10 @@ import { resolveWorkload } from "../src/workload/resolve-workload.ts";
 
 const ROUNDS = 20;
 
-/** V8 compiles and collects garbage on other threads. This lets it finish with the reader first. */
+/**
+ * A pause after reading the history, so that V8's background compilation and garbage collection end before
+ * timing starts.
+ */
 const SETTLE_MS = 300;
 
 async function measureFile(reference: string, path: string): Promise<void> {

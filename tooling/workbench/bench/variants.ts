@@ -26,7 +26,7 @@ const store = mkdtempSync(join(tmpdir(), "glomers-variants-"));
 const COLUMNS = ["seeds", "s", "s to shrink", "nodes", "operations", "faults", "messages"];
 if (values.against !== undefined) COLUMNS.push("seeds before", "s before");
 
-/** The bugs of test/fixtures/wal-store.mjs, which only faults of the machine show. */
+/** The bugs in test/fixtures/wal-store.mjs, which appear only under machine faults. */
 const STORE_BUGS = ["reply-first", "no-sync", "no-directory-sync", "trust-clock"];
 
 /** Returns the output of `glomers sweep`, which stops at the first failure. */

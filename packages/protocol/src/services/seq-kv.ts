@@ -60,7 +60,7 @@ export function createSeqKv<Value>(
     versionsByKey.set(key, versions);
   }
 
-  /** Returns the state that the client counts as having seen, and the one whose values it gets. */
+  /** Returns the state to record as the client's last seen, and the state from which to serve its values. */
   function chooseState(lastSeen: number): { readonly state: number; readonly stateInSlot: number } {
     if (policy === "stalest") return { state: lastSeen, stateInSlot: lastSeen };
     const drawn = policy === "oldest" ? lastSeen : lastSeen + draw(newest - lastSeen + 1);

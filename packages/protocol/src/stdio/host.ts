@@ -7,7 +7,7 @@ import type { Runtime } from "../runtime.ts";
 /** The methods that a host adds to the runtime of a process. */
 export type HostHooks = Required<Pick<Runtime, "reportException" | "noteErrorReply">>;
 
-/** Programs keep their copy of this package, so the key and the hooks must not change. */
+/** Programs may use an older copy of this package, so the key and the hooks must never change. */
 const CONNECT_KEY: symbol = Symbol.for("@gossip-glomers/protocol/connectToHost");
 
 /** Returns undefined in a real process. */

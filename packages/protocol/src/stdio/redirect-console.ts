@@ -51,7 +51,7 @@ function writeLines(text: string): void {
 }
 
 function parseMessage(line: string): PrintedMessage | null {
-  // Most logs are no JSON, and an exception is slow.
+  // Skip lines that cannot be messages. Most logs are not JSON, and throwing a parse error is slow.
   if (!line.trimStart().startsWith("{")) return null;
   try {
     const fields: object = JSON.parse(line);

@@ -11,7 +11,10 @@ export class ManualClock {
   #now = 0;
   /** Sorted by due time. Timers with the same due time stay in the order in which they were set. */
   readonly #timers: ScheduledTimer[] = [];
-  /** The timers before this index have fired. Removing each at once would move all others every time. */
+  /**
+   * The timers before this index have fired. They are removed in batches, to avoid shifting the array each
+   * time.
+   */
   #firedCount = 0;
 
   /** Milliseconds since the clock was created. */

@@ -13,7 +13,7 @@ export function listMissingServices(world: World, senders: ReadonlySet<string>):
   );
 }
 
-/** Adds how to attach the missing services, if there are any. */
+/** Appends a hint on how to attach the missing services, if there are any. */
 export function appendHint(problem: string, missing: readonly string[]): string {
   if (missing.length === 0) return problem;
   return (
@@ -32,7 +32,8 @@ export function explainError(error: RpcError, missing: readonly string[]): RpcEr
   const suspects = missing.filter((name) => isTimeout || error.text?.includes(name));
   if (suspects.length === 0) return error;
   const text = appendHint(error.text ?? "no text", suspects);
-  // The stack repeats the message, so changing only the message would hide the hint from an uncaught error.
+  // Create a new error, because an uncaught error prints its stack, which would still contain the old
+  // message.
   const explained = new RpcError(error.code, text, error.fields);
   return Object.assign(explained, { text: error.text });
 }

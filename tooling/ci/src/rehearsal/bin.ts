@@ -1,7 +1,8 @@
 /**
- * Rehearses two releases of HEAD against a registry on loopback. Users of npm and of pnpm install the first. The second
- * has a minor change to protocol, which before 1.0.0 may break them, and they update. Each time, a fix with an empty
- * changeset arrives before the new versions are published.
+ * Rehearses two releases of HEAD against a local registry. An npm project and a pnpm project install the
+ * first release, and then update to the second. The second includes a minor bump of protocol, which may be
+ * breaking before 1.0.0. Each time, an empty changeset is added between versioning and publishing, as a late
+ * fix would do.
  */
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -91,7 +92,7 @@ for (const project of projects) {
 await installGlobally(globalPrefix, KAFKA, "glomers-kafka");
 print("npm upgrades a global solution to the second release");
 
-/** Takes the steps of the workflow Release. */
+/** Runs the same steps as the Release workflow. */
 async function release(): Promise<void> {
   if (await hasPendingChangesets()) {
     await assert.rejects(run(clone, "bash", ".ci/ready-to-publish"), /there are changesets/);
@@ -102,7 +103,7 @@ async function release(): Promise<void> {
   assert.equal(await hasPendingChangesets(), false, "An empty changeset stops the release.");
   await run(clone, "bash", ".ci/ready-to-publish");
   const publisher = { ...clone, env: registry.env };
-  // Whatever else configures this machine, the rehearsal must not publish for real.
+  // Check that no other configuration overrides the local registry, so that nothing is published for real.
   for (const manager of ["npm", "pnpm"]) {
     assert.equal(await run(publisher, manager, "config", "get", "registry"), registry.url);
     assert.match(
@@ -115,7 +116,10 @@ async function release(): Promise<void> {
   await run(clone, "git", "restore", ".");
 }
 
-/** Runs the scripts of the workflow's first job. Its last step chooses to publish only if they leave no changeset. */
+/**
+ * Runs the scripts of the workflow's first job, and returns whether any changeset remains. The workflow
+ * publishes only if none does.
+ */
 async function hasPendingChangesets(): Promise<boolean> {
   const workflow = parse(readFileSync(join(clone.cwd, ".github/workflows/release.yml"), "utf8"));
   const steps: readonly { readonly run?: string }[] = workflow.jobs.mode.steps;
@@ -129,7 +133,7 @@ async function hasPendingChangesets(): Promise<boolean> {
   return files.some((file) => file.endsWith(".md"));
 }
 
-/** Types the command of each package's page, as npm shows it, in an empty project. */
+/** Runs the install command from each package's published README in an empty project. */
 async function followPages(project: Project): Promise<void> {
   for (const name of names) {
     const page = readInstalledFile(project, name, "README.md");
@@ -164,7 +168,10 @@ async function followPagesWithoutPeers(project: Project): Promise<void> {
   }
 }
 
-/** Every package that we publish bundles protocol, or has it as a peer. */
+/**
+ * Checks that every changelog mentions the change, because every published package bundles protocol or has it
+ * as a peer.
+ */
 function checkChangelogs(project: Project): void {
   for (const name of names) {
     const [, newestEntry = ""] = readInstalledFile(project, name, "CHANGELOG.md").split(/^## /m);

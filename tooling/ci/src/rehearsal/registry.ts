@@ -8,8 +8,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { run } from "./run.ts";
 
 /**
- * Verdaccio is no dependency of the workspace, because every clone would install its hundreds of packages. The date
- * pins those in place of a lockfile.
+ * Verdaccio is installed on demand, so that not every clone installs its hundreds of dependencies. `--before`
+ * pins their versions in place of a lockfile.
  */
 const VERDACCIO = ["verdaccio@6.10.4", "--before=2026-10-01"];
 
@@ -18,11 +18,14 @@ const POLL_INTERVAL_MS = 200;
 
 export interface Registry {
   readonly url: string;
-  /** The environment in which npm and pnpm know no other registry, no credentials and none of the machine's caches. */
+  /**
+   * An environment that isolates npm and pnpm from other registries, and from the machine's credentials and
+   * caches.
+   */
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** The registry ends with this process. */
+/** Starts a registry that runs until this process exits. */
 export async function startRegistry(folder: string, env: NodeJS.ProcessEnv): Promise<Registry> {
   mkdirSync(folder);
   await run({ cwd: folder, env }, "npm", "install", "--prefix", folder, "--ignore-scripts", ...VERDACCIO);
@@ -48,7 +51,7 @@ export async function startRegistry(folder: string, env: NodeJS.ProcessEnv): Pro
     await sleep(POLL_INTERVAL_MS);
   }
 
-  // A client sends no package without a token, although this registry ignores it.
+  // Set a dummy token. The registry ignores it, but clients refuse to publish without one.
   const userconfig = join(folder, "npmrc");
   writeFileSync(userconfig, `registry=${url}\n//${address}/:_authToken=rehearsal\n`);
   const withoutSettings = Object.entries(env).filter(([name]) => !/^p?npm_config_|_proxy$/i.test(name));

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 
-/** It only catches hangs: on a busy machine, a release builds for minutes. */
+/** Only meant to catch hangs: on a busy machine, a release takes minutes to build. */
 const TIMEOUT_MS = 1_800_000;
 
 export interface Place {

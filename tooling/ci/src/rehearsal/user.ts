@@ -1,4 +1,4 @@
-/** A user's project that has our packages from the registry. */
+/** Sets up and checks a user's project, which installs our packages from the registry. */
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -26,7 +26,9 @@ export async function installInNewProject(project: Project, names: readonly stri
   return project;
 }
 
-/** Installs the latest version of a package, with the place's folder as npm's prefix, and starts its bin. */
+/**
+ * Installs the latest version of a package, with `place.cwd` as npm's prefix, and checks its bin's version.
+ */
 export async function installGlobally(place: Place, name: string, bin: string): Promise<void> {
   mkdirSync(place.cwd, { recursive: true });
   await run(place, "npm", "install", "--global", "--prefix", place.cwd, `${name}@latest`);

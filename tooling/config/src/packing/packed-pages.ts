@@ -1,4 +1,6 @@
-/** The pages of a package, as its tarball has them: with links that work there, and written for npm. */
+/**
+ * Adapts a package's Markdown pages for its tarball, so that their links work and their text applies to npm.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { relink } from "../../relink.ts";
@@ -28,7 +30,8 @@ export function relinkPages(
   const pages = ["README.md", ...docs.filter(isPage).map((name) => join("docs", name))];
   return pages.flatMap((file) => {
     const before = readFileSync(join(folder, file), "utf8");
-    // Only `.ci/ready-to-publish` names the repository. A tarball that a user packs in a clone is not on npm.
+    // Keep the note in a tarball that a user packs from a clone. Only `.ci/ready-to-publish` sets
+    // `repository`.
     const text = repository === undefined ? before : removeUnpublishedNote(before);
     const after = relink(text, { page: toRepositoryPath(file), hasFile, baseUrl });
     return after === before ? [] : [{ file, before, after }];

@@ -1,6 +1,6 @@
 /**
- * Makes the package in the current folder fit for packing: its pages, and with `--manifest`, its package.json.
- * `--restore` undoes that, and `--keep` makes it last.
+ * Prepares the package in the current folder for packing, by editing its pages and, with `--manifest`, its
+ * package.json. `--restore` undoes the edits, and `--keep` makes them permanent.
  */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
@@ -14,7 +14,7 @@ const BACKUP_PATH = "node_modules/.before-packing.json";
 
 const root = resolve(import.meta.dirname, "../../../..");
 
-// A packing that has failed leaves its edits behind.
+// Undo any edits that a failed pack left behind.
 restoreFiles();
 if (!process.argv.includes("--restore")) editFiles();
 
@@ -31,7 +31,7 @@ function editFiles(): void {
   for (const { file, after } of edits) writeFileSync(file, after);
 }
 
-/** A file that somebody has changed since stays as it is. */
+/** Undoes the edits, except in files that have been modified since. */
 function restoreFiles(): void {
   if (!existsSync(BACKUP_PATH)) return;
   const edits: readonly Edit[] = JSON.parse(readFileSync(BACKUP_PATH, "utf8"));

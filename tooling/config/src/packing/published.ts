@@ -30,7 +30,10 @@ export function publishedPackages(root: string): readonly { manifest: Manifest; 
     .filter(({ manifest }) => manifest.private !== true);
 }
 
-/** A solution is a package with a script `maelstrom`. `.ci/solutions` finds the same ones for the workflows. */
+/**
+ * Lists the published packages with a `maelstrom` script. `.ci/solutions` finds the same ones for the
+ * workflows.
+ */
 export function listSolutions(root: string): readonly { manifest: Manifest; folder: string }[] {
   return publishedPackages(root).filter(({ manifest }) => manifest.scripts?.maelstrom !== undefined);
 }

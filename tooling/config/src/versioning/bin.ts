@@ -1,4 +1,7 @@
-/** The root's script `changeset`: the command line of Changesets, whose plans then have the inherited changesets too. */
+/**
+ * The root's `changeset` script. It wraps the Changesets CLI, and adds the inherited changesets to the
+ * release plan.
+ */
 import { spawnSync } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { devNull } from "node:os";
@@ -13,15 +16,15 @@ const args = process.argv.slice(2);
 const files = PLANNING_COMMANDS.includes(args[0] ?? "") ? await writeInheritedChangesets() : [];
 const env = args[0] === "version" ? fetchOrHideHistory(process.env) : process.env;
 const { status, error } = spawnSync("changeset", args, { stdio: "inherit", env });
-// Only a successful `version` has consumed them.
+// Delete the inherited changesets, because only a successful `version` consumes them.
 for (const file of files) rmSync(file, { force: true });
 if (error !== undefined) throw error;
 if (args[0] === "version" && status === 0) await updateRootVersion();
 process.exitCode = status ?? 1;
 
 /**
- * Changesets leaves the root alone, but npm installs it as `glomers` from a clone or a git URL. The suffix tells it
- * from the published package of that name.
+ * Copies the version of `glomers` to the root package, which Changesets ignores, but npm installs from a
+ * clone or a git URL. The `-git` suffix distinguishes it from the published package.
  */
 async function updateRootVersion(): Promise<void> {
   const { rootDir, packages } = await getPackages(process.cwd());
@@ -34,8 +37,9 @@ async function updateRootVersion(): Promise<void> {
 }
 
 /**
- * Changesets names the commit that added each changeset, and deepens a shallow clone until it has found them all. If the
- * clone's origin is shallow too, that never ends. So we fetch only once. Outside a repository, it names no commits.
+ * Tries once to fetch a shallow clone's full history. If that fails, returns an environment that hides the
+ * repository, so that Changesets cites no commits. Changesets would otherwise keep deepening the clone to
+ * find each changeset's commit, which never ends if the origin is shallow too.
  */
 function fetchOrHideHistory(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   if (!isShallowClone()) return env;

@@ -29,8 +29,8 @@ export function listContents(published: Package, workspace: readonly Package[]):
 }
 
 /**
- * Lists the solutions that `glomers` has. The playground embeds sources of the same ones, but does not depend on them,
- * or every edit of a solution would repeat its tests in the browser.
+ * Lists the solutions that `glomers` bundles. The playground embeds their sources too, but declares no
+ * dependency on them, so that editing a solution does not rerun its browser tests.
  */
 function listOfficialSolutions(workspace: readonly Package[]): readonly Package[] {
   const glomers = workspace.find(({ packageJson }) => packageJson.name === "glomers");

@@ -1,6 +1,7 @@
 /**
- * Writes the lines of the changelogs, behind a guard. Changesets loads this file before it changes any other, so a
- * `changeset version` that has bypassed the root's script stops here, and releases no break as a patch.
+ * Formats changelog lines, and throws on load if `changeset version` was run without the root's script.
+ * Changesets loads this file before editing anything, so this stops it from releasing a breaking change as a
+ * patch.
  */
 import defaultChangelog from "@changesets/cli/changelog";
 import { readChangesets } from "@changesets/read";
@@ -17,7 +18,7 @@ if (listInheritedChangesets(await readChangesets(rootDir), packages).length > 0)
 
 const unreleasedNames = new Set(packages.filter(isUnreleased).map(({ packageJson }) => packageJson.name));
 
-/** The entry of a first version says what the package is, which no single commit has made. */
+/** Omits the commit hash from a first version's entry, which describes the whole package. */
 export const getReleaseLine: Changelog["getReleaseLine"] = ({ commit, ...changeset }, type, options) => {
   const isFirstVersion = changeset.releases.every(({ name }) => unreleasedNames.has(name));
   const cited = isFirstVersion || commit === undefined ? changeset : { ...changeset, commit };

@@ -1,8 +1,9 @@
 /**
  * A package inherits the changesets of the packages that it bundles or has as peers.
  *
- * Changesets knows nothing of bundling, and gives a dependent only a patch. But a break in a bundled package is a break
- * in the bundle, and so is a peer range that leaves the user's version behind: `npm update` must install neither.
+ * Changesets is unaware of bundling, and gives a dependent only a patch bump. But a breaking change in a
+ * bundled package breaks the bundle too, as does a new peer range that excludes the user's version.
+ * `npm update` must install neither.
  */
 import { basename } from "node:path";
 import type { readChangesets } from "@changesets/read";
@@ -28,12 +29,15 @@ export function listInheritedChangesets(
 ): readonly Changeset[] {
   const ids = new Set(changesets.map(({ id }) => id));
   const originals = changesets.filter(({ id }) => !id.includes(ID_SEPARATOR));
-  // A first release has no users to break, and its changelog only says what the package is.
+  // Skip unreleased packages: they have no users to break, and their first changelog entry only describes the
+  // package.
   const heirs = workspace.filter((heir) => heir.packageJson.private !== true && !isUnreleased(heir));
   return heirs.flatMap((heir) => inherit(originals, heir, workspace)).filter(({ id }) => !ids.has(id));
 }
 
-/** Inherits each changeset that gives one of the heir's sources a greater bump than the heir itself. */
+/**
+ * Copies to `heir` each changeset that bumps one of its bundled or peer packages further than `heir` itself.
+ */
 function inherit(
   originals: readonly Changeset[],
   heir: Package,
