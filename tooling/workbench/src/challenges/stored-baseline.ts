@@ -13,7 +13,7 @@ interface StoredPass extends Pass {
   readonly msgsPerOp: number;
 }
 
-/** A pass of other code comes before one of this version. */
+/** Looks up stored baselines, and prefers a pass of different code over a pass of this version. */
 export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
   const { subject, directory } = snapshot.scope;
   function toBaseline(pass: StoredPass): Baseline {
@@ -46,7 +46,7 @@ function listStoredPasses(id: string, { store, directory }: InputScope): readonl
   return [...listByCost(id, [store]), ...listByCost(id, listSiblingStores(store, directory))];
 }
 
-/** The costliest pass comes first, because it is the one to improve on. */
+/** Sorts by `msgs/op`, highest first, because that is the pass to improve on. */
 function listByCost(id: string, stores: readonly string[]): readonly StoredPass[] {
   const found: StoredPass[] = [];
   for (const store of stores) {
@@ -70,7 +70,7 @@ function listSiblingStores(store: string, directory: string): readonly string[] 
       .map((name) => join(parent, name, storeName))
       .filter((sibling) => sibling !== store);
   } catch {
-    // The user may enter the parent folder, but not list it.
+    // The parent folder may be accessible without being listable.
     return [];
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Finds a file in which nodes carry state from one run to the next, at an absolute path such as `/tmp/n0.journal`.
- * No view of a folder can hide that file. It differs from a log in that a fresh cluster reads it, which shows in its
- * access time: under `relatime`, the first read after a write updates that time.
+ * Finds a file that carries node state from one run to the next, at an absolute path such as
+ * `/tmp/n0.journal`, which folder-view.ts cannot hide. Unlike a log, such a file is read by a new cluster. We
+ * detect that from its access time: under `relatime`, the first read after a write updates it.
  */
 import { closeSync, fstatSync, lstatSync, openSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ import { TOOL_FOLDERS } from "./folder-view.ts";
 /** Reaches `app/journal` and `app/n0`. The search goes deeper only in a folder that is named for a node. */
 const MAX_DEPTH = 2;
 
-/** Each candidate is held open. */
+/** Limited because each candidate holds a file descriptor. */
 const MAX_CANDIDATES = 100;
 
 /** Our own temporary folders, which each serve one run. */
@@ -21,13 +21,16 @@ interface Search {
   readonly folders: readonly string[];
   readonly nodes: readonly string[];
   readonly sinceMs: number;
-  /** Whether the failed run is the only one since then, so that no earlier run can have left a newer file. */
+  /** Whether only the failed run has run since `sinceMs`, so that newer files cannot be leftovers. */
   readonly isFirstRun: boolean;
   /** The absolute path of the folder of runs, which is left out. */
   readonly store: string;
 }
 
-/** Returns the files that were read and written since a time. In a cluster, a node's own file has its id in the path. */
+/**
+ * Returns the files that were read and written since `sinceMs`. With several nodes, the path must contain a
+ * node id.
+ */
 export function listCandidateFiles({
   folders,
   nodes,
@@ -55,7 +58,7 @@ export function listCandidateFiles({
 }
 
 /**
- * Returns a candidate that a fresh cluster reads and writes, and fails with.
+ * Starts a new cluster. If that fails, returns a candidate file that it read and wrote.
  *
  * @param probe - runs that cluster, and returns whether it has failed
  */
@@ -74,7 +77,7 @@ export async function findCarriedFile(
     );
     if (used.length === 0) return null;
 
-    // A file that also changes while no node runs belongs to another program.
+    // Wait, and exclude files that also change while no node runs. Those belong to another program.
     const writeTimes = new Map(used.map(({ path }) => [path, readWriteTime(path)]));
     await sleep(performance.now() - startedAtMs);
     return used.find(({ path }) => readWriteTime(path) === writeTimes.get(path))?.path ?? null;
@@ -83,7 +86,7 @@ export async function findCarriedFile(
   }
 }
 
-/** The descriptor keeps the access time of a file that a node replaces by renaming another. */
+/** Holds the file open, so that we can read its access time even if a node renames another file over it. */
 function openFile(path: string) {
   const descriptor = openSync(path, "r");
   return { path, descriptor, before: fstatSync(descriptor) };
@@ -93,7 +96,7 @@ function readWriteTime(path: string): number {
   return tryOrNull(() => lstatSync(path).mtimeMs) ?? 0;
 }
 
-/** A file that is gone or unreadable is so for the nodes too. */
+/** Returns null for a missing or unreadable file, which the nodes cannot use either. */
 function tryOrNull<Result>(access: () => Result): Result | null {
   try {
     return access();

@@ -32,7 +32,9 @@ export function failureCause(outcome: RunOutcome, hadFaults = hasRunFaults(outco
   return first?.kind ?? (outcome.judged.valid === false ? "invalid" : null);
 }
 
-/** Returns what tells two crashes apart, whether they ended the run or only a node. Null for other failures. */
+/**
+ * Returns the crash's signature, whether it ended the run or only a node. Returns null for other failures.
+ */
 export function findCrashSignature(outcome: RunOutcome): string | null {
   if (outcome.kind === "crashed") return outcome.signature ?? null;
   const [first] = errorFindings(outcome);
@@ -46,8 +48,8 @@ export function nameFailure(cause: string, outcome: RunOutcome): string {
 }
 
 /**
- * Like `failureCause`, for one of many random runs. Where few operations succeed, one type may miss out by bad
- * luck, even without faults: a slow network or a first election is enough.
+ * Like `failureCause`, but more lenient, for one of many random runs. If few operations succeed, one type may
+ * never succeed by chance, even without faults: a slow network or a first election is enough.
  */
 export function sweepFailureCause(outcome: RunOutcome): string | null {
   return failureCause(outcome, hasRunFaults(outcome) || countSucceeded(outcome) < MIN_SUCCESSES);

@@ -9,7 +9,10 @@ import type { Run, TraceEvent } from "@gossip-glomers/history";
 /** A report may show every message of a small run, and repeating this many events takes almost no time. */
 const MAX_SMALL_RUN_EVENTS = 2_000;
 
-/** The diagnosis of a failure or an exception uses source lines, so without them we cannot tell what it will cite. */
+/**
+ * Whether the whole run must be repeated. Diagnosing a failure or an exception uses source lines, so we
+ * cannot tell in advance what the report will cite.
+ */
 export function needsAllLines(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed" || outcome.events.length <= MAX_SMALL_RUN_EVENTS) return true;
   const { status, run } = outcome.judged;

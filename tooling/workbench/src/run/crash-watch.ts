@@ -1,4 +1,4 @@
-/** Ends a run that is made only to see whether a node crashes, as soon as one has. */
+/** Ends a run at the first crash, for runs whose only purpose is to check for one. */
 import { hasTimedOut, type TraceEvent, type TraceSink } from "@gossip-glomers/history";
 
 /**
@@ -19,9 +19,12 @@ export interface CrashWatch extends TraceSink {
 
 /** Without these, only an exit ends the run. */
 interface CrashWatchOptions {
-  /** Takes one sample. With it, a node that does not start ends the run. */
+  /** Samples whether a core is idle. If given, a node that does not start ends the run. */
   readonly hasIdleCore?: () => Promise<boolean>;
-  /** Whether a request without a reply ends the run. That is all that a process in an endless loop shows. */
+  /**
+   * Whether an unanswered request ends the run. A timeout is the only symptom of a process in an endless
+   * loop.
+   */
   readonly endsAtTimeout?: boolean;
 }
 

@@ -5,7 +5,10 @@ import type { SavedFile } from "@gossip-glomers/history";
 
 /** The engine's `RunConfig` without the fields that depend on the kind of subject. */
 export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineLoad" | "mayShareState"> {
-  /** Whether messages go without the lines that sent them. In `runForVerdict`, the default is `hasCostlyLines`. */
+  /**
+   * Whether to skip recording the source line that sent each message. In `runForVerdict`, the default is
+   * `hasCostlyLines`.
+   */
   readonly omitsSourceLines?: boolean;
   /** Whether to drop what a server prints through `console`. A repeat would print it all again. */
   readonly mutesOutput?: boolean;

@@ -19,7 +19,7 @@ import { vary } from "./test.ts";
 
 type TryVariant = (options: TestOptions) => Promise<Trial>;
 
-/** Returns the run with the results in its first finding, and among the files to store. */
+/** Runs the experiments, and adds their results to the run's first finding and to its stored files. */
 export async function withExperiments(run: CompletedRun, signal: AbortSignal): Promise<CompletedRun> {
   const { subject, options, outcome } = run;
   if (subject.kind === "bin" || outcome.kind === "crashed") return run;
@@ -36,7 +36,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   const controls = { signal, baseline, omitsSourceLines: true, mutesOutput: true };
   const runVariant = (variant: TestOptions) => runForVerdict(vary(run, { options: variant }), controls);
   const tryVariant: TryVariant = async (variant) => classify(await runVariant(variant), run);
-  // A guest's thread makes the first repeat while this one computes the findings.
+  // Start the first repeat now, so that the worker runs it while this thread computes the findings.
   const faultlessTrial = faults.length === 0 ? null : runVariant(withoutFaults(options, faults));
   const isExplained = judged.findings[0]?.severity === "error";
   const faultlessRun = await faultlessTrial;
@@ -83,7 +83,10 @@ async function findNeededFaults(
   return needed;
 }
 
-/** If no single kind is needed, the failure still needs an unofficial one if the run has no other. */
+/**
+ * For a failure that needs no single fault kind. Returns all the faults if all are unofficial, because the
+ * failure then needs at least one unofficial fault.
+ */
 function findJointlyNeeded(options: TestOptions, faults: readonly FaultName[]): readonly FaultName[] {
   return selectUnofficial(options, faults).length === faults.length ? faults : [];
 }

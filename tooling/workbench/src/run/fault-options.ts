@@ -16,7 +16,7 @@ export function listFaultNames(options: TestOptions): readonly FaultName[] {
   return [...names];
 }
 
-/** Each kind has a random stream of its own, so the others stay as they are. */
+/** Turns off the named faults. Each kind has its own random stream, so the other faults are unchanged. */
 export function withoutFaults(options: TestOptions, names: readonly FaultName[]): TestOptions {
   const isKept = (name: FaultName): boolean => !names.includes(name);
   const { script } = options;

@@ -1,6 +1,6 @@
 /**
- * Keeps a command line, which runs in the user's folder, from the files that earlier runs wrote there. Nothing in
- * that folder is touched: the nodes run in a temporary one, which has links to all other files.
+ * Hides the files that earlier runs wrote from a command that runs in the user's folder. That folder is not
+ * modified: the nodes run in a temporary folder with links to all other files.
  */
 import {
   cpSync,
@@ -41,7 +41,8 @@ export function listWrittenFiles(
 
   function mayBeWrittenByNode({ dev, ino, mtimeMs, ctimeMs }: Stats): boolean {
     if (outputs.some((output) => output.dev === dev && output.ino === ino)) return false;
-    // A write sets both times. An archive from another time zone can put the first into the future.
+    // Check both times, as a write sets both. An archive from another time zone can leave `mtime` in the
+    // future.
     return mtimeMs > sinceMs && ctimeMs > sinceMs;
   }
 
@@ -53,7 +54,7 @@ export function listWrittenFiles(
       const names = readdirSync(path).filter((name) => !TOOL_FOLDERS.includes(name));
       return names.flatMap((name) => search(join(path, name), depth + 1));
     } catch {
-      // It is gone or unreadable, for the nodes too.
+      // Skip missing or unreadable paths, which the nodes cannot use either.
       return [];
     }
   }

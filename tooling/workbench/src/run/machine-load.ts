@@ -17,7 +17,7 @@ const PROBE_INTERVAL_MS = 5;
 /** A timer is this late on an idle machine too, because the event loop counts whole milliseconds. */
 const TIMER_RESOLUTION_MS = 2;
 
-/** A sample reads a file for each thread of each node, and no message is delivered meanwhile. */
+/** Kept long, because sampling reads a file per node thread, and blocks message delivery meanwhile. */
 const SAMPLE_INTERVAL_MS = 500;
 
 /** The system counts idle time in ticks of 10 ms, so a shorter sample would be noise. */
@@ -59,7 +59,10 @@ export class LoadMonitor {
     this.#nodes.set(leader, node);
   }
 
-  /** Forgets the load so far, once the first operation begins: it has only delayed a start that has succeeded. */
+  /**
+   * Discards the samples so far when the first operation begins. CPU load during a successful setup is
+   * irrelevant.
+   */
   endSetup(): void {
     if (!this.#isInSetup) return;
     this.#isInSetup = false;
@@ -89,7 +92,10 @@ export class LoadMonitor {
     else this.#measureLateness();
   }
 
-  /** Our own work does not count as lateness, since it is the nodes' messages that cause it. */
+  /**
+   * Measures how late the probe timer fired. Excludes our own CPU time, because the nodes' messages cause
+   * that.
+   */
   #measureLateness(): void {
     const now = readInstant();
     const workMs = now.ranMs - this.#lastProbe.ranMs;

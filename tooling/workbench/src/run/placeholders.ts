@@ -16,7 +16,10 @@ import {
 import { join } from "node:path";
 import { RunFolders } from "@gossip-glomers/simulator/node";
 
-/** A placeholder begins like its file. Otherwise a node that reads only the first line would load gigabytes of zeros. */
+/**
+ * A placeholder starts with this many bytes of the real file. Otherwise a node that reads only the first line
+ * would load gigabytes of zeros.
+ */
 const HEAD_BYTES = 2 ** 16;
 
 export class Placeholders {
@@ -43,7 +46,7 @@ export class Placeholders {
     return this.#pathsByFile;
   }
 
-  /** The use is unknown without a placeholder, and on a file system that records no access times. */
+  /** Returns "unknown" if the file has no placeholder, or the file system records no access times. */
   findUse(file: string): "read" | "unread" | "unknown" {
     const path = this.#pathsByFile.get(file);
     if (path === undefined || !this.#recordsReads) return "unknown";
@@ -58,7 +61,8 @@ export class Placeholders {
     const path = join(this.#folder, name);
     writeFileSync(path, head);
     truncateSync(path, size);
-    // Under `relatime`, a read updates only an access time that is older than the last write.
+    // Reset the access time, because under `relatime` a read updates it only if it is older than the last
+    // write.
     utimesSync(path, 0, new Date());
     return path;
   }

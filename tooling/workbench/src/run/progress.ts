@@ -6,12 +6,12 @@ import type { Observer, Progress } from "@gossip-glomers/simulator";
 import type { Output } from "../cli/context.ts";
 
 const TERMINAL_INTERVAL_MS = 100;
-/** In a pipe, every line stays in the log, so there are far fewer. */
+/** Print progress rarely to a pipe, where lines cannot be overwritten. */
 const PIPE_INTERVAL_MS = 5_000;
 
 const BAR_WIDTH = 20;
 
-/** The progress of a failed run in virtual time, between its verdict and its report. */
+/** Progress messages for a failed run in virtual time, shown between its verdict and its report. */
 export const SEEKING_CAUSE = "looking for the cause…";
 
 export const SHRINKING = "shrinking the failing run…";

@@ -1,4 +1,7 @@
-/** Runs, screens and explores with guests: a worker simulates, and this thread judges the events that it sends. */
+/**
+ * Runs guest jobs (run, screen and explore). A worker simulates, and this thread judges the events that it
+ * sends.
+ */
 import { judgeRecording } from "@gossip-glomers/engine";
 import type { JobListener } from "@gossip-glomers/guests/node";
 import type { TraceEvent } from "@gossip-glomers/history";

@@ -44,23 +44,25 @@ export type RunControls = Omit<BaseRunConfig, keyof Test>;
 export interface CompletedRun extends Test, Execution {
   /** The command that repeats the run. */
   readonly again: string;
-  /** The logs that the trace has only in part. */
+  /** The complete logs, where the trace truncates them. */
   readonly longLogs?: SpooledLogs;
   /** Set if only a repeat can tell which lines sent the messages. */
   readonly omitsSourceLines?: boolean;
   /** The number of events, from the start of the run, to which a repeat has added source lines. */
   readonly repeatedEvents?: number;
-  /** Set if the run had faults, and a repeat without them had its first kind of error, too. */
+  /** Set if a repeat without the run's faults reproduced its first kind of error. */
   readonly failsWithoutFaults?: boolean;
 }
 
-/** Runs and judges a test that somebody will read. Stores nothing. */
+/** Runs and judges a test, with the source lines that its report needs. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const run = await runForVerdict(test, { ...controls, omitsSourceLines: defersSourceLines(test.subject) });
   return withSourceLines(run, controls);
 }
 
-/** Like `runTest`, for one of many runs, which nobody may read. It is spared the source lines if they are costly. */
+/**
+ * Like `runTest`, but skips source lines if they are costly. For bulk runs, whose reports may never be read.
+ */
 export async function runForVerdict(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const test = withSubjectDefaults(given);
   const again = controls.again ?? buildTestCommand(test.options, test.seed, getCliName());
@@ -80,8 +82,8 @@ export async function runForVerdict(given: Test, controls: RunControls = {}): Pr
 }
 
 /**
- * Returns the form of the subject with which to repeat a run that has met a lack of virtual time. Each run decides
- * that for itself, so that its verdict does not depend on the runs before it.
+ * Returns the subject's fallback if the run hit a feature that virtual time does not support. This is decided
+ * per run, so that a verdict does not depend on earlier runs.
  */
 export async function loadFallbackIfNeeded(
   subject: TestSubject,
@@ -115,7 +117,8 @@ export async function withSourceLines(run: CompletedRun, controls: RunControls):
 }
 
 function mayCiteLines(outcome: RunOutcome): boolean {
-  // Any other crash is reported without its messages, and may be a limit that the repeat would use up again.
+  // Only a failed setup cites messages. Any other crash may have hit a limit, which the repeat would exhaust
+  // again.
   if (outcome.kind === "crashed") return outcome.hasSetupFailed === true;
   if (hasFailed(getStatus(outcome)) || hasEndedInStorm(outcome)) return true;
   return outcome.judged.findings.some(({ story }) => story.steps.length > 0);
@@ -197,7 +200,7 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
 
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
 async function runProcesses(program: Executable, config: BaseRunConfig): Promise<Execution> {
-  // Our tests that run under load forbid real time, so that none comes to depend on the machine's speed unnoticed.
+  // Our own parallel test suites set this, so that no test accidentally depends on the machine's speed.
   if (process.env.GLOMERS_TEST_FORBID_REAL_TIME === "1") {
     throw new Error(
       "This test runs in real time. Give it --virtual, or move it to a *.real.test.ts or a *.nightly.test.ts.",
@@ -232,7 +235,10 @@ async function runProcesses(program: Executable, config: BaseRunConfig): Promise
   }
 }
 
-/** Nothing can end an endless loop in this thread, so a watchdog at least names the seed. */
+/**
+ * Runs a server function in this thread. An endless loop cannot be stopped here, so the watchdog only reports
+ * the seed.
+ */
 async function runFunction(
   { server, sourceRoot, onUncaughtError }: FunctionSubject,
   config: BaseRunConfig,

@@ -1,6 +1,6 @@
 /**
- * Stores the code behind a run's findings: the source of its program and, for a failure, the lines that the
- * handlers of its story executed. Those come from a second run, so a run that passes pays nothing for them.
+ * Stores the code behind a run's findings: the program's source and, for a failure, the lines that the cited
+ * handlers executed. A second run records those lines, so passing runs pay nothing for them.
  */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
@@ -41,7 +41,7 @@ import type { JobSummary, RecordJob } from "./guest-jobs.ts";
 import type { CompletedRun } from "./run-test.ts";
 import type { TestCase } from "./test.ts";
 
-/** The second run goes on for this long after the story, so that its handlers can finish. */
+/** The second run continues this long after the last cited step, so that handlers can finish. */
 const GRACE = seconds(1);
 
 const IGNORE_REPORTS = { onEvent() {}, onNote() {}, mutesOutput: true };
@@ -53,7 +53,7 @@ interface Failure {
   readonly subject: Subject;
   readonly isAtNamedLines?: boolean;
   readonly isWorthRepeating: boolean;
-  /** A storm's handlers need not ever finish, and each further moment of it is slow to repeat. */
+  /** A storm gets no grace period, because its handlers may never finish, and it is slow to replay. */
   readonly isStorm?: boolean;
 }
 
@@ -98,7 +98,8 @@ export function saveSendingFiles({ outcome }: CompletedRun, folder: string, dire
 
 function findFailure(outcome: RunOutcome): Failure | null {
   if (outcome.kind === "crashed") {
-    // Any other crash is a guest that exceeded a limit, and would do so again.
+    // Replay only failed starts. Any other crash means that the guest exceeded a limit, and would do so
+    // again.
     if (outcome.hasSetupFailed !== true && !outcome.events.some(isFailedStart)) return null;
     const run = runOfEvents(outcome.events);
     return {
@@ -115,7 +116,8 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const isFailure = judged.status !== "valid" || hasExecution(first);
   const storm = judged.findings.find(isStormFinding);
   const isStorm = first === storm || (storm !== undefined && showsException(first));
-  // The story of a storm, or of its first exception, is over before the storm is. Any other may come after all of it.
+  // A finding about a storm, or its first exception, needs only the storm's start. Any other finding may need
+  // a replay of the whole storm.
   const isSlow = !isStorm && (judged.interrupted !== null || storm !== undefined);
   return {
     run: judged.run,
@@ -125,7 +127,7 @@ function findFailure(outcome: RunOutcome): Failure | null {
   };
 }
 
-/** A server that throws as it registers its handlers ends the run before any request of the setup. */
+/** Whether a server threw while registering its handlers, which ends the run before any setup request. */
 function isFailedStart(event: TraceEvent): boolean {
   return event.kind === "log" && event.thrown?.origin === "setup";
 }
@@ -148,7 +150,7 @@ async function recordStory(
   const followed = new Set(wrongSteps.flatMap(({ message }) => message ?? []));
   const visits = steps.flatMap(({ visit }) => visit ?? []);
   const { key, value } = subject;
-  // A story that names a line has said where the node was.
+  // Record where the node was waiting only if no step already names a line.
   const waiting = visits.length === 0 ? subject.waiting : undefined;
   const wait = waiting && { node: waiting.node, from: waiting.at, to: Math.min(waiting.until, storyEnd) };
   const request = {
@@ -160,7 +162,7 @@ async function recordStory(
     until,
     digest: digestRun(run.events, until),
   };
-  // Whatever goes wrong in the second run costs only the listing, and never the verdict.
+  // Ignore errors in the second run, so that they lose only the code listing, never the verdict.
   const executions = await record(pool, test, request, signal).catch((): Execution[] => []);
   return executions
     .map((execution) => markWitness(execution, steps, run))
@@ -180,7 +182,10 @@ async function record(
   return summary?.executions ?? [];
 }
 
-/** A report may tell the whole run in place of the story, and cannot then see which messages the finding cites. */
+/**
+ * Marks whether the execution received a message that the finding cites. A report that shows the whole run
+ * instead of the finding's steps cannot work that out.
+ */
 function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
   const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
   const received = new Set(ids.filter((id) => id !== null && run.messages.get(id)?.dest === execution.node));
@@ -202,23 +207,27 @@ function listIgnoredRequests(run: Run): number[] {
 function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
   if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) {
     if (hasEnded) return { kind: "no-reply" };
-    // JavaScript's handlers are never known to have ended, so a stop of the node or of the run may be the cause.
+    // We never know if a JavaScript handler has ended, so the reply may be missing only because the node or
+    // the run stopped.
     return isClient(request.src) && isIgnored(run, request) ? { kind: "unanswered" } : null;
   }
   const deadline = clientRequests(run).find((asked) => asked.request === request)?.until;
   if (deadline === undefined) return null;
   const { kind, reply } = findOutcome(run, request, deadline);
-  // A reply that the network has delayed is no fact about the code.
+  // Do not blame the code for a reply that only the network delayed.
   return kind === "late" && (reply === undefined || reply.at >= deadline) ? { kind: "late-reply" } : null;
 }
 
-/** Only the first run can tell what became of a request, because the second ends early. */
+/**
+ * Marks a missing or late reply on the handler's last line. Uses the first run, because the second ends
+ * early.
+ */
 function markOutcome(execution: Execution, run: Run): Execution {
   const request = execution.message === null ? undefined : run.messages.get(execution.message);
   if (request === undefined) return execution;
   const fact = describeOutcome(run, request, execution.hasEnded);
   if (fact === null) return execution;
-  // A timer or a callback may run after a late reply.
+  // Prefer the line that sent the reply, because a timer or a callback may run after it.
   const replyId = Journal.of(run).replyTo(request)?.id;
   const end = execution.lateReplyOrder ?? Number.POSITIVE_INFINITY;
   const last =
@@ -230,7 +239,7 @@ function markOutcome(execution: Execution, run: Run): Execution {
   return { ...execution, lines };
 }
 
-/** A page may be shared, so it gets only the files that it can show. */
+/** Lists only the files that the HTML report can show, because the report may be shared. */
 function listNamedFiles({ run, steps }: Failure, executions: readonly Execution[]): ReadonlySet<string> {
   const files = new Set(executions.flatMap(({ lines }) => lines.map(({ file }) => file)));
   for (const file of listSendingFiles(run)) files.add(file);

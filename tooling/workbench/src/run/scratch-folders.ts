@@ -52,7 +52,7 @@ export function findUserFolders({ env }: Pick<Executable, "env">): ReadonlyMap<s
   return folders;
 }
 
-/** The cache is our launcher's. Without it, each node would load TypeScript's compiler. */
+/** Shares our launcher's compile cache. Without it, each node would load the TypeScript compiler. */
 function linkCompilerCache(root: string): void {
   const cache = findCacheFolder("typescript");
   if (!existsSync(cache)) return;
@@ -60,7 +60,10 @@ function linkCompilerCache(root: string): void {
   trySymlink(cache, join(root, cache));
 }
 
-/** A hard link shares its access time with the placeholder, which outlives the scratch folder. */
+/**
+ * Uses hard links, so that a read updates the access time of the placeholder, which outlives the scratch
+ * folder.
+ */
 function linkPlaceholders({ placeholders }: FileCopy, root: string): void {
   for (const [file, placeholder] of placeholders ?? []) {
     mkdirSync(dirname(join(root, file)), { recursive: true });

@@ -1,4 +1,4 @@
-/** Returns the permits that were acquired. */
+/** Releases the acquired permits. */
 type Release = () => void;
 
 /** A counting semaphore that is first in, first out, so that small requests cannot starve a large one. */

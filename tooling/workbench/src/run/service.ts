@@ -1,4 +1,6 @@
-/** Measures how much a cluster served in a run. A run in which it serves nothing cannot show a wrong answer. */
+/**
+ * Measures how many operations succeeded in a run. A cluster that serves nothing cannot show a wrong answer.
+ */
 import type { RunOutcome, Workload } from "@gossip-glomers/engine";
 import { isInForce, listFaults, type Operation } from "@gossip-glomers/history";
 
@@ -15,7 +17,9 @@ export interface Service {
   readonly duringFaults: SuccessCount;
 }
 
-/** A few operations slip through even a dead cluster, such as those before the first fault. */
+/**
+ * Above zero, because a few operations succeed even in a dead cluster, such as those before the first fault.
+ */
 const MIN_LIVE_SHARE = 0.1;
 
 /** Returns null for a run that crashed. */

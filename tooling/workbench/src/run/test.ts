@@ -32,7 +32,7 @@ interface Changes {
   readonly seed?: number;
 }
 
-/** Returns the same test with some changes. Of a completed run, it keeps only the test. */
+/** Returns a copy of the test with some changes. Given a completed run, it drops the results. */
 export function vary({ subject, workload, invariants, options, seed }: Test, changes: Changes): Test {
   return {
     subject,

@@ -28,7 +28,7 @@ export async function tryStart(
     log += text;
   });
   const body = { type: "init", msg_id: 1, node_id: node, node_ids: nodes };
-  // A process that has exited already cannot take the message.
+  // Ignore write errors, because the process may already have exited.
   child.stdin.on("error", () => {}).write(`${JSON.stringify({ src: "c0", dest: node, body })}\n`);
 
   const signal = AbortSignal.any([interruption, AbortSignal.timeout(TIMEOUT_MS)]);

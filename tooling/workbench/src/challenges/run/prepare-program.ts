@@ -8,11 +8,12 @@ import { rememberIfNamed } from "../assign/remember-program.ts";
 import { addOlderDigests, listPasses } from "../passed-parts.ts";
 import { listBaselinePasses } from "../stored-baseline.ts";
 
-/** To find and compile the sources of a large project takes seconds. */
+/** Shown because finding and compiling a large project's sources takes seconds. */
 const LOADING_NOTICE = "Loading the program…";
 
 /**
- * Leaves its notice in a terminal's status, for the progress of the parts to replace.
+ * Builds and loads the program. The loading notice stays in the status line until the parts' progress
+ * replaces it.
  *
  * @param store - an absolute path
  * @throws {OptionError} if the program does not exist or does not compile
@@ -24,17 +25,17 @@ export async function prepareProgram(
 ): Promise<BuiltProgram> {
   context.output.status(LOADING_NOTICE);
   const program = await resolveProgram(chosen, store, context);
-  // A build has replaced the notice with its own.
+  // Show the notice again, because a build may have replaced it.
   context.output.status(LOADING_NOTICE);
   const { origin, language, inputs } = program;
   const passes =
     inputs === null ? [] : [...listPasses(inputs.scope), ...listBaselinePasses(parts, inputs.scope)];
   const comparableInputs = inputs && (await addOlderDigests(inputs, passes));
 
-  // Loaded now, a guest that does not compile is a bad argument. Loaded by its parts, it fails each of them.
+  // Compiling now reports a compile error once, as a bad argument, instead of failing every part.
   const compile = () => compileGuest(program, isVirtualOnly);
   const isFromFolder = origin === "guessed" || origin === "configured";
-  // Scripts that name their program may expect an empty stderr, so their logs get no notice of the build.
+  // Log no build notice for a named program, because scripts may expect an empty stderr.
   if (language?.compilation === "slow") await showBuild(compile, origin !== "named", context);
   else if (language !== null && isFromFolder) await compile();
 
@@ -46,11 +47,11 @@ async function compileGuest(program: BuiltProgram, isVirtualOnly: boolean): Prom
   try {
     await program.load();
   } catch (error) {
-    // Each part gets the same error from `load`.
+    // Let the parts report a broken template. Each gets the same error from `load`.
     if (!needsRealTime(error) && program.guess?.isTemplate && program.language?.failsPartsOfBrokenTemplate)
       return;
     if (isVirtualOnly || !needsRealTime(error)) throw error;
-    // Each part will move to real time, so it is that build which must succeed.
+    // Every part will move to real time, so check that the process builds.
     await program.loadProcess();
   }
 }

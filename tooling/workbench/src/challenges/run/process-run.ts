@@ -34,7 +34,7 @@ interface Settings {
 }
 
 export interface ProcessRun extends Runner {
-  /** Starts the run beside those in virtual time, so that the wait seldom grows. */
+  /** Starts the run in parallel with the simulated runs, so that it seldom adds to the wait. */
   startEarly(earlier: readonly ExecutedRun[], conditions: Conditions): void;
 }
 
@@ -47,10 +47,10 @@ const NAMED_FILES_TOO_LARGE = "it needs a copy of the files that your code names
 
 export function createProcessRun(settings: Settings): ProcessRun {
   const { planned, simulator } = settings;
-  /** A string says why there is no process. */
+  /** Resolves to a reason string if the process cannot run. */
   let preparing: Promise<Prepared | string> | null = null;
   let started: ProcessRunner | null = null;
-  /** Set once the run has the full copy. */
+  /** Set once the run uses the full copy of the user's files. */
   let placeholders: Placeholders | null = null;
 
   async function prepare(earlier: readonly ExecutedRun[]): Promise<Prepared | string> {
@@ -94,11 +94,12 @@ export function createProcessRun(settings: Settings): ProcessRun {
     const attempt = await examine(await make(prepared.runner), prepared);
     const { hasFailed, obstacle, wait, isProven } = attempt.signs;
     const mayCopyMore = placeholders === null && prepared.scratch !== "empty" && isPartial(prepared.scratch);
-    // Load is for the table of attempts to rule out.
+    // Leave failures that CPU load may explain to the retry rules.
     const mayBeLoad = wait !== undefined && !isProven;
     if (!mayCopyMore || !hasFailed || obstacle !== undefined || mayBeLoad) return attempt;
 
-    // A node may list a folder, or test for a file, and then misses what the copy lacks without any error.
+    // Retry with the full copy even without a missing-file error. A node that lists a folder, or tests for a
+    // file, gets no such error.
     const copy = await planScratch(prepared, FULL_COPY);
     if (copy === null || copy === "empty") return excuse(attempt, NAMED_FILES_TOO_LARGE);
     attempt.close();
@@ -113,7 +114,7 @@ export function createProcessRun(settings: Settings): ProcessRun {
     );
   }
 
-  /** Our limit on the copy excuses a failure only if the nodes are known to need a file beyond it. */
+  /** Excuses a failure only if the nodes are known to need a file that exceeded our copy limit. */
   function examineCopy(attempt: MadeAttempt, { scratch }: Prepared): MadeAttempt {
     if (!attempt.signs.hasFailed || scratch === "empty" || placeholders === null) return attempt;
     const file = findUncopiedFile(scratch, placeholders, collectErrors(attempt));
@@ -128,7 +129,7 @@ export function createProcessRun(settings: Settings): ProcessRun {
     return { ...attempt, signs: { ...attempt.signs, copyGap } };
   }
 
-  /** Takes the blame off a failure that may be ours, or that only lacks time. */
+  /** Excuses a failure that glomers may have caused, or that a longer recovery would cure. */
   async function examine(attempt: MadeAttempt, prepared: Prepared): Promise<MadeAttempt> {
     const obstacle = attempt.signs.hasFailed ? findOurFault(attempt, prepared) : undefined;
     if (obstacle !== undefined) return excuse(attempt, obstacle);
@@ -138,7 +139,10 @@ export function createProcessRun(settings: Settings): ProcessRun {
     return { ...attempt, evidence, signs: { hasFailed: false, requests: attempt.signs.requests ?? 0 } };
   }
 
-  /** A correct node may need more than the short recovery. Only one that lags behind is worth the full one. */
+  /**
+   * Whether the process did worse than a simulation of the same run. Only then is a retry with the full
+   * recovery worthwhile, since a correct node may need more than the short one.
+   */
   async function isLagging({ run: { outcome } }: MadeAttempt): Promise<boolean> {
     const pace = await simulator.start(planned, { recoverySeconds: PACE_RECOVERY_SECONDS, hasBudget: true });
     pace.close();
@@ -155,7 +159,8 @@ export function createProcessRun(settings: Settings): ProcessRun {
       makeAttempt(position, request.conditions, (runner) => runner.repeat(position, request)),
     startEarly(earlier, conditions) {
       if (preparing !== null) return;
-      // Go's build takes seconds, for which neither virtual time nor the report of a failure must wait.
+      // Prepare in the background, so that Go's slow build delays neither the simulation nor a failure
+      // report.
       const pending = prepare(earlier).then((prepared) => {
         if (typeof prepared === "string" || preparing !== pending) return prepared;
         started = prepared.runner;
@@ -163,7 +168,7 @@ export function createProcessRun(settings: Settings): ProcessRun {
         return prepared;
       });
       preparing = pending;
-      // An error is for whoever asks for the run.
+      // Avoid an unhandled rejection. The error is thrown when the run is awaited.
       void Promise.allSettled([pending]);
     },
     async close() {
@@ -175,12 +180,14 @@ export function createProcessRun(settings: Settings): ProcessRun {
   };
 }
 
-/** Whether the nodes have done something in virtual time from which no scratch folder would keep a process. */
+/**
+ * Whether the simulated nodes did something that, in a real process, could reach outside the scratch folder.
+ */
 export function mayChangeMachine(runs: readonly ExecutedRun[]): boolean {
   return runs.some(({ run }) => run.ioReach === "machine" || hasRefusedCall(run));
 }
 
-/** The attempt has the run whose pass it was to confirm. */
+/** Returns a placeholder attempt for a process run that cannot start. It holds the last simulated run. */
 function createImpossibleAttempt(
   { planned, earlier }: Position,
   conditions: Conditions,

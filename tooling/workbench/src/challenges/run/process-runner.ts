@@ -1,6 +1,7 @@
 /**
- * Makes attempts in real time. One after another, a part's runs would take minutes, most of them asleep. So hard runs
- * get a short recovery, and long runs start early. The engine's table repeats a failure that this may have caused.
+ * Makes attempts in real time. In sequence, a part's runs would take minutes, mostly asleep. So extra tests
+ * get a short recovery, and long runs start early. The retry rules repeat any failure that these shortcuts
+ * may have caused.
  */
 import {
   type Conditions,
@@ -35,17 +36,22 @@ export interface ProcessSettings extends Pick<PartContext, "waitUntilAlone"> {
 }
 
 export interface ProcessRunner extends Runner {
-  /** Starts a run beside those in virtual time, which `begin` finishes. */
+  /** Starts a run in parallel with the simulated runs. `begin` finishes it. */
   startEarly(planned: PlannedRun, conditions: Conditions): void;
 }
 
 export function createProcessRunner(settings: ProcessSettings, executor: Executor): ProcessRunner {
   const { part, plan, overlapsWith, signal } = settings;
   const runs = new EarlyRuns(executor);
-  /** Is fixed once it is needed. A file that changes later may be a source that the user has edited. */
+  /**
+   * Computed once, when first needed, because a file that changes later may be a source that the user edited.
+   */
   let hiddenFiles: readonly string[] = [];
 
-  /** A run comes from the plan for virtual time, which has other waits and allows another number of messages. */
+  /**
+   * Converts a run from the virtual-time plan to its real-time version, which has different waits and another
+   * message budget.
+   */
   function adapt(planned: PlannedRun, { clock }: Conditions): PlannedRun {
     const adapted = plan.find(({ name }) => name === planned.name) ?? planned;
     return clock === "real in full" ? { ...planned, budget: adapted.budget } : adapted;
@@ -61,7 +67,7 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
 
   function startLaterRuns(current: PlannedRun, conditions: Conditions): void {
     if (overlapsWith === "none" || conditions.isAlone || !conditions.seesOldFiles) return;
-    // Other runs on the machine would distort the figures that a limit applies to.
+    // Do not start the official test early if it has limits, because parallel runs would distort its metrics.
     const isSuited = {
       hard: !conditions.hasShortRecovery,
       official: listRequirements(part).length === 0,
@@ -101,9 +107,9 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
     };
   }
 
-  /** Ends at the first sign of a crash. */
+  /** Reruns the test as a process, and stops at the first sign of a crash. */
   async function checkCrash(position: Position, conditions: Conditions, failed: MadeAttempt) {
-    // Under a fault, a correct node may leave a request unanswered too.
+    // Treat a timeout as a crash only without faults, because a fault can make a correct node time out too.
     const endsAtTimeout = failed.signs.wasStopped === true && listFaultNames(failed.run.options).length === 0;
     const crashWatch = watchForCrash({ hasIdleCore: executor.hasRoom, endsAtTimeout });
     const attempt = await attemptRun(position, conditions, { crashWatch }).finally(crashWatch.stop);
@@ -132,7 +138,7 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
   return {
     begin(position, conditions) {
       executor.follow(position.planned, position.earlier);
-      // Most failures show in the first run, which stays alone so that they need no repeat.
+      // Keep the first run alone. Most failures appear there, and then need no retry to rule out overlap.
       if (position.earlier.length > 0) startLaterRuns(adapt(position.planned, conditions), conditions);
       return attemptRun(position, conditions);
     },
@@ -154,7 +160,10 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
   };
 }
 
-/** Whether no other run can have left a file since the part began. One that is alone has waited for other parts. */
+/**
+ * Whether no other run can have left a file since the part began. False if the run had to wait for other
+ * parts to finish.
+ */
 function isFirstRun(earlier: Position["earlier"], { isAlone }: Conditions): boolean {
   return earlier.length === 0 && !isAlone;
 }

@@ -1,6 +1,6 @@
 /**
- * Starts a run beside the ones before it. In real time, nodes mostly sleep, so several clusters fit on most machines.
- * In virtual time, each run needs a core.
+ * Starts a run in parallel with the preceding runs. In real time, nodes mostly sleep, so several clusters fit
+ * on most machines. In virtual time, each run needs a core.
  *
  * The earlier runs go first: this one starts only once there is room, and is judged only after them, because
  * a checker blocks the thread that delivers their messages.
@@ -8,18 +8,18 @@
 import type { RunControls } from "../../run/run-test.ts";
 
 export interface BackgroundControls extends Required<Pick<RunControls, "signal" | "beforeJudging">> {
-  /** Whether the run's turn has come. */
+  /** Whether `claim` has been called, and the run is not cancelled. */
   isClaimed(): boolean;
 }
 
 export interface BackgroundRun<Run> {
-  /** Lets the run finish. Returns null if it has not started, which it then never will. */
+  /** Lets the run finish. If it has not started yet, prevents that and returns null. */
   claim(): Promise<Run | null>;
   /** Resolves when its nodes have stopped. */
   cancel(): Promise<void>;
 }
 
-/** @param hasRoom - is asked again and again, so it must take some time to answer */
+/** @param hasRoom - polled in a loop, so it must not resolve immediately */
 export function runBeside<Run>(
   start: (controls: BackgroundControls) => Promise<Run>,
   hasRoom: () => Promise<boolean>,
@@ -44,7 +44,7 @@ export function runBeside<Run>(
     if (isDecided) return;
     const { signal } = cancellation;
     running = start({ signal, beforeJudging, isClaimed: () => isDecided && !signal.aborted });
-    // An error is for whoever claims the run.
+    // Avoid an unhandled rejection. The caller of `claim` gets the error.
     await Promise.allSettled([running]);
   }
 

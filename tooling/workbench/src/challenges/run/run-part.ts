@@ -17,7 +17,7 @@ import { addWarning } from "./warnings.ts";
 export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
 /**
- * @param postpone - takes the explanation of a failure, to be made later. The result's report is then empty.
+ * @param postpone - receives a function that explains the failure later. The result's report is then empty.
  * @throws {OptionError} if the program or module cannot be started
  */
 export async function runPart(

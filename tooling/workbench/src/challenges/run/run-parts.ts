@@ -43,7 +43,8 @@ export async function runParts(
 ): Promise<PartResults> {
   const isOwn = parts.some(({ program }) => program.origin !== "solutions");
   const { isRealTime } = options;
-  // Solutions in virtual time are run often, and writing their passes would be a third of the work.
+  // Do not store the solutions' passes in virtual time. They run often, and writing would be a third of the
+  // work.
   const storesPassingRuns = isOwn || isRealTime;
   // A child would warm up the JIT compiler for each part, whereas a worker thread stays warm from one solution to the next.
   const sharesWorkers = !isOwn && !isRealTime && options.jobs === null;
@@ -77,7 +78,8 @@ export async function runParts(
     const task = { ...describeTask(part, program, options, context), overlapsWith, storesPassingRuns };
     const recordOutcome = failureOrder.start(id);
     function waitUntilAlone(): Promise<void> {
-      // The later parts must end first, so they cannot wait for this one's outcome.
+      // Release later parts that await this outcome. This part is about to wait for them, which would
+      // deadlock.
       recordOutcome(false);
       return slot.waitUntilAlone();
     }
@@ -88,7 +90,7 @@ export async function runParts(
     };
     try {
       if (usesChildren) return await runPartInChild(task, partContext, listener);
-      // Shrinking takes seconds, for which the later parts' verdicts must not wait.
+      // Postpone the explanation, so that slow shrinking does not delay later parts' verdicts.
       const mayPostpone = defersFailures && (await isWorthShrinking(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;
       return await runPart(task, program, partContext, listener, postpone).catch(toErrorResult);

@@ -21,11 +21,11 @@ export interface TestedProgram extends Assignment {
   readonly program: BuiltProgram;
   readonly results: readonly PartSummary[];
   readonly attempts: PartResults;
-  /** Set if the program was our guess, and its results say nothing about a solution. */
+  /** Set if the program was auto-detected, and did not start as a node. */
   readonly falseStart: FalseStart | null;
 }
 
-/** An outcome with an error is that of a program which could not be built. */
+/** `error` is set if the program could not be built. */
 export type ProgramOutcome = TestedProgram | (Assignment & { readonly error: OptionError });
 
 type Options = ChallengesOptions & {
@@ -60,7 +60,7 @@ export async function runPrograms(
   return outcomes;
 }
 
-/** Only the schedule depends on this. It is the table of attempts that moves each part of an unsupported guest. */
+/** Predicts the clock, for scheduling only. The retry rules make the actual move to real time. */
 async function willRunInRealTime(
   { program: { subject } }: Assignment,
   isVirtualOnly: boolean,
@@ -90,8 +90,9 @@ function listFailedIds(outcome: ProgramOutcome): readonly string[] {
 }
 
 /**
- * Programs in virtual time come first, one by one, because each is quick and needs a whole core. Those in real
- * time mostly wait, and share a batch. Two builds may write the same executable, and are then kept apart.
+ * Groups the programs into batches. Virtual-time programs run first, one by one, because each is quick and
+ * needs a whole core. Real-time programs mostly wait, so they share a batch, unless their builds may write
+ * the same executable.
  */
 function planBatches(
   assignments: readonly Assignment[],
@@ -137,7 +138,7 @@ async function buildAndRun(
     }
   }
   if (prepared.length === 0) return unbuilt;
-  // The store of solutions was checked before they were announced.
+  // For solutions, the store has already been prepared.
   if (prepared.some(({ program }) => program.origin !== "solutions")) prepareStore(store, options.store);
   const jobs = prepared.flatMap(({ program, parts }) => parts.map((part) => ({ part, program })));
   const attempts = await runParts(sortByPart(jobs), options, context);
@@ -153,7 +154,7 @@ function tabulateProgram(
   const results = tabulateParts(assignment.parts, attempts, inputs && createStoredLookup(inputs));
   const falseStart = findFalseStart(assignment.program, results, attempts);
   if (inputs !== null && isFullTest(options)) {
-    // After an edit during the run, it is unclear which version the nodes have read.
+    // Drop the digest if files were edited during the run, because we cannot tell which version was tested.
     recordResults(isUnedited(inputs) ? inputs : { ...inputs, digest: null }, results);
   }
   return { ...assignment, results, attempts, falseStart };

@@ -28,7 +28,7 @@ const ID_COLUMN_WIDTH = 6;
  */
 const LARGE_CLUSTER_NODES = 10;
 
-/** In a pipe every line of progress stays, so there are few. */
+/** Print progress rarely to a pipe, where lines cannot be overwritten. */
 const PIPE_INTERVAL_MS = 15_000;
 
 /** A challenge's share of the machine and of the screen. */
@@ -43,7 +43,7 @@ interface SchedulingOptions {
   readonly isRealTime: boolean;
   /** Whether a part may overlap its runs in real time. By default it may if there are several jobs. */
   readonly mayOverlapRuns?: boolean;
-  /** Whether a challenge may take many seconds. The default is that it does in real time. */
+  /** Whether a challenge may take many seconds. Defaults to `isRealTime`. */
   readonly isSlow?: boolean;
   /** Leaves it to the caller to explain a failure, once all challenges have ended. */
   readonly defersFailures?: boolean;
@@ -99,7 +99,8 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
       if (verdict.outcome === "passed" || falseStart !== null) return;
       const mark = verdict.outcome === "failed" ? red("✗") : yellow("?");
       const text = describeShortfalls(verdict);
-      // The report of a single part says it all, so its verdict is only progress, which a terminal has in its status.
+      // A single part's report includes its verdict, so print it only to a pipe, as progress. A terminal
+      // shows it in the status line.
       if (!isOnlyReport) printLine(mark, text);
       else if (!output.interactive) print(renderForPipe(label, { text: `${mark} ${text}` }));
     }
@@ -124,7 +125,7 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
       const waitedFrom = performance.now();
       onProgress({ text: "waiting for the other parts" });
       await takeAllJobs();
-      // A part's time leaves that wait out.
+      // Exclude the wait from the part's duration.
       start += performance.now() - waitedFrom;
     }
 
@@ -201,7 +202,10 @@ function describeShortfalls({ screenShortfalls, interference }: Verdict): string
   return cause === "load" ? `${text}, on a busy machine` : `${text}; ${reason}`;
 }
 
-/** The notes follow when all parts have ended. The page's address names the run's folder, too. */
+/**
+ * Describes a pass without its notes, which are printed after all parts. Omits the run's folder if the page
+ * URL already shows it.
+ */
 function describePass(part: Part, { verdict, report: { store, pageUrl, logs } }: DecidedPart): string {
   const measures = describeMeasures(part, new Map(verdict.metrics)) || "passed";
   if (pageUrl === null) return `${measures}   ${store ?? ""}`.trimEnd();

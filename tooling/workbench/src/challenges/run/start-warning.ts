@@ -1,4 +1,7 @@
-/** A pass says if the user's own command would not start the node. That is a warning, as the user may have a build. */
+/**
+ * Warns after a pass if the user's own command would not start the node. It is not an error, because the user
+ * may have a build step.
+ */
 import { needsRealTime } from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
 import type { Program } from "../../program/program.ts";
@@ -42,7 +45,7 @@ function describeProblem(problem: StartProblem): Pick<ResultFinding, "headline" 
   };
 }
 
-/** Such a program has passed as a process. */
+/** A program that needs real time has already passed as a process, so it needs no start check. */
 function ignoreRealTimeNeed(error: unknown): undefined {
   if (!needsRealTime(error)) throw error;
 }

@@ -1,10 +1,13 @@
-/** The status of the parts in progress, in a terminal. A step that reports nothing for a while shows its seconds. */
+/**
+ * Shows the status of running parts in a terminal. A step that reports nothing for a while gets an
+ * elapsed-time counter.
+ */
 import type { Output } from "../../cli/context.ts";
 import { type PartProgress, renderForTerminal } from "./part-progress.ts";
 
 const REDRAW_INTERVAL_MS = 1_000;
 
-/** A run in real time reports every second, and has its own clock on the line. */
+/** Longer than the 1 s between updates of a real-time run, which already shows its own clock. */
 const MIN_SILENCE_SECONDS = 2;
 
 interface Entry {

@@ -50,7 +50,7 @@ function tabulatePart(part: Part, results: PartResults, lookUpMetrics: LookUpMet
 
   const { outcome, shortfalls, screenShortfalls, metrics, interference } = result.verdict;
   const measures = new Map(metrics);
-  // A comparison with another part fails nothing, so the verdict has not waited for that part.
+  // Compare with other parts only now. Comparisons cannot fail a part, so the verdict did not wait for them.
   const { comparisons, screenComparisons, unjudged } = gradeRun(part, true, measures, lookUpMetrics);
   const notes = [
     ...(interference === null ? [] : [describeInterference(interference)]),
@@ -68,8 +68,8 @@ function tabulatePart(part: Part, results: PartResults, lookUpMetrics: LookUpMet
 }
 
 /**
- * Supplies the run for a requirement such as "fewer messages than in 5b". A stored pass of other code comes
- * first, because one command runs the same code in both parts.
+ * Finds the baseline for a requirement such as "fewer messages than in 5b". Prefers a stored pass of
+ * different code, because a single command runs the same code in both parts.
  */
 function createMetricsLookup(
   parts: readonly Part[],

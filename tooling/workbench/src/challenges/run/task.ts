@@ -2,7 +2,7 @@ import type { Overlap, Part, Subject } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import type { Presentation } from "./render-failure.ts";
 
-/** A part to run. It must survive JSON, because a child process may run it. */
+/** A part to run. Must be JSON-serializable, because a child process may run it. */
 export interface PartTask {
   readonly part: Part;
   readonly subject: Subject;

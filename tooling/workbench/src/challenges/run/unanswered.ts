@@ -1,10 +1,13 @@
-/** A timeout fits any history, so a part can pass although its clients waited in vain. The pass then says so. */
+/**
+ * Warns about unanswered requests in a passing part. They do not fail it, because a timeout is consistent
+ * with any history.
+ */
 import { describeUnansweredRequests, render } from "@gossip-glomers/diagnostics";
 import { nameRun } from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
 import type { ExecutedRun } from "./execute-plan.ts";
 
-/** Describes the first of the runs that has such requests. A hard run with an excuse proves nothing. */
+/** Describes the first run with unanswered requests. Skips excused extra tests, which prove nothing. */
 export function warnOfUnansweredRequests(runs: readonly ExecutedRun[]): ResultFinding | null {
   for (const { planned, run, evidence } of runs) {
     if (run.outcome.kind === "crashed" || evidence.excuse !== undefined) continue;

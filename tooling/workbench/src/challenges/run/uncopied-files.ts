@@ -12,7 +12,8 @@ export interface UncopiedFile {
 const MISSING_FILE = /ENOENT|no such file/i;
 
 /**
- * Returns null if the nodes have missed nothing, so that their failure stands.
+ * Returns an uncopied file that the nodes may have needed. Returns null if there is none, so that their
+ * failure stands.
  *
  * @param errors - the nodes' logs, and the texts of their error replies
  */

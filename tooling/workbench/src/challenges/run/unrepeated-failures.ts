@@ -1,4 +1,4 @@
-/** A repeat erases no failure. One that does not recur is stored, and gets a warning. */
+/** Stores and warns about failures that did not recur in a retry, so that no failure is silently dropped. */
 import { type Cause, decide, type Evidence, nameRun, type Part, type RunName } from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
 import { displayPath } from "../../files.ts";
@@ -13,7 +13,10 @@ type Failure = Pick<ResultFinding, "kind" | "headline">;
 interface EarlierFailure extends Failure {
   readonly run: RunName;
   readonly cause: Cause;
-  /** Whether the last repeat has failed too, but a pass in virtual time stands, since a cause of ours may explain that. */
+  /**
+   * Whether the last retry failed too, but the virtual-time pass stands because the test environment may be
+   * at fault.
+   */
   readonly isUnsettled?: boolean;
   /** An old file that the repeat did not see, as the user would write it. */
   readonly file?: string | undefined;
@@ -21,7 +24,7 @@ interface EarlierFailure extends Failure {
   readonly keep: () => string | null;
 }
 
-/** Stores the attempts whose failures the shown run does not have, and returns their warnings. */
+/** Stores the failed attempts whose failure differs from the shown run's, and returns their warnings. */
 export function keepReplacedRuns(
   part: Part,
   runs: readonly ExecutedRun[],
@@ -31,7 +34,7 @@ export function keepReplacedRuns(
   const replaced = runs.flatMap((run) => {
     const cause =
       run.planned.name === "process" && run !== shown ? run.evidence.interference?.cause : undefined;
-    // The pass stands, so the failure that counts for the process run is not shown either.
+    // Also warn about the process run's final failure, which is not reported when the pass stands.
     const unshown = cause === undefined || run.signs.obstacle !== undefined ? [] : [{ failed: run, cause }];
     return [...run.unexplained, ...unshown].map((failure) => ({
       ...failure,
@@ -78,7 +81,8 @@ export function keepUnrepeated(
   });
   return unrepeated.map((failure) => {
     const { run, cause, keep } = failure;
-    // A repeat that fails may end before it reaches the earlier failure, so it says nothing about that.
+    // If the retry failed too, do not claim that the earlier failure went away. The retry may have ended
+    // before reaching it.
     const { headline, doubt } =
       final === null
         ? describeBesidePass(failure)

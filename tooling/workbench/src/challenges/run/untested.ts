@@ -30,7 +30,10 @@ export function describeUntested(
   return known.length === 0 ? null : `not tested: ${known.join("; ")}`;
 }
 
-/** Each client waits for its reply, so slow nodes get fewer requests than the challenge offers. */
+/**
+ * Notes if the nodes got less than half of the intended client traffic. Each client waits for its reply, so
+ * slow nodes get fewer requests.
+ */
 function describeMissingLoad({ outcome, options }: CompletedRun): string | null {
   if (outcome.kind === "crashed") return null;
   const { rate, timeLimitSeconds } = options;

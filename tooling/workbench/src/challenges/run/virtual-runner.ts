@@ -1,4 +1,7 @@
-/** Makes attempts in virtual time, and the controls that ask whether virtual time itself has caused a failure. */
+/**
+ * Makes attempts in virtual time, including the control runs that check whether the simulation itself caused
+ * a failure.
+ */
 import {
   type Conditions,
   examineRun,
@@ -19,15 +22,15 @@ import type { Executor } from "./create-executor.ts";
 import { EarlyRuns } from "./early-runs.ts";
 import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
 
-/** With 1 ms for each message, a request and all that it causes have long ended when the next one comes. */
+/** At 1 ms per message, this lets a request and all its effects finish well before the next request. */
 const SPACING_NS = milliseconds(200);
 
-/** These take 40 s, about as long as an official run. */
+/** This many operations take 40 s, about as long as an official test. */
 const MAX_SPACED_OPERATIONS = 200;
 
 /**
- * @param ahead - a run to simulate beside the hard runs, on a worker of its own. A simulated run is a function of its
- *   seed, so a neighbour cannot change it, and the table of attempts needs no rule for this overlap.
+ * @param ahead - a run to simulate in parallel with the extra tests, on its own worker. Simulated runs are
+ * deterministic, so this overlap needs no retry rule.
  */
 export function createVirtualRunner(
   part: Part,
@@ -38,7 +41,7 @@ export function createVirtualRunner(
   const runs = new EarlyRuns(executor);
   let isClosed = false;
 
-  /** The report of a failure does not wait for the early run to end. */
+  /** Cancels the early run without awaiting it, so that a failure report is not delayed. */
   async function close(): Promise<void> {
     isClosed = true;
     void runs.cancel();
@@ -46,7 +49,7 @@ export function createVirtualRunner(
 
   async function begin({ planned, earlier }: Position, conditions: Conditions): Promise<MadeAttempt> {
     const { hasBudget } = conditions;
-    // Most failures show in the first run, which stays alone.
+    // Start nothing in parallel with the first run, where most failures appear.
     if (ahead !== undefined && !isClosed && planned.kind === "hard" && earlier.length > 0)
       runs.startEarly(ahead, { hasBudget }, true);
     executor.follow(planned, earlier);
@@ -63,7 +66,7 @@ export function createVirtualRunner(
       isForeign: subject.kind === "guest" && subject.runtime.isForeign?.(subject.pool.program) === true,
     };
     const signs = await readVirtualTimeSigns(part, attempt, facts);
-    // The next attempt may be a process, which a neighbour would delay.
+    // Cancel the early run, because it would slow down a retry in real time.
     if (signs.hasFailed) await close();
     return { ...attempt, signs };
   }

@@ -1,4 +1,4 @@
-/** Words the warnings of the runs of a challenge. */
+/** Formats the warnings from a challenge's runs. */
 import { type Finding, getTraits, showsException } from "@gossip-glomers/diagnostics";
 import { nameRun } from "@gossip-glomers/engine";
 import {
@@ -33,7 +33,8 @@ export function listWarnings(official: CompletedRun, hardRuns: readonly Executed
 }
 
 /**
- * Lists the execution behind the warning of an exception. A plain script would have crashed there, with that listing.
+ * Renders the code listing for an exception warning. It is the listing that a plain script would have got by
+ * crashing there.
  *
  * @param runs - in the order of their warnings
  */
@@ -62,7 +63,10 @@ function describeWarning({ story }: Finding): string {
   return [story.headline, story.because, count].filter((text) => text !== "").join(" ");
 }
 
-/** The findings of a valid run are warnings. Those of a hard run without that verdict only show its brevity. */
+/**
+ * Returns a valid run's findings, which are all warnings. An extra test that is not valid yields none,
+ * because its findings only reflect how short it was.
+ */
 export function listFindings({ outcome }: CompletedRun): readonly Finding[] {
   return outcome.kind === "judged" && outcome.judged.valid === true ? outcome.judged.findings : [];
 }

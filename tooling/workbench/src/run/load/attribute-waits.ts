@@ -1,8 +1,10 @@
 /**
- * Derives from the scheduler's accounts how long we and each node waited for a processor because of other programs.
+ * Uses the kernel's scheduler statistics to compute how long this process and each node waited for a CPU
+ * because of other programs.
  *
- * The scheduler does not say for whom a thread has waited. So a wait is split as the processors' time was: if the
- * nodes and we used nine tenths of it, only a tenth of each wait counts. Nodes that make their own load get no excuse.
+ * The scheduler does not say which program caused a wait, so waits are split in proportion to CPU use. If
+ * this process and the nodes used 90 % of it, only 10 % of each wait counts. Nodes that cause their own CPU
+ * load get no excuse.
  */
 import type { LoadSample, NodeLoad } from "@gossip-glomers/history";
 import type { SchedulerReading, ThreadTimes, TreeReading } from "./scheduler.ts";
@@ -23,7 +25,7 @@ interface TreeTimes extends ThreadTimes {
   readonly unseenMs: number;
 }
 
-/** The scheduler's accounts only grow, so each sample needs the reading before it. */
+/** Turns the scheduler's cumulative counters into samples, by subtracting the previous reading. */
 export class WaitLedger {
   #previous: SchedulerReading | null;
   /** For each tree, the processor time that earlier samples have covered. */
@@ -55,7 +57,7 @@ export class WaitLedger {
       ownMs += times.ranMs;
     }
     const usedMs = durationMs * reading.processors - (reading.idleMs - previous.idleMs);
-    // Time that a quota withholds is as lost as time that another program takes.
+    // Count cgroup throttling like CPU time taken by other programs.
     const foreignMs = Math.max(0, usedMs - ownMs) + reading.throttledMs - previous.throttledMs;
     const foreignShare = foreignMs > 0 ? foreignMs / (foreignMs + ownMs) : 0;
 
@@ -72,7 +74,8 @@ export class WaitLedger {
       const awakeMs = Math.min(durationMs, times.ranMs + waitedMs);
       loads.push({ node, waitedMs: waitedMs * foreignShare, awakeMs });
     }
-    // The rest of a stall is no wait in the scheduler's queue: the process or the whole machine was suspended.
+    // Discount only our own share of the run-queue wait. During the rest of a stall, the process or the whole
+    // machine was suspended.
     const stallMs = longestLatenessMs - Math.min(longestLatenessMs, ownThread.waitedMs) * (1 - foreignShare);
     return buildSample(durationMs, stallMs, Math.max(stallMs, ownThread.waitedMs * foreignShare), loads);
   }
@@ -94,8 +97,9 @@ export class WaitLedger {
 }
 
 /**
- * A thread for each request takes its statistics with it, but leaves its processor time in its process's. It has
- * stood in the same queue as the threads that we did see, so it has waited as long for each millisecond of work.
+ * Estimates the wait of threads that ended between samples, as with a thread per request. Their wait
+ * statistics are gone, but their CPU time remains in the process total. Assume that they waited as long per
+ * millisecond of work as the threads that we saw.
  */
 function estimateUnseenWait({ ranMs, waitedMs, unseenMs }: TreeTimes, ownThread: ThreadTimes): number {
   const seen = { ranMs: ranMs - unseenMs, waitedMs };
@@ -106,7 +110,10 @@ function computeWaitPerWork({ ranMs, waitedMs }: ThreadTimes): number {
   return ranMs > 0 ? waitedMs / ranMs : 0;
 }
 
-/** For a node whose threads we cannot see, the lateness of our own timers stands in. It may never have slept. */
+/**
+ * Estimates a node's wait from the lateness of our own timers, if we cannot see its threads. Assumes that it
+ * never slept.
+ */
 function estimateFromTimers(node: string, { durationMs, totalLatenessMs }: Observation): NodeLoad {
   return { node, waitedMs: totalLatenessMs, awakeMs: durationMs };
 }

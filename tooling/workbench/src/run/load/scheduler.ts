@@ -1,5 +1,5 @@
 /**
- * Reads Linux's accounts of processor time. See proc(5), and the kernel's documents sched-stats and sched-bwc.
+ * Reads Linux's CPU time statistics. See proc(5), and the kernel's documents sched-stats and sched-bwc.
  * Threads and processes may end at any moment, so a file that cannot be read counts as empty.
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -18,7 +18,10 @@ export interface TreeReading {
   readonly threads: ReadonlyMap<string, ThreadTimes>;
   /** The processor time of all threads and children, also of those that have ended. */
   readonly ranMs: number;
-  /** Whether the tree only relays for a program that a daemon has started, and that we cannot see. */
+  /**
+   * Whether the tree is only a client, such as `docker` or `ssh`, for a program whose processes we cannot
+   * see.
+   */
   readonly isProxy: boolean;
 }
 
@@ -62,7 +65,7 @@ export class Scheduler {
   }
 
   /**
-   * Returns null if the system keeps no such accounts.
+   * Returns null if the system does not provide scheduler statistics.
    *
    * @param leaders - processes that each lead a session. The list only grows from call to call.
    */
@@ -80,9 +83,12 @@ export class Scheduler {
     };
   }
 
-  /** An orphan is found by its session, and a child that has left the session by its parent. */
+  /**
+   * Finds each leader's processes. Matches by session to include orphans, and by parent to include children
+   * that left the session.
+   */
   #findMembers(leaders: readonly number[]): ReadonlyMap<number, ReadonlyMap<number, ProcessStatus>> {
-    // A new leader's processes may have passed for strangers.
+    // Clear the cache for a new leader, whose processes may have been classified as unrelated.
     if (leaders.length !== this.#leaderCount) this.#strangers = new Set();
     this.#leaderCount = leaders.length;
     const pids = listFolder(this.#proc).map(Number).filter(Number.isInteger);
@@ -121,7 +127,7 @@ export class Scheduler {
     return { threads, ranMs, isProxy };
   }
 
-  /** A processor that waits for a disk is idle too. Time that a hypervisor has stolen is not. */
+  /** Counts I/O wait as idle time, but not time stolen by a hypervisor. */
   #readIdleMs(): number {
     let ticks = 0;
     for (const line of readText(`${this.#proc}/stat`).split("\n")) {
