@@ -142,7 +142,8 @@ export class Operation {
           // The retry loop only paces the requests: it sends the next one after a failure or a timeout.
           return this.#raceWithTimeout(reply);
         };
-        // Passing `resolve` lets V8 trace a retry back to the caller's `await`, whose line reports show.
+        // Passing `resolve` lets V8 trace a retry back to the caller's `await`, so reports can show that
+        // line.
         this.retry(attempt, attempts.signal).then(resolve, reject);
       });
     } finally {
@@ -172,7 +173,7 @@ export class Operation {
 
   /**
    * Turns a definite error into an indefinite one, and returns any other error unchanged. A definite error
-   * speaks only for its own request, so it must not reach the caller if an earlier one may have been applied.
+   * covers only one request, so it must not reach the caller if an earlier request may have been applied.
    */
   toIndefinite(error: unknown): unknown {
     if (!isRpcError(error) || !error.definite) return error;
@@ -182,7 +183,7 @@ export class Operation {
     );
   }
 
-  /** Sends one request, informs the estimator of its fate, and adds the operation's label to its error. */
+  /** Sends one request, updates the RTT estimator, and adds the operation's label to any error. */
   async #request<Reply>(send: Send<Reply>, maxWaitMs: number, signal?: AbortSignal): Promise<Reply> {
     if (signal?.aborted) throw new Aborted(signal.reason);
     if (this.#deadline.leftMs < MIN_ATTEMPT_MS) {
@@ -194,7 +195,7 @@ export class Operation {
     const timeoutMs = Math.min(maxWaitMs, this.#deadline.leftMs);
     const sampleRoundTrip = (): void => {
       const elapsedMs = runtime.now() - sentAt;
-      // A reply can overtake its request's expired timer only if this process was paused in between.
+      // Do not sample a reply that arrives after its timeout, which happens only if this process was paused.
       if (elapsedMs <= timeoutMs) this.#rtt.addSample(elapsedMs);
     };
     try {

@@ -85,7 +85,7 @@ export class Store<Value extends Json> {
       this.node.rpc(this.name, kv.read, { key }, rpcOptions),
     );
     this.#assertValid(operation, "the stored value", value);
-    // Without a schema, the type of the values is the caller's promise.
+    // Without a schema, trust the value type that the caller declared.
     return value as Value;
   }
 

@@ -37,7 +37,7 @@ export async function update<Value extends Json>(
   for (;;) {
     // `change` gets a copy. If it mutated `current`, the compare-and-set would expect the wrong value.
     const next = change(structuredClone(current));
-    // This catches a common slip in JavaScript. Reports truncate errors, so the advice comes without a label.
+    // Catch a common slip in JavaScript. Omit the operation's label, because reports truncate long errors.
     if (next === undefined) {
       throw createInvalidJsonError("change", next, "the change returned undefined: missing `return`?");
     }

@@ -70,7 +70,10 @@ export function isDuration(value: unknown): boolean {
   return typeof value === "number" && value >= 0;
 }
 
-/** An instance without any of the keys is a value that lacks its braces, as in `sleep(100, signal)`. */
+/**
+ * Rejects a class instance that has none of the keys. The caller forgot the braces, as in
+ * `sleep(100, signal)`.
+ */
 function isOptionsObject(value: unknown, rules: object): value is Readonly<Record<string, unknown>> {
   if (typeof value !== "object" || value === null) return false;
   return isPlainObject(value) || Object.keys(rules).some((key) => key in value);

@@ -9,7 +9,7 @@ import { type WarningLog, warnOnce } from "./log/warn-once.ts";
 import { assertStandardSchema, parseWithSchema, type StandardSchema } from "./standard-schema.ts";
 import type { Check, Parsed, Violation } from "./violation.ts";
 
-/** Like `NoInfer`, but leaves no wrapper around a union, over which other types could then not distribute. */
+/** Like `NoInfer`, but does not wrap a union, so conditional types can still distribute over it. */
 export type Uninferred<T> = [T][T extends unknown ? 0 : never];
 
 type PayloadSchema = StandardSchema<object, object>;
@@ -52,7 +52,10 @@ export interface MaelstromDefinition<Request extends object, Reply extends objec
  */
 export interface DefaultDefinition<Request extends object, Reply extends object>
   extends Definition<Request, Reply> {
-  /** The pattern informs `compile-errors.ts`. Any string fits, so that any `Definition` can stand in for this one. */
+  /**
+   * `compile-errors.ts` looks for the `_ok` pattern. Any string is allowed, so that any `Definition` is
+   * assignable to this type.
+   */
   readonly replyType: `${string}_ok` | (string & {});
 }
 

@@ -3,7 +3,10 @@ import { describeWithoutStack, toText } from "./log/describe-error.ts";
 import type { Json } from "./message.ts";
 import type { Incoming } from "./node/incoming.ts";
 
-/** An `RpcError` that ends a handler or a timer's task is no such exception: it is a reply, or a failed call. */
+/**
+ * An uncaught exception in a node. An `RpcError` does not count: from a handler it is a reply, and from a
+ * timer a failed call.
+ */
 export type NodeException =
   | {
       /** An `onInit` hook is the handler of `init`. */

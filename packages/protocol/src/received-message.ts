@@ -1,6 +1,7 @@
 /**
- * Whether someone else addressed a message to this node. A program may send messages with `console.log`, but when it
- * prints one of these, it is logging. Sending the line would deliver the message again, and again after that.
+ * Whether someone else addressed a message to this node. A program may send messages with `console.log`, but
+ * printing a received message is just logging. Sending that line would redeliver the message in an endless
+ * loop.
  *
  * @param nodeId Undefined before `init`. Only `init` itself is recognised then, because it names its receiver.
  * @param loopbackTypes The types that the node has sent to itself through the library. Such messages count as received too.

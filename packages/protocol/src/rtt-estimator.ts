@@ -29,7 +29,7 @@ export interface RttEstimatorOptions {
   readonly initialMs: number;
   /** The lowest timeout, however fast the link is. */
   readonly minMs: number;
-  /** The highest timeout, and the longest round trip that is believed. Default: 60,000. */
+  /** The highest timeout. Longer round-trip samples are ignored. Default: 60,000. */
   readonly maxMs?: number;
   /** Backoff stops doubling at this value. Samples can raise the timeout beyond it. Default: `maxMs`. */
   readonly maxBackoffMs?: number;

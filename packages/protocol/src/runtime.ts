@@ -58,6 +58,9 @@ export interface Runtime {
    * its stack. With it, logging is up to the runtime.
    */
   reportException?(exception: NodeException): void;
-  /** Is called before `send` with the body of an error reply, the thrown value behind it, and its request's type. */
+  /**
+   * Called before an error reply is sent, with its body, the thrown value that caused it, and the request's
+   * type.
+   */
   noteErrorReply?(body: Body, thrown: unknown, requestType: string): void;
 }

@@ -1,4 +1,7 @@
-/** Serializes a message for a simulated network, which can afford to look for what JSON would silently lose. */
+/**
+ * Serializes a message for a simulated network, where there is time to check for data that JSON would
+ * silently lose.
+ */
 import { createInvalidArgumentError } from "./error/invalid-argument.ts";
 import type { Message } from "./message.ts";
 
@@ -40,7 +43,7 @@ export function serializeAndReportLosses(message: Message, onLoss: LossListener)
 /** Returns words such as `a Set`, or null if JSON keeps the value's data. */
 function describeNonJson(value: unknown, parent: object): string | null {
   if (typeof value === "bigint" || typeof value === "symbol") return `a ${typeof value}`;
-  // A function of an instance is a method. The receiver may read only the instance's data.
+  // Do not report the methods of a class instance, because the receiver may need only its data.
   if (typeof value === "function") return isInstance(parent) ? null : "a function";
   if (typeof value !== "object" || value === null) return null;
   // Unlike `instanceof`, the tag also identifies an object from another realm, such as a test runner's.

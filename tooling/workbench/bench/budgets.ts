@@ -4,8 +4,8 @@
  *
  *     node bench/budgets.ts [go javascript python rust server]
  *
- * Nodes in Python and Rust are other processes, which take turns with the simulator. So their figures count the elapsed time, and
- * need an idle machine.
+ * Python and Rust nodes run in separate processes, which take turns with the simulator. They are therefore
+ * measured in wall time, which needs an idle machine.
  *
  * Each figure compares a light and a heavy run of `glomers test`, so that the cost of starting cancels out.
  */

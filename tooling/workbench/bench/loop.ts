@@ -4,8 +4,9 @@
  *
  *     node bench/loop.ts [--against COMMIT|FOLDER|real-time] [--rows python,go-save,start] [--rounds 5] [--cores 0,1]
  *
- * `--against` names a rival: another commit, the folder of a built clone, or this build with `--bin`. `--rows` selects
- * rows by their ids, or by the word before the hyphen. Times are wall times, so the machine must be idle.
+ * `--against` selects what to compare with: another commit, the folder of a built clone, or this build with
+ * `--bin`. `--rows` selects rows by their ids, or by the word before the hyphen. Times are wall times, so the
+ * machine must be idle.
  *
  * Other load only ever adds time, so the table compares the best rounds. The *spread* is how much longer the worst
  * round took. The *range* has the lowest and the highest ratio of two measurements in the same round.

@@ -49,7 +49,7 @@ const VALUE_FIELD_BY_REQUEST: ReadonlyMap<string, string> = new Map([
   ["send", "msg"],
 ]);
 
-/** A reply has no additional fields, so its fields tell which reply it is. */
+/** Replies cannot have extra fields, so the fields that are present identify the reply's type. */
 type AnyReply = Partial<BroadcastReadReply & GSetReadReply & KafkaPollReply>;
 
 type IsValue = (value: Json) => boolean;

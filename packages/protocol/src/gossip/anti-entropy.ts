@@ -83,7 +83,7 @@ export class Replica<T extends Json> {
   /** Each writer's entries, in ascending order of timestamp. */
   readonly #entriesByWriter = new Map<string, Entry<T>[]>();
   readonly #version = new Map<string, number>();
-  /** `#version` as a record, until it changes. It is read for every peer, and copying is far cheaper than building. */
+  /** Caches `#version` as a record. It is read for every peer, and copying is far cheaper than rebuilding. */
   #versionRecord: VersionVector | null = null;
   #entriesUntilCompaction = MIN_ENTRIES_PER_COMPACTION;
 

@@ -105,7 +105,7 @@ export class GossipLog<T extends Json> {
    * @throws {RangeError} if `intervalMs` is not a positive number
    */
   constructor(node: Node, options: GossipLogOptions, stateMachine: StateMachine<T>) {
-    // A subclass may have more options, so the check is up to it.
+    // A subclass may accept more options, so it must check them itself.
     if (new.target === GossipLog) checkOptions("GossipLog", options, GOSSIP_LOG_OPTION_RULES, node.log);
     if (!(options.intervalMs > 0)) {
       throw new RangeError(`The log's intervalMs must be a positive number, not ${options.intervalMs}`);
@@ -245,8 +245,9 @@ export class GossipLog<T extends Json> {
     const isNewHub = this.#failover.recordReceived(senderId);
     if (sender.hasMissedLatest(gossip.ack, now)) sender.link.suspectLoss("old ack");
     if (sender.link.showsSingleLoss(gossip.seq)) this.#losses.recordMissing(senderId, gossip.seq - 1, now);
-    // With `batchDelayMs`, a follower's packets are much closer together than the hub's, so their reordering says
-    // nothing about the way back. In rounds, ours are reordered too, and redundancy saves each a resync.
+    // With `batchDelayMs`, a late packet is not a loss: followers send far more often than the hub, so their
+    // reordering says nothing about the way back. In rounds, ours are reordered too, and redundancy avoids
+    // resyncs.
     if (this.#options.batchDelayMs !== undefined) this.#losses.recordArrived(senderId, gossip.seq, now);
 
     const isNewest = sender.link.isNewest(gossip.seq);
@@ -255,7 +256,8 @@ export class GossipLog<T extends Json> {
     if (delta !== undefined) this.#receiveDelta(sender, { ...gossip, ...delta }, now);
     if (isNewHub) this.#greetHub(sender, now);
 
-    // A reply may cause another one. If duplicate and overtaken messages did too, replies would multiply.
+    // Do not reply to duplicate or overtaken messages. A reply may trigger another, so replies would
+    // multiply.
     if (!isNewest) return;
 
     // An ack normally travels with the next flush, but not if entries or their clients are held up, or the peer
@@ -271,7 +273,7 @@ export class GossipLog<T extends Json> {
   }
 
   #receiveDelta(sender: Peer, gossip: Gossip<T> & Delta<T>, now: number): void {
-    // A hub holds entries back from a peer that it presumes unreachable.
+    // The peer is reachable again, so send it the entries that the hub has held back.
     if (this.#failover.isHub && sender.isUnreachable(now)) this.scheduleFlush();
     sender.recordReceived(gossip, now);
     const hasNews = this.merge(gossip);
@@ -339,7 +341,10 @@ export class GossipLog<T extends Json> {
     }
   }
 
-  /** In a partial partition, the only path to some nodes may lead through a peer that follows another hub. */
+  /**
+   * Pushes to an extra peer. In a partial partition, some nodes are reachable only through another hub's
+   * follower.
+   */
   #pushPastHub(): void {
     const now = this.node.runtime.now();
     const peer = this.#failover.chooseExtraPeer(this.peers, now);
@@ -354,7 +359,9 @@ export class GossipLog<T extends Json> {
     this.#push(peer, now);
   }
 
-  /** One lost message must not cause a failover, and the next round may come too late to prevent that. */
+  /**
+   * Resends a push without waiting for the next round, so that one lost message does not cause a failover.
+   */
   #repeatPush(hub: Peer): void {
     const now = this.node.runtime.now();
     if (!hub.isPushInFlight(this.replica.version, now)) this.#sendDelta(hub, { wantsAck: true }, now);

@@ -124,9 +124,10 @@ export class HubFailover {
       const hadBeenHeard = hub.hasBeenHeard;
       await this.#node.sleep(stepEndMs - waitedMs);
 
-      // Any message is not enough. In a one-way partition, we hear the hub but it does not hear us.
+      // Require an ack, not just any message. In a one-way partition, we hear the hub but it does not hear
+      // us.
       const isAcked = hub.lastReceivedAt >= sentAt && !isBehind(hub.reportedVersion, sentVersion);
-      // An ack without a measurement would leave the next wait as long as the first.
+      // Also require an RTT sample, or the next wait would use the initial timeout again.
       if ((isAcked && hub.rtt.hasSample) || changeCount !== this.#changeCount) return false;
       // The hub's first message restarts the wait. Otherwise a new cluster on a slow network would begin with
       // every node taking over, at a cost of n² messages, before any round trip has been measured.

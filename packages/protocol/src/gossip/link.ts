@@ -60,15 +60,15 @@ export interface Packet<T> extends EncodedDelta<T> {
   readonly resync?: number;
 }
 
-/** Neither sign proves that a packet is lost, nor that the next one will arrive. */
+/** A reason to suspect packet loss. It does not prove a loss, nor that the next packet will arrive. */
 export type SignOfLoss = "timeout" | "old ack";
 
 export class Link {
-  // Our direction
+  // Sending state
   #nextSeq: number;
   /** Our version vector in each packet that the peer may still refer to, oldest first. */
   readonly #sentVersions = new Map<number, VersionVector>();
-  /** How far our packets take the peer, once they have all arrived. A rewind makes it undefined. */
+  /** The peer's version once all our packets have arrived. Undefined after a rewind. */
   #sentEnd: VersionVector | undefined;
   /** The latest packet that followed a rewind. It makes up for all earlier ones. */
   #rewindSeq: number;
@@ -77,10 +77,10 @@ export class Link {
   #ackedSeq: number | undefined;
   /** How often each sign of a loss has appeared since `#ackedSeq` changed. */
   readonly #suspicionCounts = new Map<SignOfLoss, number>();
-  /** Whether a sign has appeared since our latest packet. */
+  /** Whether `suspectLoss` was called since we sent our latest packet. */
   #isLossSuspected = false;
 
-  // Their direction
+  // Receiving state
   /** The highest `seq` that has arrived from the peer's current incarnation, readable or not. */
   #newestSeq: number | undefined;
   /** The latest packet that we have read, and the peer's version vector in it. */

@@ -56,12 +56,12 @@ export class Peer {
   #lastSentAt = Number.NEGATIVE_INFINITY;
   /** The `sentAt` of the peer's latest message, until we have echoed it. */
   #timestampToEcho: number | undefined;
-  /** Their direction: the peer has pushed, and we have not sent it anything since. */
+  /** Whether the peer has pushed, and we have not sent it anything since. */
   #isOwedAck = false;
-  /** Our direction: our version vector at our latest push, and when that was. */
+  /** Our version vector at our latest push, and the time of that push. */
   #pushedVersion: VersionVector = {};
   #lastPushAt = Number.NEGATIVE_INFINITY;
-  /** Our direction: when we sent the oldest push since the peer's latest message, if there is one. */
+  /** When we sent the oldest push since the peer's latest message, if there is one. */
   #unackedSince: number | undefined;
 
   constructor(id: string, roundIntervalMs: number, now: number, link: Link) {
@@ -165,7 +165,7 @@ export class Peer {
   /** Whether our earlier messages seem lost: the peer is silent, or a push of `version` has timed out. */
   isLossSuspected(version: VersionVector, now: number): boolean {
     if (this.isUnreachable(now)) return true;
-    // News does not wait for acknowledgements, which may take a round.
+    // A push with new entries is not a retransmission. The previous push's ack may take a round.
     if (isBehind(this.#pushedVersion, version)) return false;
     const hasTimedOut = now - this.#lastPushAt >= this.rtt.timeoutMs;
     return hasTimedOut && isBehind(this.#reportedVersion, this.#pushedVersion);

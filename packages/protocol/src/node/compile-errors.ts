@@ -15,10 +15,10 @@ import type { Json } from "../message.ts";
 import type { Handler, Handlers, IncidentalResult, ReadonlyHandler, ReplyTypeOf } from "./handler.ts";
 import type { ReservedInRpc } from "./outgoing.ts";
 
-/** The constraint of `Actual`. It must be explicit for `CheckedPayload` to be resolved by it. */
+/** The constraint of `Actual`. The compiler uses it to resolve `CheckedPayload` only if it is explicit. */
 export type AnyPayload = unknown;
 
-/** Says in an error message why the compiler refuses these fields. */
+/** Wraps the field names, so that a compile error shows that they are reserved. */
 export interface ReservedFields<Names> {
   readonly names: Names;
 }
@@ -56,19 +56,19 @@ type Checked<Expected, Actual, Mistakes> = IfNone<Mistakes, Expected> | Mistakes
 /**
  * `Expected` if there are no `Mistakes`, and otherwise `never`.
  *
- * A conditional type would say that more simply, but nothing is assignable to one that waits for a type
- * parameter, so generic callers would not compile. For an index that waits, the compiler uses its constraint.
- * That is `"none"`, because a branch of `never` adds nothing to it.
+ * A conditional type would be simpler, but nothing is assignable to a deferred one, so generic callers would
+ * not compile. For a deferred index, the compiler uses its constraint. That is `"none"`, because the `never`
+ * branch adds nothing to it.
  */
 type IfNone<Mistakes, Expected> = { none: Expected }[[Mistakes] extends [never] ? "none" : never];
 
 /** Always `never`. The compiler infers `T` from it, yet still checks a literal for excess properties. */
 type InferenceSite<T> = [T] extends [unknown] ? never : T;
 
-/** Keeps an alternative that adds nothing out of error messages. */
+/** `Alternative`, or `never` if `Declared` already covers it. This keeps it out of error messages. */
 type IfWider<Alternative, Declared> = [Alternative] extends [Declared] ? never : Alternative;
 
-/** Offers an alternative only to an argument that fits it, so that errors speak of the declared type alone. */
+/** `Alternative` only if the argument fits it, so that error messages mention only the declared type. */
 type IfFits<Actual, Alternative> = [Actual] extends [Alternative] ? Alternative : never;
 
 type PayloadMistakes<Request, Actual, Reserved extends string> =
@@ -82,7 +82,7 @@ type ReservedFieldMistake<Request, Actual, Field extends string> = [Field] exten
   ? never
   : WithoutReservedField<Field, Request, Exclude<keyof Actual, Field>>;
 
-/** `~reserved` and `object` keep the check for excess properties as it is if no other field remains. */
+/** `~reserved` and `object` preserve the excess property check when no other field remains. */
 type WithoutReservedField<Field, Request, OtherFields extends PropertyKey> = Without<Request, Field> &
   Partial<Record<OtherFields | "~reserved", unknown>> &
   object;
@@ -111,7 +111,7 @@ type MaelstromMistakes<Type extends string, D, Result> =
         | WrongType<Type, Result>
     : never;
 
-/** Finds a reply that declares `type` for its own data, although the node will insist on `…_ok` there. */
+/** Reports a reply that uses `type` for its own data, because the node requires `…_ok` in that field. */
 type ReservedReplyType<D> = D extends { readonly replyType: infer Type }
   ? [Extract<Type, OkType>] extends [never]
     ? never
@@ -147,7 +147,7 @@ type NonJsonFields<Payload, Declared> =
 type MaxDepth = 8;
 
 /**
- * The middle of each sentence, such as `.log.offsets' is a Map`.
+ * Finds non-JSON values in `T`, as fragments of error messages such as `.log.offsets' is a Map`.
  *
  * @typeParam Declared - the type that the message declares for `T`, or `never` if it declares none
  * @typeParam Depth - a tuple with one element for each level above `T`
@@ -172,14 +172,16 @@ type FindInChildren<T, Declared, Depth extends readonly 0[]> = T extends readonl
 
 type DeclaredItem<Declared> = Declared extends Iterable<infer Item> ? Item : DeclaredField<Declared, number>;
 
-/** A field of type `unknown` is declared with all that it contains. */
+/** The declared type of a field. Everything nested in an `unknown` field counts as declared. */
 type DeclaredField<Declared, Key> = unknown extends Declared
   ? unknown
   : Declared extends object
     ? Declared[Key & keyof Declared]
     : never;
 
-/** The methods of a class or interface are not sent, and need not be: the receiver may read only the data. */
+/**
+ * The keys to check. Skips the methods of a class or interface, because the receiver may need only the data.
+ */
 type DataKeys<T> = keyof T &
   (string | number) &
   (T extends { readonly [key: string]: unknown }

@@ -30,7 +30,7 @@ export interface ReceivedRequest {
   readonly message: Incoming;
   /** The arrival time, by `Runtime.now`. */
   readonly receivedAt: number;
-  /** For how long before that the network's queue may have been blocked. See `queueing.ts`. */
+  /** How long the network's queue may have been blocked before the arrival. See `queueing.ts`. */
   readonly blockedMs: number;
   /** Returns the text from which the message was parsed. */
   readonly readJson: (() => string) | undefined;
@@ -88,8 +88,9 @@ export class Dispatcher {
   }
 
   /**
-   * Records a key that `serve` got beyond its contract. It may be a helper, or belong to another contract, so it
-   * counts as a mistake only once a message of that type finds no handler. `init` always finds the node's own.
+   * Records a key passed to `serve` that is not in the contract. It may be a helper or belong to another
+   * contract, so the warning waits until a message of that type has no handler. `init` always has one, so it
+   * warns at once.
    */
   noteIgnoredHandler(type: string): void {
     if (type === "init") warnOnce(this.#log, 'node.serve ignores "init". Use node.onInit.');

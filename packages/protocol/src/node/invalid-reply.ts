@@ -1,6 +1,6 @@
 /**
- * Judges a reply as its receiver will parse it. JSON drops a field that is `undefined`, for example, so such a field
- * is no mistake. A reply that is valid as it stands, as nearly all are, is not serialized for this.
+ * Validates a reply as its receiver will parse it. For example, an `undefined` field is allowed, because JSON
+ * drops it. Nearly all replies are valid as they are, and skip the serialization.
  */
 import { type Definition, findReplyViolation, formatViolation } from "../definition.ts";
 import type { InvalidReply } from "../exception.ts";
@@ -9,10 +9,12 @@ import type { Body, Json } from "../message.ts";
 import { serializeAndReportLosses } from "../serialize-message.ts";
 import type { Violation } from "../violation.ts";
 
-/** An error's text is sent and logged for every request, and the value may be a node's whole state. */
+/**
+ * Limits the value quoted in an error, which is sent and logged per request. It may be a node's whole state.
+ */
 const MAX_QUOTED_CHARS = 100;
 
-/** A handler has returned what cannot be sent as its reply. */
+/** Thrown when a handler's result cannot be sent as its reply. */
 export class InvalidReplyError extends TypeError {
   readonly #reply: InvalidReply;
 
@@ -39,7 +41,7 @@ export function assertValidReply(definition: Definition<object, object>, body: B
   throw new InvalidReplyError(note === null ? message : `${message} (${note})`, { body: sent, note });
 }
 
-/** @throws {TypeError} for a cycle, and for a bigint, whose field it names */
+/** @throws {TypeError} for a cycle or a bigint. For a bigint, the message names the field. */
 function serialize(body: Body): string {
   try {
     return JSON.stringify(body);
@@ -59,7 +61,7 @@ function findLoss(body: Body): string | null {
   return loss;
 }
 
-/** Returns an empty text for a missing field, and for a violation of the body as a whole. */
+/** Quotes the invalid value. Returns "" if the field is missing, or the violation concerns the whole body. */
 function describeValue(body: Json, { path, message }: Violation): string {
   if (path === "") return "";
   let value: unknown = body;

@@ -29,7 +29,7 @@ export interface RpcOptions {
 }
 
 export const RPC_OPTION_RULES: OptionRules<RpcOptions> = {
-  // Many libraries take 0 to mean "no timeout". Here that is `Infinity`.
+  // Warn about 0, which many libraries take to mean "no timeout". Here that is `Infinity`.
   timeoutMs: { expected: "a number above 0", accepts: (value) => typeof value === "number" && value > 0 },
   signal: "signal",
 };

@@ -18,7 +18,10 @@ export class QueueingBound {
   #lastArrivalAt = Number.NEGATIVE_INFINITY;
   /** The silence before the current burst of arrivals, or 0 if it began with a client's message. */
   #blockedMs = 0;
-  /** The clients that got a reply during the burst. They wait for it, so their next request is younger. */
+  /**
+   * The clients that got a reply during the burst. Their next request follows that reply, so it was not
+   * blocked.
+   */
   readonly #answeredClients = new Set<string>();
   #minRttMs: number | undefined;
 

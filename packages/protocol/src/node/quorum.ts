@@ -21,7 +21,7 @@ export interface QuorumOptions<Reply, Accepted extends Reply = Reply> extends Rp
 
 export const QUORUM_OPTION_RULES: OptionRules<QuorumOptions<object>> = {
   count: "unchecked",
-  // A promise is truthy, so it would accept every reply.
+  // Warn about an async function: a promise is truthy, so it would accept every reply.
   accept: {
     expected: "a synchronous function",
     accepts: (value) => typeof value === "function" && value.constructor.name !== "AsyncFunction",
@@ -63,7 +63,7 @@ export function collectQuorum<Reply>(
         release();
         resolve(accepted);
       } else if (dests.length - failures.length < count) {
-        // Never definite, whatever the single errors are: the other nodes may have carried out the request.
+        // The error is always indefinite, because the other nodes may have carried out the request.
         const summary = `quorum ${type}: cannot get ${count} of ${dests.length} replies`;
         fail(RpcError.timeout(`${summary} (${failures.join("; ")})`));
       }
@@ -77,7 +77,7 @@ export function collectQuorum<Reply>(
     }
 
     function recordError(src: string, error: unknown): void {
-      // A quorum of 0 has resolved before an invalid argument can reject it.
+      // A quorum of 0 resolves before an invalid argument can reject it, so report the error separately.
       if (count === 0 && error !== outstanding.signal.reason) unawaited.add({ type, error });
       if (outstanding.signal.aborted) return;
       if (!isRpcError(error)) throw error;
@@ -86,7 +86,7 @@ export function collectQuorum<Reply>(
       settleIfDecided();
     }
 
-    // A subclass's `rpc` may read options of its own. They are inherited, so that `rpc` does not warn of them again.
+    // Pass on all options, which a subclass's `rpc` may need. Inheriting them keeps `rpc` from warning again.
     const rpcOptions = {
       __proto__: options,
       ...(timeoutMs !== undefined && { timeoutMs }),

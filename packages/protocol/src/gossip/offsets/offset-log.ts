@@ -112,14 +112,15 @@ export class OffsetLog<T extends Json> extends GossipLog<T> {
   protected override merge(delta: Delta<T>): boolean {
     const hasNews = this.#mergeUnlessFenced(delta);
     this.recovery.advance();
-    // Clients are waiting, so the next question does not wait for a round.
+    // Clients are waiting for recovery, so ask the peers again without waiting for a round.
     if (!this.canAppend) this.scheduleFlush();
     return hasNews;
   }
 
   #mergeUnlessFenced(delta: Delta<T>): boolean {
     if (!this.recovery.isFenced(delta.known)) return super.merge(delta);
-    // Two nodes that have each heard of an incarnation that the other has not would reject each other forever.
+    // Record the sender's incarnations anyway. Otherwise two nodes that know different ones would reject each
+    // other forever.
     this.replica.addWriters(delta.known);
     this.scheduleFlush();
     return false;

@@ -22,7 +22,8 @@ import { getNodeId, type VersionVector } from "../version-vector.ts";
 export function computeWatermark(version: VersionVector, nodeIds: readonly string[]): number {
   const promises = new Map<string, number>();
   for (const [writer, timestamp] of Object.entries(version)) {
-    // An incarnation promises nothing until it has its predecessors' entries, so it speaks for them too.
+    // Use the highest promise of a node's incarnations: each promises only once it has its predecessors'
+    // entries.
     const nodeId = getNodeId(writer);
     promises.set(nodeId, Math.max(timestamp, promises.get(nodeId) ?? 0));
   }
