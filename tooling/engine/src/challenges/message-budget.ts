@@ -1,4 +1,4 @@
-/** Ends an official run once its limit on messages is far out of reach. A near miss runs to its end. */
+/** Ends an official test once it has far exceeded its message limit. A near miss runs to the end. */
 import { involvesClient, type TraceEvent, type TraceSink } from "@gossip-glomers/history";
 import type { Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";

@@ -1,7 +1,7 @@
 /**
- * What each official part asks of a learner, its hints, and what it teaches. The terminal and the playground both show
- * these texts, so they name no language and no library. Limits are in `challenges.ts`, and example messages in the
- * protocol's reference.
+ * The task, hints and lesson of each official part. The terminal and the playground both show these texts, so
+ * they name no language and no library. Limits are in `challenges.ts`, and example messages in the protocol's
+ * reference.
  *
  * The texts have two marks: `code`, and a *term* where it is defined.
  */

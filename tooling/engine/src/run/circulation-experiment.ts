@@ -36,7 +36,7 @@ const REQUIRED_LAPS = 10;
 /** One round may succeed by chance, if the machine has stalled every node just before. */
 const REQUIRED_ROUNDS = 3;
 
-/** A message that has already arrived over its link, and whose sender has received it too. */
+/** A message that has crossed this link before, and whose sender has itself received the same content. */
 export interface Repeat {
   readonly src: string;
   readonly dest: string;

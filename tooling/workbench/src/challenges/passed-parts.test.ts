@@ -30,7 +30,7 @@ function createResult(id: string, outcome: "passed" | "failed", msgsPerOp = 0): 
   return { part, outcome, measures, judgement: gradeRun(part, true, measures), tookMs: 1, notes: [], screen };
 }
 
-/** A learner's folder, with a program and a store. */
+/** A user's folder, with a program and a store. */
 function createFolder(name: string) {
   const directory = join(root.path, name);
   const store = join(directory, "store");

@@ -7,7 +7,7 @@ export function getPart(id: string): Part {
   return found;
 }
 
-/** Returns the result of a part that has made only its official run. */
+/** Returns the result of a part that has run only its official test. */
 export function createResult(
   part: Part,
   facts: Partial<Evidence>,

@@ -200,7 +200,7 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
 
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
 async function runProcesses(program: Executable, config: BaseRunConfig): Promise<Execution> {
-  // Our own parallel test suites set this, so that no test accidentally depends on the machine's speed.
+  // Our own tests that run under CPU load set this, so that none accidentally depends on the machine's speed.
   if (process.env.GLOMERS_TEST_FORBID_REAL_TIME === "1") {
     throw new Error(
       "This test runs in real time. Give it --virtual, or move it to a *.real.test.ts or a *.nightly.test.ts.",

@@ -29,7 +29,7 @@ import { generateFinalPhase, poll } from "./operations.ts";
 
 const RULES: FinalPhaseRules = {
   inspectAnswers: () => findUnlistedCommit,
-  // An assign asks for the commits of other nodes, which the challenge's page lets a node omit.
+  // Tolerate a failed assign. It asks for other nodes' commits, which the challenge lets a node omit.
   isRegularFailure: ({ f }) => f === "assign",
   // A node may refuse a commit that does not advance its offset.
   expectedErrors: { commit_offsets: ["key-does-not-exist", "precondition-failed"] },

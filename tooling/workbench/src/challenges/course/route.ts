@@ -1,4 +1,4 @@
-/** Finds out how far a learner is in the course of official parts, and where to go next. */
+/** Finds out how far the user is in the course of official parts, and where to go next. */
 import { dirname } from "node:path";
 import type { Part } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
@@ -14,7 +14,7 @@ export interface Route {
 }
 
 /**
- * Returns the later parts that the learner has yet to solve.
+ * Returns the later parts that the user has yet to solve.
  *
  * @param program - the absolute path of the node for `current`
  */

@@ -57,7 +57,7 @@ export function buildHintCommand({ id }: Part, number = 1): string {
 }
 
 /**
- * Renders all that a learner must know to solve an official part.
+ * Renders everything that the user needs to solve an official part.
  *
  * @param startCommand - leads to a node for the part, if this folder has none
  */
