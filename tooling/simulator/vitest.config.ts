@@ -5,6 +5,6 @@ import { defineConfig } from "vitest/config";
 export default defineConfig(({ mode }) => {
   const tier = selectTier(mode);
   const env = { ...tier.env, PATH: pathWithPython() };
-  // Only a main thread gives its processes pipes.
+  // Use forks, because `spawnWithPipes` creates real pipes only on a main thread.
   return { ...preset, test: { ...preset.test, ...tier, env, pool: "forks" } };
 });

@@ -1,4 +1,4 @@
-/** Keeps the requests of each type that have failed last at each node, so that the final phase can ask again. */
+/** Tracks the last failed request of each type at each node, so that the final phase can retry it. */
 import type { ExactRecord } from "@gossip-glomers/history";
 
 interface FailedRequest {

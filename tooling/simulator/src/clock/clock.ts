@@ -13,7 +13,10 @@ export interface Clock {
   /** The time since the run began. Monotonic. */
   now(): Nanoseconds;
 
-  /** In virtual time, changes between an event with its microtasks and any other code of the process. */
+  /**
+   * Only in virtual time. Constant during an event and its microtasks, and changes before any other code
+   * runs.
+   */
   readonly macrotaskCount?: number;
 
   /**

@@ -47,7 +47,7 @@ export function createMessageChannelScheduler({ port1, port2 }: Channel): Schedu
     port2.postMessage(null);
   }
 
-  // A port ignores a function that it has already, so each listener is a new one.
+  // Create a new closure each time, because a port ignores duplicate listeners.
   for (let i = 0; i < TASKS_PER_MESSAGE; i++) port1.addEventListener("message", () => runNextTask());
   port1.addEventListener("message", () => {
     isMessagePending = false;

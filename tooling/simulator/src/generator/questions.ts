@@ -1,4 +1,4 @@
-/** Repeats an operation until its result will do, like Jepsen's `until-ok`, but with a deadline. */
+/** Repeats an operation until its result is acceptable, like Jepsen's `until-ok`, but with a deadline. */
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
 import { milliseconds } from "../vocabulary.ts";
@@ -70,9 +70,9 @@ function measureDuration(attempts: readonly Attempt[]): Nanoseconds {
 }
 
 /**
- * Lets the first `threadCount` threads ask one question in rounds, until an attempt of any settles it. Only one asks at
- * a time, because attempts in lockstep could abort each other for ever. The last round is the first that begins once
- * `patience` has passed since the end of the first round.
+ * Has the first `threadCount` threads take turns at one question until an attempt settles it. Only one asks
+ * at a time, because attempts in lockstep could abort each other forever. Gives up after a round that starts
+ * at least `patience` after the first round ended.
  */
 export function askInTurns(question: Question, threadCount: number, patience: Nanoseconds): Generator {
   function continueFrom(attempts: readonly Attempt[], invocation: Operation | null): Generator {

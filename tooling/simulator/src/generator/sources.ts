@@ -63,7 +63,8 @@ export function atTimes(ops: readonly ScheduledOp[]): Generator {
   const self: Generator = {
     op({ time }) {
       const absolute = ops.map((op) => ({ ...op, at: time + op.at }));
-      // The caller may discard an `invoke` step, and the start time with it. It always keeps a pending step.
+      // Return a pending step first to fix the start time. The caller always keeps a pending step, but may
+      // discard an `invoke` step.
       return pending(followSchedule(absolute.sort((a, b) => a.at - b.at)), time);
     },
     update: () => self,

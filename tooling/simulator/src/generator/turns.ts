@@ -1,9 +1,9 @@
 /**
  * Decides which idle thread gets an operation, like `jepsen.generator.context` (MAELSTROM.md section 8).
  *
- * A cursor goes round the client threads and the nemesis. Each invocation moves it by one slot, whichever thread
- * made it. From the slot of the nemesis, the search for a client wraps to thread 0, which has the next slot too.
- * So three clients go 0 1 2 0 0 1 2 0 0 …
+ * A cursor cycles through the client threads and the nemesis. Each invocation, by any thread, advances it one
+ * slot. On the nemesis's slot, the search for a client wraps to thread 0, which therefore gets two turns in a
+ * row. With three clients, the order is 0 1 2 0 0 1 2 0 0 …
  */
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { Context, Thread } from "./generator.ts";
@@ -12,8 +12,9 @@ export interface TurnOptions {
   /** Whether the least recently used thread goes next, without a cursor. */
   readonly isEven?: boolean;
   /**
-   * For a repeat with other faults, the `listNemesisTurns` of its baseline. They move the cursor instead of the
-   * run's own faults. Otherwise the operations would go to other nodes, and the repeat could pass by luck.
+   * For a rerun with different faults, the result of `listNemesisTurns` on the original run. These turns
+   * advance the cursor in place of the rerun's own faults. Otherwise operations would go to other nodes, and
+   * the rerun could pass by luck.
    */
   readonly nemesisTurns?: readonly number[] | undefined;
 }

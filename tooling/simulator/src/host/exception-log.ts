@@ -1,12 +1,12 @@
 /**
- * Turns an exception that our library hands to its host into lines of the node's log, and into data for the trace.
- * The lines have only the author's frames, so they are the same on every machine and in every host.
+ * Converts an exception reported by our library into log lines and trace data. The lines include only the
+ * user's stack frames, so they are the same on every machine and host.
  */
 import type { SourceLocation, ThrownException } from "@gossip-glomers/history";
 import { describeException, isRpcError, type NodeException } from "@gossip-glomers/protocol";
 import type { HostEvents } from "./host.ts";
 
-/** Returns the author's lines on the stack of a thrown value, innermost first. */
+/** Returns a thrown value's stack frames in the user's code, innermost first. */
 export type LocateError = (thrown: unknown) => readonly SourceLocation[];
 
 /** As many as Node.js prints. Endless recursion has thousands. */

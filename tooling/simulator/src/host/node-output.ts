@@ -43,7 +43,7 @@ export function isOutgoingMessageLine(
   nodeId: string | undefined,
   loopbackTypes: ReadonlySet<string>,
 ): boolean {
-  // Most logs are no JSON, and parsing is slow.
+  // Skip the slow parse for lines that cannot be a JSON object, which covers most logs.
   if (!line.trimStart().startsWith("{")) return false;
   const output = parseOutputLine(line);
   const isMessage = "message" in output && output.message.body !== null && output.trailing === null;
@@ -92,7 +92,8 @@ interface RawEnvelope {
 }
 
 function isEnvelope(value: ExactJson): value is RawEnvelope & ExactRecord {
-  // Most envelopes pass as they are, and are spared a copy. A `Float` would pass for an object.
+  // Fast path: validate most envelopes without a copy. The `isExactRecord` checks exclude a `Float`, which
+  // the schema would accept as an object.
   const isPlainlyValid = isExactRecord(value) && isExactRecord(value.body) && checkEnvelope(value) === null;
   return isPlainlyValid || findEnvelopeViolation(value) === null;
 }
@@ -106,7 +107,10 @@ function findEnvelopeViolation(value: ExactJson): Violation | null {
   return checkEnvelope(schemaView(hasBody ? { ...value, body: {} } : value));
 }
 
-/** Sends a message that was never a line. Returns false if it may have a fault, whose report needs the line. */
+/**
+ * Sends a message without serializing it. Returns false instead if it may violate the protocol, because the
+ * fault report needs the serialized line.
+ */
 export function sendIfFaultless(
   value: ExactJson,
   network: SimulatedNetwork,

@@ -1,4 +1,4 @@
-/** The nodes' wall clocks in virtual time. Every host reads them here, so a fault of a clock has one place. */
+/** The nodes' wall clocks in virtual time. All hosts share this code, so clock skew is implemented once. */
 import { type ClockSkew, type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
 import { DEFAULT_START_DATE } from "../vocabulary.ts";
@@ -26,7 +26,10 @@ export class WallClocks {
     return this.#isRead;
   }
 
-  /** `read` cannot tell, because hosts also call it for themselves, as for the time of a file. */
+  /**
+   * Records that a node read its clock. `read` cannot do this, because hosts also call it, for example for
+   * file timestamps.
+   */
   noteReading(): void {
     this.#isRead = true;
   }

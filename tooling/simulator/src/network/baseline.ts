@@ -2,11 +2,10 @@
  * Gives a repeated run the random draws of the run that it is compared with, its baseline. The technique is
  * known as common random numbers.
  *
- * Messages draw their latencies and faults in the order of sending. Without a fault, a node sends other
- * messages, such as fewer retries, and every later message would get the draws of another. The repeat could
- * then pass by luck. So the repeat makes the baseline's draws in advance, and hands each to the corresponding
- * message: the one that is sent at the same time on the same link. Other messages get new draws, and so
- * does the second copy of a duplicate.
+ * Messages draw their latencies and faults in send order. If a fault is removed, nodes send different
+ * messages, such as fewer retries, which would shift the draws of all later messages. The rerun could then
+ * pass by luck. So it makes the baseline's draws in advance, and gives each to the message sent at the same
+ * time on the same link. Other messages get new draws, and so does the second copy of a duplicate.
  */
 import { getOrAdd, involvesClient, type Nanoseconds, type TraceEvent } from "@gossip-glomers/history";
 import type { Envelope, Route } from "./message.ts";
@@ -23,7 +22,9 @@ export interface Baseline {
   readonly now: () => Nanoseconds;
 }
 
-/** Lists the messages that made draws. Those of clients have neither latency nor faults. */
+/**
+ * Lists the messages that made random draws. Skips client messages, which have neither latency nor faults.
+ */
 export function listBaselineSends(events: Iterable<TraceEvent>): readonly BaselineSend[] {
   const sends: BaselineSend[] = [];
   for (const event of events) {

@@ -1,9 +1,10 @@
 /**
  * Lets time pass on a network without latency, while a node waits for one reply after another.
  *
- * A node that spins on a lock in lin-kv would otherwise stop the virtual clock, and the timer or the slow message
- * that releases the lock would never come. So once a node has got many replies at one instant, each of its further
- * requests takes time, until it rests. Shorter exchanges stay instantaneous, because scripts rely on their order.
+ * A node that spins on a lock in lin-kv would otherwise freeze the virtual clock, and the timer or delayed
+ * message that releases the lock would never arrive. So once a node has received many replies at one instant,
+ * each further request takes time, until the node goes idle. Shorter exchanges stay instantaneous, because
+ * scripts rely on their order.
  */
 import { involvesClient, isExactRecord, type Nanoseconds } from "@gossip-glomers/history";
 import { milliseconds } from "../vocabulary.ts";
@@ -11,10 +12,16 @@ import type { Envelope } from "./message.ts";
 
 const MAX_INSTANT_REPLIES = 1_000;
 
-/** A final poll may fetch each of 10,000 messages from lin-kv, and its client waits for 5 s. */
+/**
+ * Short enough for a final poll to fetch 10,000 messages from lin-kv, one by one, within the client's 5 s
+ * timeout.
+ */
 const ROUND_TRIP_MS = 0.2;
 
-/** A wait of this length outlasts a challenge. It stops the clock again, which ends the run before memory does. */
+/**
+ * This many round trips outlast a challenge. Beyond this limit the clock freezes again, which ends the run
+ * before it exhausts memory.
+ */
 const MAX_REPLIES = 200_000;
 
 /** A series of replies to one node, with no pause other than that of its round trips. */
@@ -37,7 +44,8 @@ export class RoundTrips {
       else receiver.replies += 1;
       return 0;
     }
-    // Nodes that pass a message round also get replies, but do not wait for them.
+    // An incoming request resets the count, because nodes that forward a message in a loop also get replies
+    // without waiting for them.
     if (receiver !== undefined && receiver.replies <= MAX_INSTANT_REPLIES) receiver.replies = 0;
 
     const sender = this.#findWait(src, now);

@@ -37,7 +37,7 @@ import {
 } from "./message.ts";
 import { RoundTrips } from "./round-trips.ts";
 
-/** The highest latency of a calm network. It is far below any timeout for an election. */
+/** The latency cap that `calm` converges to. It is far below any election timeout. */
 const CALM_LATENCY_MS = 10;
 
 /** The fault that blocks a link. Partitions and one-way faults start and heal independently. */
@@ -262,7 +262,10 @@ export class SimulatedNetwork {
     this.#linkFaults = [...this.#linkFaultsByCause.values()].flat();
   }
 
-  /** Lowers the latency for the rest of the run, so that it no longer excuses a cluster without a leader. */
+  /**
+   * Lowers the latency for the rest of the run, so that it cannot prevent a correct cluster from electing a
+   * leader.
+   */
   calm(): void {
     this.#calmSince = this.#clock.now();
   }

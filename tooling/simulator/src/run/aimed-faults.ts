@@ -1,11 +1,11 @@
 /**
  * Random faults that react to what the nodes do, as in Mallory (Meng et al., CCS 2023).
  *
- * We know nothing of the protocol, but we see the types of its messages. Each fault picks a kind of event that
- * has occurred in the run, waits for the next one, and hits the node that made it. Kinds are picked regardless
- * of their frequency. So the few messages of a change, such as an election, draw as many faults as all
- * heartbeats together. Half of the pauses and network faults hit the busiest node instead, which is often a
- * leader. Quick restarts also follow a type of message that is new: see `restartAtChanges`.
+ * We do not know the protocol, but we can see its message types. Each fault picks a kind of event that has
+ * already occurred, waits for the next occurrence, and hits the node responsible. Kinds are picked regardless
+ * of frequency, so the few messages of an election attract as many faults as all heartbeats together. Half of
+ * the pauses and network faults hit the busiest node instead, which is often a leader. A new message type can
+ * also trigger a quick restart: see `restartAtChanges`.
  */
 import { type Datum, type Grudge, type Nanoseconds, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
 import { type FaultKind, milliseconds } from "../vocabulary.ts";
@@ -21,7 +21,10 @@ export interface AimOptions extends StraggleOptions {
   readonly interval: Nanoseconds;
 }
 
-/** A fault starts between two instants, so that a script with the same time puts it between the same events. */
+/**
+ * The delay from an event to its fault. It falls between event timestamps, so that a script with the same
+ * time reproduces the order.
+ */
 export const REACTION_NS: Nanoseconds = 1_001;
 
 /** The peers of a node that restarts this quickly are still in the same step of their protocol. */
@@ -53,7 +56,7 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
     return true;
   };
 
-  // A trigger for a rare event may wait for long, so the next one does not wait for it.
+  // Arm each trigger without waiting for the previous one, which may be waiting for a rare event.
   const armNext = (): void => {
     triggers.runAfter(Math.ceil(random.float() * 2 * interval), armNext);
     const eventKind = isInForce ? undefined : drawEventKind(isCrash, options);
@@ -64,12 +67,13 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
 }
 
 /**
- * A type of message that is new, or has not been sent for an interval, marks a change of phase, such as an
- * election. The state that a node must not forget is often written only then, too seldom for the other triggers.
+ * Restarts a node after it sends a message type that is new, or has not been seen for `interval`. This
+ * suggests a phase change, such as an election. Durable state is often written only then, too rarely for the
+ * other triggers to catch.
  */
 function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, random }: AimOptions): void {
   const restartIfDue = (event: NodeEvent): boolean => {
-    // A change has several new types, and the first must not draw every restart.
+    // Fire only half the time, so that the first of a phase's several new types does not get every restart.
     const isDue = event.sincePrevious >= interval && random.float() < 0.5;
     if (!isDue || !triggers.crash(verb, event, QUICK_RESTART_NS)) return false;
     triggers.runAfter(interval, arm);
@@ -80,8 +84,9 @@ function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, ran
 }
 
 /**
- * Half of the crashes go to the disk, whose four kinds of event the types of message would outnumber. No fault
- * comes before a send: to the other nodes and the disk, that is the same as after the previous event.
+ * Lists the event kinds that a fault may target. Half of the crashes target disk events, whose four kinds
+ * would otherwise be outnumbered by message types. Omits "before a send", which to peers and the disk is the
+ * same as after the previous event.
  */
 function listCandidates(isCrash: boolean, { triggers, random }: AimOptions): readonly [string, EventKind][] {
   const seen = [...triggers.seenKinds];
@@ -90,13 +95,16 @@ function listCandidates(isCrash: boolean, { triggers, random }: AimOptions): rea
   return isCrash && diskCalls.length > 0 ? random.choice([sends, diskCalls]) : sends;
 }
 
-/** As in swarm testing, each run has favourites: a bug may need several faults at the same kind of event. */
+/**
+ * Draws an event kind with weights that are random per run, as in swarm testing. A bug may need several
+ * faults at the same kind of event.
+ */
 function drawEventKind(isCrash: boolean, options: AimOptions): EventKind | undefined {
   const { random } = options;
   let winner: EventKind | undefined;
   let shortestWait = Number.POSITIVE_INFINITY;
   for (const [name, kind] of listCandidates(isCrash, options)) {
-    // An exponential wait is the shortest of several with a probability in proportion to its rate.
+    // Weighted sampling: each exponential wait is the shortest with a probability proportional to its rate.
     const wait = random.exponential(1 / random.split(name).exponential(1));
     if (wait >= shortestWait) continue;
     shortestWait = wait;

@@ -219,7 +219,10 @@ export class Cluster {
     return warnings.filter((warning) => warning !== null);
   }
 
-  /** A node that was stopped between a reply and its newline is not at fault. */
+  /**
+   * Reports a reply that lacks its newline. Skips dead and paused nodes, which may have been stopped
+   * mid-write.
+   */
   #reportUnterminatedReply({ name, unfinishedLine }: HostedNode): void {
     if (unfinishedLine === undefined || !this.#isAlive(name) || this.#paused.has(name)) return;
     const fault = classifyUnfinishedLine(unfinishedLine);
@@ -356,7 +359,10 @@ function describeExit({ code, signal }: ExitFault): string {
   return signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
 }
 
-/** One line. The client's own errors are worded for the history, and give advice that is about operations. */
+/**
+ * Describes the failure in one line. The client's own error messages are unsuitable, because they are written
+ * for operations in the history.
+ */
 function describeSetupFailure(requestType: string, error: unknown): string {
   if (error instanceof RpcTimeout) return `${requestType} got no reply within ${error.timeout / 1e6} ms`;
   if (error instanceof MalformedReply) {

@@ -1,7 +1,7 @@
 /**
  * Ends a run as soon as a node has made a mistake that the rest of the run cannot undo.
  *
- * A timeout is no such mistake, and neither is an ordinary error: the node may be slow, or still elect a leader.
+ * Timeouts and ordinary errors do not count, because the node may be slow, or still electing a leader.
  */
 import type { Operation } from "@gossip-glomers/history";
 import { isRpcError } from "@gossip-glomers/protocol";
@@ -12,7 +12,7 @@ export type FatalMistake = "exit" | "broken handler";
 
 export class EarlyEnd {
   readonly #controller = new AbortController();
-  /** For each function, the number of its operations that got such an answer. */
+  /** The number of malformed or `not-supported` replies for each function. */
   readonly #failureCounts = new Map<string, number>();
   #mistake: FatalMistake | null = null;
 
@@ -20,7 +20,7 @@ export class EarlyEnd {
     return this.#controller.signal;
   }
 
-  /** The first one. Null while the run goes on. */
+  /** The first fatal mistake, or null if there has been none. */
   get mistake(): FatalMistake | null {
     return this.#mistake;
   }
@@ -36,7 +36,10 @@ export class EarlyEnd {
     }
   }
 
-  /** One success leaves a history valid, and only the whole run can then tell its verdict. So this waits for all. */
+  /**
+   * Ends the run if a handler was broken for every request. This waits for the whole main phase, because a
+   * single success can leave the history valid, and the verdict then needs the full run.
+   */
   noteEndOfMainPhase(history: readonly Operation[]): void {
     for (const [failed, failureCount] of this.#failureCounts) {
       const invocations = history.filter(({ type, f }) => type === "invoke" && f === failed);

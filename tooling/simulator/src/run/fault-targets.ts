@@ -33,7 +33,10 @@ function splitCluster(nodes: readonly string[], size: number, random: Random): G
   return separate(shuffled.slice(0, size), shuffled.slice(size));
 }
 
-/** Cuts off `node` with so many others that the rest is a bare majority. Of two nodes, it is cut off alone. */
+/**
+ * Partitions off `node` and enough peers to leave a bare majority. In a two-node cluster, isolates only
+ * `node`.
+ */
 export function drawMinorityAround(
   node: string,
   nodes: readonly string[],
@@ -143,7 +146,7 @@ export function drawTargets(spec: NodeSpec, nodes: readonly string[], random: Ra
   return random.shuffle(nodes).slice(0, Math.max(1, sizes[spec]));
 }
 
-/** From the error of a clock that NTP keeps, to that of a wrong time zone. */
+/** The offsets range from an NTP-synchronized clock's error to a wrong time zone. */
 const MAX_OFFSETS_MS = [100, 1_000, 10_000, 3_600_000];
 const MAX_DRIFT_PERCENT = 50;
 

@@ -71,8 +71,8 @@ export class Interpreter {
   }
 
   /**
-   * Gives the nemesis an operation that no generator could foresee. It comes before the generator's, as soon as
-   * the nemesis is free. A node may be in the middle of a step, so it is not invoked during this call.
+   * Queues an event-triggered nemesis operation, which runs ahead of the generator's as soon as the nemesis
+   * is free. It is never invoked synchronously, because a node may be in the middle of a step.
    */
   interject(op: OpSpec): void {
     const { clock } = this.#options;

@@ -1,6 +1,6 @@
 /**
- * Passes on the whole log of each node whose log the trace has had to trim. Until then the trace has every
- * line, so an ordinary run passes on nothing.
+ * Writes a node's full log once its log in the trace has been trimmed. In an ordinary run, the trace contains
+ * every line and nothing is written.
  */
 import { getOrAdd } from "@gossip-glomers/history";
 import { LogTrimmer } from "./log-trimmer.ts";
@@ -8,7 +8,7 @@ import { LogTrimmer } from "./log-trimmer.ts";
 /** Receives the next part of a node's log, which ends with a newline. */
 export type WriteLogFile = (node: string, text: string) => void;
 
-/** The allowance of all nodes together, so that a flood does not fill the disk. */
+/** The size limit for all nodes' logs together, so that a flood does not fill the disk. */
 const MAX_BYTES = 2 ** 30;
 
 const CHARS_PER_WRITE = 64 * 1024;

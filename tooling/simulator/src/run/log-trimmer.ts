@@ -1,15 +1,15 @@
 /**
- * Bounds the nodes' logs in a trace, which is held in memory. Once the run's allowance is used up, only the latest
- * lines of a talkative node are kept. They join the trace when the node exits or the run ends.
+ * Bounds the node logs in a trace, which is held in memory. Once the size limit is reached, only the latest
+ * lines of a verbose node are kept. They are added to the trace when the node exits or the run ends.
  */
 import { getOrAdd, type ThrownException } from "@gossip-glomers/history";
 
 const MEGABYTE = 2 ** 20;
 
-/** The allowance of all nodes together. */
+/** The size limit for all nodes' logs together. */
 const DEFAULT_MAX_BYTES = 16 * MEGABYTE;
 
-/** Each node keeps this much of its beginning and of its end, whatever the others have printed. */
+/** How much of the start and the end of each node's log is kept, whatever other nodes have printed. */
 const KEPT_BYTES_PER_END = 64 * 1024;
 
 /** The event of even an empty line takes about this much memory. */
@@ -65,7 +65,7 @@ export class LogTrimmer {
     return log.omittedLines > 0;
   }
 
-  /** Writes the lines that are held back, after one that says how much is missing. */
+  /** Writes the buffered lines, preceded by a notice of how much was omitted. */
   flush(nodes: readonly string[] = [...this.#logs.keys()]): void {
     for (const node of nodes) {
       const { tail, omittedLines, omittedBytes } = this.#logs.get(node) ?? new NodeLog();

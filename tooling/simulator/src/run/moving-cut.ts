@@ -1,8 +1,8 @@
 /**
- * A partition that never heals, but moves to each node that takes over.
+ * A partition that never heals, but moves to isolate each new leader.
  *
- * Between two ordinary partitions, a new leader has time to repair what the first one has left. Some bugs need
- * several leaders in a row that are each interrupted, as in Figure 8 of the Raft paper.
+ * Between two ordinary partitions, a new leader has time to repair the damage from the first. Some bugs need
+ * several consecutive leaders to be interrupted, as in Figure 8 of the Raft paper.
  */
 import { type Nanoseconds, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
 import { milliseconds } from "../vocabulary.ts";
@@ -15,8 +15,9 @@ import type { NodeEvent } from "./triggers.ts";
 const GRACE_PERIODS_MS = [0, 0, 50, 50, 150, 400];
 
 /**
- * A run follows one sign: with all at once, the earliest would always win, and stop each candidate before it leads.
- * Most runs follow the main type, which marks the very moment at which a leader begins.
+ * Heuristics for detecting a new leader. Each run uses only one, or the earliest would always fire and
+ * isolate each candidate before it leads. `beginsMainType` has the most weight, because it marks the moment
+ * when a leader starts.
  */
 const SIGNS: readonly (keyof TakeoverSigns)[] = [
   "becomesBusiest",
@@ -33,7 +34,7 @@ export function moveCut({ triggers, nodes, interval, random }: AimOptions): void
   const traffic = new Traffic(nodes);
   const sign = random.split("sign").choice(SIGNS);
   let cutOff: readonly string[] = [];
-  /** Lies in the future during a grace period. */
+  /** When the partition last moved. During a grace period, this is in the future. */
   let movedAt: Nanoseconds | undefined;
 
   function moveTo({ node, at }: NodeEvent): void {
@@ -51,7 +52,8 @@ export function moveCut({ triggers, nodes, interval, random }: AimOptions): void
     movedAt ??= at;
     if (at <= movedAt || cutOff.includes(node)) return;
 
-    // The first interval shows the usual traffic. Later, this also moves the cut if no node takes over.
+    // Use the first interval to observe normal traffic. After that, also move the partition if an interval
+    // passes without a new leader.
     const isOverdue = at - movedAt >= interval && traffic.isMainType(kind.type);
     if (isOverdue || (takesOver && cutOff.length > 0)) moveTo(event);
   }

@@ -88,7 +88,10 @@ interface RandomFault<Kind> {
   readonly interval: Nanoseconds;
 }
 
-/** Divides the random faults. Stragglers and a moving cut always wait for an event, and clocks never do. */
+/**
+ * Splits the random faults into timed and event-triggered (aimed) ones. Stragglers and a moving partition are
+ * always aimed, and clock faults never are.
+ */
 export function listRandomFaults({
   partitions,
   faults,

@@ -1,8 +1,9 @@
 /**
  * Ends the recovery as soon as a probe finds that the nodes have recovered.
  *
- * A probe has clients of its own, and its requests are no operations of the history. So it cannot fail a node, and
- * the final operations decide. They miss what would have happened later in the recovery, such as a crash.
+ * A probe uses separate clients, and its requests are not in the history. So it cannot fail a node: the final
+ * operations decide the verdict. Ending early can miss something that would have happened later in the
+ * recovery, such as a crash.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Clock, Scheduled } from "../clock/clock.ts";
@@ -44,7 +45,7 @@ export class RecoveryProber {
     });
   }
 
-  /** The clients stay until the run ends, because a slow reply to one that has left would be a fault. */
+  /** Call this only when the run ends, because a slow reply to a closed client would count as a fault. */
   close(): void {
     this.#stop();
     for (const { network } of this.#clients) network.close();

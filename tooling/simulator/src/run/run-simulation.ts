@@ -43,8 +43,9 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   let stopTriggeredFaults = (): void => {};
   const recover = async (): Promise<void> => {
     const { recoveryProbe, recovery = DEFAULT_RECOVERY_NS } = config;
-    // No probe can tell whether a late reply is still to come. After a shorter recovery it would go unseen, or
-    // find its client gone although Maelstrom's would still be there.
+    // Wait out the full recovery if a request is unanswered, because a probe cannot detect a pending late
+    // reply. With a shorter recovery, that reply would be missed, or reach a closed client that Maelstrom
+    // would have kept open.
     if (recoveryProbe === undefined || recorder.hasUnansweredRequest) {
       return unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
     }
@@ -54,7 +55,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     );
   };
   const runPhases = async (): Promise<void> => {
-    // In the caller's macrotask, a node in this process would take the caller's uncaught errors for its own.
+    // Leave the caller's macrotask first, or an in-process node would claim the caller's uncaught errors.
     await new Promise<void>((resolve) => clock.schedule(clock.now(), resolve));
     await unlessAborted(signal, () => cluster.start());
     await unlessAborted(signal, () => cluster.initialise());

@@ -1,8 +1,9 @@
 /**
  * Stragglers: messages that the network holds back for seconds, as when TCP retransmits.
  *
- * A late message does harm when its receiver takes it for news. So a long stall holds back all messages to and
- * from one node, by the same time. That node then hears only the past, in order, while the others move on.
+ * A late message is harmful when its receiver treats it as current. So a long stall delays all messages to
+ * and from one node by the same amount. That node receives only stale messages, in order, while the others
+ * move on.
  */
 import type { LinkFault, Nanoseconds } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
@@ -43,7 +44,7 @@ export function drawStragglers(
   return draw({ node, links, delayMs }, random);
 }
 
-/** Newer messages overtake the few stragglers, on one link or on all. */
+/** Briefly stalls one link or all links, so that newer messages overtake a few stragglers. */
 function stallBriefly({ links }: Stall, random: Random): readonly FaultStep[] {
   const value = random.shuffle(links).slice(0, random.choice([1, links.length]));
   return [
@@ -52,7 +53,9 @@ function stallBriefly({ links }: Stall, random: Random): readonly FaultStep[] {
   ];
 }
 
-/** While only some links have stalled, a request can get through, and its reply or its retry not. */
+/**
+ * Stalls the links at different times, so that a request can get through while its reply or retry is delayed.
+ */
 function stallOneByOne({ links, delayMs }: Stall, random: Random): readonly FaultStep[] {
   const onsetMs = Math.ceil(delayMs / 2);
   const starts = links.map(
@@ -65,7 +68,10 @@ function stallOneByOne({ links, delayMs }: Stall, random: Random): readonly Faul
   return [...starts, { after: milliseconds(onsetMs + delayMs + 1), phase: "stop", value: null }];
 }
 
-/** During the stall, the node receives again what it received before, as it may from any peer that retries. */
+/**
+ * Duplicates incoming messages and delivers the copies during the stall, as could happen with any peer that
+ * retries.
+ */
 function replayThenStall({ node, links, delayMs }: Stall): readonly FaultStep[] {
   const incoming = links.filter(([, dest]) => dest === node);
   const delay = milliseconds(delayMs);

@@ -1,17 +1,17 @@
-/** Watches the messages between nodes for signs that one has taken over. It knows nothing of their protocol. */
+/** Detects a likely leader change from the messages between nodes, without knowing their protocol. */
 
 interface Send {
   readonly node: string;
   readonly type: string | null;
 }
 
-/** The signs that one message gives about its sender. */
+/** Indications that the sender of a message is taking over as leader. */
 export interface TakeoverSigns {
-  /** It has now sent more of the recent messages than any other node, and another was the last to do so. */
+  /** The sender has just become the node with the highest count of recent messages. */
   readonly becomesBusiest: boolean;
-  /** None of its recent messages had this type, as when a candidate asks for votes. */
+  /** The sender has not recently sent this type, as when a candidate asks for votes. */
   readonly beginsNewType: boolean;
-  /** It changes from another type to the main one, as when a candidate has won. */
+  /** The sender switched to the most frequent type, as when a candidate has won. */
   readonly beginsMainType: boolean;
 }
 

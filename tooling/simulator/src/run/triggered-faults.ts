@@ -1,4 +1,4 @@
-/** Connects the faults that wait for events, scripted or aimed, to the nodes' sends and calls of the disk. */
+/** Connects event-triggered faults, scripted or aimed, to the nodes' sends and disk calls. */
 import { isExactRecord } from "@gossip-glomers/history";
 import type { Envelope } from "../network/message.ts";
 import { aimFaults } from "./aimed-faults.ts";
@@ -10,7 +10,10 @@ import { DEFAULT_RECOVERY_NS, listRandomFaults } from "./phases.ts";
 import type { ScriptedFault } from "./script.ts";
 import { type NodeEvent, Triggers, type TriggersOptions } from "./triggers.ts";
 
-/** A script names the type in one word, which must not be a number: that would be read as a count. */
+/**
+ * Matches the message types that a script can name: a single word, but not a number, which would be parsed as
+ * a count.
+ */
 const NAMEABLE_TYPE = /^[A-Za-z_][\w.:/-]*$/;
 
 /** Call this when the main phase begins. Returns a function that stops the faults, as the time limit does. */

@@ -1,9 +1,9 @@
 /**
  * Lets faults wait for an event of a node, such as the sending of a vote, instead of a time.
  *
- * A handler takes no virtual time, so no time falls between its reply and its write. Crash testers therefore
- * stop a process at the calls through which state leaves it (Pillai et al., "All File Systems Are Not Created
- * Equal", OSDI 2014).
+ * A handler takes no virtual time, so a timed fault cannot strike between its reply and its write. Crash
+ * testers therefore stop a process at the calls through which state leaves it (Pillai et al., "All File
+ * Systems Are Not Created Equal", OSDI 2014).
  */
 import type { CrashPoint, Datum, Nanoseconds } from "@gossip-glomers/history";
 import { groupBy, NEMESIS_OPERATIONS } from "@gossip-glomers/history";

@@ -41,8 +41,8 @@ export interface ServerModule {
 }
 
 /**
- * Keeps nodes away from real time and randomness, and takes their uncaught errors. In Node.js, that is `nodeGuard`.
- * A browser has none, and evaluates each node's code with its `simulatedGlobals`.
+ * Isolates nodes from real time and randomness, and intercepts their uncaught errors. `nodeGuard` implements
+ * this for Node.js. Browsers use no guard, and evaluate each node's code with its `simulatedGlobals` instead.
  */
 export interface NodeGuard {
   /** Called when a node starts. Returns a function to call when that node has ended. */
@@ -83,7 +83,7 @@ export interface InProcessHostOptions {
   readonly onUncaughtError?: ((node: string, error: unknown) => void) | undefined;
   /** Called for each new node, before `setup`. Without it, messages have no source. */
   readonly createLocator?: ((node: Node) => SenderLocator) | undefined;
-  /** Without it, an exception is only text in its node's log, with all its frames. */
+  /** Finds the user's stack frames. If omitted, an exception is only logged as text, with its full stack. */
   readonly locateError?: LocateError | undefined;
 }
 
@@ -137,7 +137,10 @@ export class InProcessHost implements Host {
     this.#wallClocks.skew(node, skew, this.#options.clock.now());
   }
 
-  /** Real I/O finishes in any order, but a run repeats only if its nodes are always set up in the same one. */
+  /**
+   * Waits for this load and all earlier ones. Real I/O finishes in any order, but a reproducible run must set
+   * up its nodes in a fixed order.
+   */
   async #waitInOrder(load: Promise<NodeSetup>): Promise<NodeSetup> {
     this.#loads = Promise.allSettled([this.#loads, load]);
     await this.#loads;
@@ -177,11 +180,14 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   readonly #gate: PauseGate;
   readonly #node: Node;
   readonly #locator: SenderLocator | undefined;
-  /** The report of a failure quotes the logged lines that name an error. */
+  /**
+   * Logs serialization problems as "payload error", because failure reports quote log lines that mention an
+   * error.
+   */
   readonly #serialize = createMessageSerializer((text) => this.log("warn", `payload error: ${text}`));
   readonly #onUncaughtError: InProcessHostOptions["onUncaughtError"];
   readonly #locateError: LocateError | undefined;
-  /** The lines that have thrown the errors of replies, by the replies' bodies. */
+  /** Maps the body of each error reply to the line that threw the error. */
   readonly #throwingLines = new WeakMap<Body, SourceLocation>();
   #globals: SimulatedGlobals | undefined;
   /** The timers that have neither fired nor been cancelled. */
@@ -216,7 +222,9 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     return this.#globals;
   }
 
-  /** A module that awaits anything but a timer, such as a file, does so while virtual time stands still. */
+  /**
+   * Evaluates the module. Virtual time is paused while it awaits anything other than a timer, such as a file.
+   */
   instantiate(module: ServerModule): NodeSetup | Promise<NodeSetup> {
     const server = this.#runAsNode(() => module.instantiate(this));
     if (typeof server === "function") return server;
@@ -278,7 +286,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     return this.#context.random.float();
   }
 
-  /** A node may have 100,000 timers, so a waiting one has only two closures. */
+  /** Allocates only two closures per pending timer, because a node may have 100,000 timers. */
   setTimer(delayMs: number, callback: () => void): Timer {
     const { clock } = this.#context;
     let isPending = true;
@@ -355,7 +363,10 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     });
   }
 
-  /** Without a guard, an error ends the run, whose caller can then show it. */
+  /**
+   * Runs `task` and reports what it throws. Without a guard, rethrows instead, which ends the run so that the
+   * caller can show the error.
+   */
   #runCatching(task: () => void): void {
     try {
       task();

@@ -50,17 +50,20 @@ export function currentNode(): RunningNode | undefined {
   return activeNode;
 }
 
-/** Resolves once the caller no longer counts as a node, as it does right after a node's setup has thrown. */
+/**
+ * Resolves once the caller has left the node's context. A caller is still in that context right after a
+ * node's setup throws.
+ */
 export function leaveNodeContext(): Promise<void> {
   return new Promise((resolve) => macroTask(resolve));
 }
 
-/** Offers an error that nothing has caught to the node that ran last, and returns whether it has taken it. */
+/** Offers an uncaught error to the node that ran last, and returns whether the node claimed it. */
 export function offerErrorToNode(error: unknown): boolean {
   return claimErrorOfLastNode?.(error) ?? false;
 }
 
-/** Lets go of the node that ran last, and with it of its whole run. */
+/** Drops the reference to the node that ran last, so that its run can be garbage-collected. */
 export function forgetLastNode(): void {
   claimErrorOfLastNode = undefined;
 }

@@ -1,5 +1,5 @@
 /**
- * Makes the globals of Node.js serve simulated nodes, which share them with the simulator and the tests.
+ * Patches the Node.js globals for simulated nodes, which share them with the simulator and the tests.
  *
  * The clock, timers and randomness are replaced by proxies. A call from a node's code (see `node-context.ts`) goes to
  * that node's `simulatedGlobals`, and any other call to the original. Otherwise `Date.now()` would show a clock that
@@ -19,7 +19,7 @@ const CONSOLE_METHODS = ["log", "info", "debug", "warn", "error"] as const;
 const TIMER_STARTS = ["setTimeout", "setInterval", "setImmediate"] as const;
 const TIMER_CLEARS = ["clearTimeout", "clearInterval", "clearImmediate"] as const;
 
-/** The module's `getRandomValues` and `webcrypto` lead to the global `crypto`. */
+/** Omits `getRandomValues` and `webcrypto`, which delegate to the global `crypto`. */
 const RANDOM_FUNCTIONS = ["randomBytes", "randomFill", "randomFillSync", "randomInt", "randomUUID"] as const;
 
 const modulesByGlobals = new WeakMap<SimulatedGlobals, SimulatedModules>();
@@ -82,9 +82,9 @@ function redirectTimers(owner: object): readonly Undo[] {
 }
 
 /**
- * Redirects Node's modules, the clock and randomness for the rest of the process. A server that a test imports needs
- * this, because its packages may keep a function as they load, long before any run: Yjs binds `getRandomValues`, and
- * lodash stores `Math.random`. Code other than a node's still reaches the originals.
+ * Redirects Node's modules, the clock and randomness for the rest of the process. A server imported by a test
+ * needs this, because its dependencies may capture functions at load time, before any run: Yjs binds
+ * `getRandomValues`, and lodash stores `Math.random`. Code outside nodes still reaches the originals.
  */
 export function redirectBuiltins(): void {
   const load = createRequire(import.meta.url);
@@ -117,7 +117,10 @@ function getModules(globals: SimulatedGlobals): SimulatedModules {
   return modules;
 }
 
-/** A listener would not do: those of the workbench, or of a test runner, would take the error for their own. */
+/**
+ * Routes a node's uncaught errors to that node by patching `process.emit`. With a listener, the workbench or
+ * test runner would also see the error and treat it as its own.
+ */
 function interceptUncaughtErrors(): Undo {
   const original: CallableFunction = process.emit;
   return overrideProperty(process, "emit", (event: string, ...args: readonly unknown[]) => {
@@ -162,7 +165,7 @@ function redirectDate(original: DateConstructor): DateConstructor {
   });
 }
 
-/** An exit would end all nodes, and the simulator with them. */
+/** Makes the method throw when a node calls it, because exiting would end all nodes and the simulator. */
 function forbidExit(method: "exit" | "abort"): Undo {
   const apply: Trap = (target, self, args) => {
     const node = currentNode();

@@ -1,4 +1,4 @@
-/** The random functions of `node:crypto`, on a source that follows the seed. They also run in a browser. */
+/** Seeded versions of the random functions in `node:crypto`. They also run in a browser. */
 
 /** Node's limit on the range of `randomInt`. */
 const MAX_INTEGER_RANGE = 2 ** 48 - 1;

@@ -30,7 +30,10 @@ type Log = (...parts: readonly unknown[]) => void;
 /** Takes the text of one call of the console, without its last newline. */
 export type Print = (stream: "stdout" | "stderr", text: string) => void;
 
-/** @param runtime - that of a simulated node has `print`. With any other, the console writes to its `log`. */
+/**
+ * @param runtime - the console writes to `print` if the runtime has it, as a simulated node's does, or else
+ * to `log`
+ */
 export function simulatedGlobals(
   runtime: Omit<Runtime, "send"> & { readonly print?: Print },
 ): SimulatedGlobals {

@@ -1,6 +1,6 @@
 /**
- * The exports of Node's modules that tell the time, set timers or draw random numbers, on one node's globals. The
- * terminal and the playground both take them from here, so a seed gives the same run in both.
+ * Simulates the clock, timer and random exports of Node's modules, using one node's globals. The CLI and the
+ * playground share this code, so a seed gives the same run in both.
  */
 import { createSeededCrypto } from "./seeded-crypto.ts";
 import type { SimulatedGlobals } from "./simulated-globals.ts";

@@ -42,7 +42,7 @@ export interface ProcessHostOptions {
   readonly rateLimit?: RateLimit;
   /** The maximum length of a line of output, in UTF-16 code units. */
   readonly maxLineLength?: number;
-  /** Is told of each node's process, which leads a session of its own. */
+  /** Called after each node's process is spawned. The process is a session leader. */
   readonly onSpawn?: (node: string, pid: number) => void;
 }
 
@@ -268,8 +268,8 @@ async function waitAtMost(timeoutMs: number, work: Promise<unknown>): Promise<vo
 }
 
 /**
- * Without a backtrace, a panic inside a Rust library names no line of the node. Error values must not capture one
- * too: that would slow down a correct node that gets many errors.
+ * Enables Rust backtraces, without which a panic inside a library names no line of the node. Keeps them off
+ * for error values, because they would slow down a correct node that gets many errors.
  */
 function withRustBacktrace(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return env.RUST_BACKTRACE === undefined ? { RUST_LIB_BACKTRACE: "0", ...env, RUST_BACKTRACE: "1" } : env;

@@ -3,7 +3,7 @@
  *
  *     data/<node>/          the node's GLOMERS_DATA_DIR, which survives a kill
  *     working-directory/    the working directory of all nodes
- *     scratch/              stand-ins for folders of the machine, which are not kept
+ *     scratch/              temporary replacements for system folders, not saved
  *
  * All start empty, so that no node reads the files of an earlier run. The working directory is shared, as on
  * Maelstrom, where nodes may rely on that.
@@ -62,7 +62,7 @@ export class RunFolders {
     return this.#prepare(WORKING_FOLDER);
   }
 
-  /** Creates a folder that stands in for one of the machine's, such as the user's home. */
+  /** Creates a temporary replacement for a system folder, such as the user's home. */
   prepareScratchFolder(name: string): string {
     return this.#prepare(join(SCRATCH_FOLDER, name));
   }
@@ -98,7 +98,7 @@ export class RunFolders {
     try {
       rmSync(this.#root, { recursive: true, force: true });
     } catch {
-      // A node may have made a folder read-only. That must not cost the run its verdict.
+      // Ignore the error, so that the run still gets a verdict. A node may have made a folder read-only.
     }
   };
 

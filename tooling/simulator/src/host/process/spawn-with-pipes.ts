@@ -5,7 +5,8 @@
  * `/dev/stderr`. Node has no `pipe(2)`, so a shell makes the pipes, and we open their ends through `/proc`. No byte
  * passes through that shell, and no file is made.
  *
- * Other systems keep the sockets. macOS does open those by these names, and its kqueue would miss the end of a FIFO.
+ * Other systems keep using sockets. macOS can open sockets through these paths, and its kqueue would miss EOF
+ * on a FIFO.
  */
 import { type ChildProcess, type SpawnOptionsWithoutStdio, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -66,9 +67,13 @@ export async function spawnWithPipes(
   }
 }
 
-/** Returns null if this system cannot make them, as without `/proc`. Sockets serve nearly every program as well. */
+/**
+ * Returns null if pipes cannot be created, for example without `/proc`. The fallback, sockets, works for
+ * nearly every program.
+ */
 async function createPipes(): Promise<Pipes | null> {
-  // When a worker ends, it closes each descriptor that it has opened, even one that a socket has closed before.
+  // Skip worker threads: on exit, a worker closes every descriptor that it opened, even one that a socket
+  // already closed.
   if (process.platform !== "linux" || !isMainThread) return null;
   const opened: number[] = [];
   const open = (path: string, flags: number): number => {
