@@ -19,7 +19,7 @@ interface Props {
   readonly onEndPreview: (() => void) | null;
 }
 
-/** Returns the words before the headline of a failure, and those that introduce the run when it is shown. */
+/** Returns a prefix for the failure's headline, and an introduction to use when the run is displayed. */
 function describeRun(run: GradingRun): { readonly condition: string; readonly introduction: string } {
   switch (run.planned?.kind) {
     case undefined:

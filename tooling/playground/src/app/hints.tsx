@@ -20,14 +20,14 @@ interface Props {
   readonly isExternalProgram: boolean;
 }
 
-/** Give it the step's id as its key, so that each step starts with no hint shown. */
+/** Render this with `key={step.id}`, so that each step starts with no hint shown. */
 export function Hints({ step, isExternalProgram }: Props): JSX.Element {
   const guide = getGuide(step);
   const stages = isExternalProgram ? LANGUAGE_INDEPENDENT_STAGES : STAGES;
   const [revealedCount, setRevealedCount] = useState(0);
   const next = stages[revealedCount];
 
-  // A screen reader reads the hint that has the focus. The lesson may also have to scroll to show it.
+  // Focus the new hint so that screen readers announce it, and scroll it into view.
   const latestHint = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (revealedCount === 0) return;

@@ -38,7 +38,7 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
     if (selected === "Task") section.current?.focus();
   };
   const helpTabs: readonly Tab[] = isExternalProgram ? ["Messages"] : ["Reference", "Messages"];
-  // Beside the task, a single link leads to all help.
+  // The Task tab shows a single help link, which reveals the other tabs.
   const tabs: readonly Tab[] = tab === "Task" ? helpTabs.slice(0, 1) : ["Task", ...helpTabs];
   const hasSeveralSteps = listChallengeSteps(step).length > 1;
   const title = <h2>{step.title}</h2>;

@@ -1,4 +1,7 @@
-/** Leads to the nodes' logs, which are far below the verdict. A learner would look in the browser's console. */
+/**
+ * Points to the node logs, which are far below the verdict. Users would otherwise look in the browser
+ * console.
+ */
 import type { Run } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";

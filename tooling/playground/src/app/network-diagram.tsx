@@ -124,7 +124,7 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
   );
 }
 
-/** A single node is in the centre, and two are side by side. Of more, the first is at the top. */
+/** Places the first node at the top. A single node goes in the centre instead, and two go side by side. */
 function placeOnCircle(nodes: readonly string[], circleRadius: number): readonly NodePosition[] {
   const radius = nodes.length === 1 ? 0 : circleRadius;
   const startAngle = nodes.length === 2 ? -Math.PI : -Math.PI / 2;

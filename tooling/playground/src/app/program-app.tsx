@@ -40,7 +40,7 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
   useEffect(() => watchProgram((version) => update({ code: version })), []);
   const runState = useRun(programRunner, workspace, null);
 
-  // The official run is too long to repeat on every reload, so it is not saved.
+  // Do not save the official test's settings, because it is too long to repeat on every reload.
   const officialOptions = getOfficialOptions(step);
   const isOfficialRun = workspace.options === officialOptions;
   useEffect(() => {
@@ -163,7 +163,9 @@ function createProgramWorkspace(step: Step, version: string, isRealTime: boolean
 
 const MIN_REAL_TIME_RATE = 20;
 
-/** The learner waits for every second of a real-time run. So it is half as long, with more requests per second. */
+/**
+ * Halves the run's duration and raises its request rate, because the user must wait through a real-time run.
+ */
 function shortenForRealTime(options: string): string {
   let shortened = options;
   for (const flag of ["--time-limit", "--recovery"]) {

@@ -17,7 +17,7 @@ export function RunPanel({ onHighlightLine, children, ...controlsProps }: Props)
   const { isSlow, isStale, pendingError } = runState;
   const panel = useRef<HTMLElement>(null);
 
-  // The run of another step has other nodes, so it is not even shown as stale.
+  // Hide a run from another step instead of showing it as stale, because its nodes differ.
   const isOfThisStep = runState.displayed?.workspace.step === workspace.step;
   const displayed = isOfThisStep && !isSlow ? runState.displayed : null;
 

@@ -18,7 +18,7 @@ export interface Grading {
   /** The fraction of the current run that has been simulated. */
   readonly runProgress: number;
   readonly failure: GradingFailure | null;
-  /** The first goal of the lesson that a run has missed, or a narrow pass. */
+  /** The first lesson goal that a run missed, or a warning that the node only narrowly passed. */
   readonly warning: LimitExplanation | null;
   /** The limits as the last valid run measured them. */
   readonly limits: readonly LimitResult[];
@@ -69,12 +69,12 @@ export function useGrading(
     controller.current = new AbortController();
     void grade(runner.current, getStep(step), code, controller.current.signal, setLatest);
     return () => {
-      // Grading continues if the learner moves to another step, so that they still get the check mark.
+      // Grading continues if the user moves to another step, so that they still get the check mark.
       if (openStep.current === step) cancel();
     };
   }, [hasShortRunPassed, step, code]);
 
-  // An incomplete grading has been cancelled unless the short run still passes.
+  // Return an incomplete grading only while the short run still passes. Otherwise it has been cancelled.
   if (isComplete || (grading !== null && hasShortRunPassed)) return grading;
   return isSavedAsSolved
     ? { step, code, passedRuns: 1, totalRuns: 1, runProgress: 0, failure: null, warning: null, limits: [] }
@@ -111,15 +111,15 @@ async function grade(
     const response = await runner.run(
       { ...request, isGrading: true, planned: run.planned },
       (simulatedSeconds) => {
-        // A run continues after its time limit, for the final reads.
+        // Cap the progress, because the final reads happen after the time limit.
         onProgress({ ...grading, runProgress: Math.min(simulatedSeconds / durationSeconds, 1) });
       },
     );
     if (response === null || signal.aborted) return null;
     lastRunMs = performance.now() - startedAt;
-    // The limits do not apply to a hard run.
+    // The limits do not apply to extra tests.
     if (isValid(response) && run.planned?.kind !== "hard") grading = { ...grading, limits: response.limits };
-    // Only the verdict completes the count.
+    // Stay below `totalRuns` until the verdict is known, because reaching it means "solved".
     grading = { ...grading, passedRuns: Math.min(grading.passedRuns + 1, totalRuns - 1) };
     return response;
   });

@@ -4,7 +4,7 @@
  *
  * A change of the settings runs immediately, and an edit after a pause in typing. Half-written code usually
  * fails, so a new error first appears only as `pendingError`, over the previous result. It replaces that result
- * if the learner stops typing for longer, or asks for a run.
+ * if the user stops typing for longer, or asks for a run.
  */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { describeFailure } from "../lessons/grading.ts";
@@ -16,7 +16,10 @@ import { createDisplayedRun, type DisplayedRun, getKeyIgnoringPartition } from "
 const TYPING_PAUSE_MS = 300;
 /** After this time without an edit, unfinished code is treated as finished. */
 const TYPING_STOPPED_MS = 5000;
-/** Most runs are quicker. A slower one hides the previous result, which could be mistaken for its own. */
+/**
+ * After this long, hide the previous result so that it is not mistaken for the new run's. Most runs finish
+ * sooner.
+ */
 const SLOW_RUN_MS = 400;
 
 export interface RunState {
@@ -145,7 +148,10 @@ export function useRun(
   };
 }
 
-/** An error that the previous run had, too, does not come from half-written code. */
+/**
+ * Returns the code error unless the previous run had it too, in which case the half-written edit did not
+ * cause it.
+ */
 function findNewCodeError(response: RunResponse, previous: RunResponse): LineNote | null {
   const error = findCodeError(response);
   return error?.text === findCodeError(previous)?.text ? null : error;

@@ -9,7 +9,7 @@ export interface UploadState {
   readonly closeUpload: () => void;
 }
 
-/** Holds the files that the learner has opened, and accepts files that are dropped anywhere on the page. */
+/** Holds the files that the user has opened, and accepts files that are dropped anywhere on the page. */
 export function useUpload(onOpen: () => void = () => {}): UploadState {
   const [upload, setUpload] = useState<Promise<UploadedFiles> | null>(null);
   const openUpload = (files: Promise<UploadedFiles>): void => {

@@ -2,7 +2,7 @@
  * Holds the workspace, and keeps the URL and `localStorage` in step with it.
  *
  * The step is in the URL, so that the browser's back and forward buttons work. The code of a shared link is not
- * saved until the learner edits it, and their own code for that step then moves to the `earlier` slot.
+ * saved until the user edits it, and their own code for that step then moves to the `earlier` slot.
  */
 import { useEffect, useState } from "preact/hooks";
 import { isSolution, isStarterCode } from "../lessons/sources.ts";
@@ -23,10 +23,13 @@ export interface WorkspaceControls {
   /** Increases whenever the code is replaced by anything other than typing. */
   readonly codeRevision: number;
   readonly editCode: (code: string) => void;
-  /** Replaces the code, and keeps the learner's own in the `earlier` slot. */
+  /** Replaces the code, and keeps the user's own in the `earlier` slot. */
   readonly replaceCode: (code: string) => void;
   readonly changeSettings: (settings: Partial<RunSettings>) => void;
-  /** Switches to other settings until the code changes. Used for official runs, which are too slow to edit in. */
+  /**
+   * Switches to other settings until the code changes. Used for official tests, which are too slow to rerun
+   * on every edit.
+   */
   readonly startPreview: (settings: RunSettings) => void;
   /** Null unless a preview is shown. */
   readonly endPreview: (() => void) | null;
@@ -54,7 +57,7 @@ export function useWorkspace(initial: Workspace): WorkspaceControls {
   }, []);
   useEffect(() => saveLastStep(workspace.step), [workspace.step]);
 
-  /** After a change, a shared link in the URL no longer describes the workspace. */
+  /** Removes a shared link from the URL, because it no longer describes the changed workspace. */
   const dropSharedLink = (): void => {
     if (location.hash.includes("=")) history.replaceState(null, "", `#${workspace.step}`);
   };
@@ -102,7 +105,10 @@ export function useWorkspace(initial: Workspace): WorkspaceControls {
   };
 }
 
-/** The starter code and the solution have their own buttons, and must not displace the learner's code. */
+/**
+ * Backs up the user's code. Skips the starter code and the solution, which have their own buttons and must
+ * not overwrite the backup.
+ */
 function saveAsEarlier(stepId: string, code: string): void {
   const step = getStep(stepId);
   if (!isStarterCode(step, code) && !isSolution(step, code)) saveCode("earlier", stepId, code);

@@ -51,7 +51,7 @@ export function extractSeries(run: Run, workload: string, story: Story | StoryCa
   return writes.length === 0 || reads.length === 0 ? null : { key, writes, reads };
 }
 
-/** A transaction uses several keys. The one that matters is the first that the headline names. */
+/** Returns the key to chart. A transaction uses several, so take the first that the headline names. */
 function findKey(headline: Phrase | null): string | null {
   if (headline === null) return null;
   const { params } = headline;

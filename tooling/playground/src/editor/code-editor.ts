@@ -56,7 +56,7 @@ export interface EditorCallbacks {
 }
 
 export interface CodeEditor {
-  /** Replaces the whole text, as one change that the learner can undo. It does not call `onChange`. */
+  /** Replaces the whole text, as one change that the user can undo. It does not call `onChange`. */
   readonly setCode: (code: string) => void;
   readonly setMarks: (marks: EditorMarks) => void;
   readonly destroy: () => void;
@@ -65,7 +65,10 @@ export interface CodeEditor {
 /** The height of a two-line note. */
 const NOTE_HEIGHT_PX = 50;
 
-/** Marks a change made by `setCode`. Reported as an edit, it would save the code of a shared link. */
+/**
+ * Marks a change made by `setCode`, so that it is not reported as an edit. That would save a shared link's
+ * code as the user's.
+ */
 const isReplacement = Annotation.define<boolean>();
 
 export function createCodeEditor(
@@ -100,7 +103,7 @@ export function createCodeEditor(
       const { note, isStale } = marks;
       const { doc } = view.state;
       const effects: StateEffect<unknown>[] = [setMarksEffect.of(marks)];
-      // The editor must not scroll while the learner is typing in it.
+      // The editor must not scroll while the user is typing in it.
       if (note !== null && hasLine(doc, note.line) && !isStale && !view.hasFocus) {
         effects.push(EditorView.scrollIntoView(doc.line(note.line).from, { yMargin: NOTE_HEIGHT_PX }));
       }
@@ -184,7 +187,7 @@ const baseExtensions: Extension = [
   autocompletion({ override: [complete], icons: false, aboveCursor: true }),
   new LanguageSupport(javascriptLanguage.configure({ dialect: "ts" })),
   syntaxHighlighting(syntaxColours),
-  // To avoid a keyboard trap, Tab moves the focus until the learner types or clicks, and again after Escape.
+  // To avoid a keyboard trap, Tab moves the focus until the user types or clicks, and again after Escape.
   EditorView.domEventHandlers({
     focus: (_, view) => view.setTabFocusMode(true),
     click: (_, view) => view.setTabFocusMode(false),

@@ -1,5 +1,5 @@
 /**
- * Compiles a learner's JavaScript or TypeScript to instrumented CommonJS.
+ * Compiles a user's JavaScript or TypeScript to instrumented CommonJS.
  *
  * Line numbers are preserved, and the code reports the lines that it reaches. That lets the worker trace a
  * message to the line that sent it, and stop an endless loop. `worker/load-module.ts` defines the probes:
@@ -118,7 +118,7 @@ function isLastArgument(node: SyntaxNode): boolean {
   return true;
 }
 
-/** An error reply belongs to the line of `throw new RpcError(…)`. */
+/** Also matches `throw new RpcError(…)`, so that an error reply is attributed to that line. */
 function isCallOrThrow(node: SyntaxNode | null): boolean {
   return (
     node?.name === "CallExpression" ||

@@ -60,7 +60,10 @@ function completeMember(from: number, text: string, source: string): CompletionR
   return { from: from + owner.length + 1, options, validFor: WORD };
 }
 
-/** The reference calls a key-value client `kv`, but a node may call it anything: `const logs = linKv(node)`. */
+/**
+ * Lists the variables that hold a key-value client, as in `const logs = linKv(node)`. The reference calls
+ * them all `kv`.
+ */
 function listStoreVariables(source: string): readonly string[] {
   return Array.from(source.matchAll(/(\w+)\s*=\s*(?:seq|lin|lww)Kv\b/g), ([, name = ""]) => name);
 }

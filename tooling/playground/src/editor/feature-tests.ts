@@ -1,6 +1,6 @@
 /**
- * Finds the places where code tests for a feature of Node.js, as in `typeof Buffer` or `process.versions?.node`. The
- * playground refuses the use of a feature that it lacks, but a test must see `undefined`, so that the fallback runs.
+ * Finds Node.js feature detection, as in `typeof Buffer` or `process.versions?.node`. Using a missing feature
+ * stops the run, but a feature test must see `undefined`, so that the code's fallback runs.
  */
 import type { SyntaxNode } from "@lezer/common";
 

@@ -1,6 +1,6 @@
 /**
- * Finds syntax that the terminal runs and the playground does not. Sucrase would silently drop a namespace's values,
- * and leave the rest to the browser, whose error names no reason.
+ * Finds syntax that the CLI supports and the playground does not. Without this check, Sucrase would silently
+ * drop a namespace's values, and the other cases would fail with an unhelpful browser error.
  */
 import type { SyntaxNode, Tree } from "@lezer/common";
 import { findEnclosingFunction } from "./misplaced-await.ts";
@@ -10,12 +10,12 @@ export interface MissingSyntax {
   readonly error: string;
 }
 
-/** A namespace with only these has no value, so nothing is lost with it. */
+/** A namespace that contains only these has no runtime value, so it is safe to drop. */
 const TYPE_DECLARATIONS = new Set(["TypeAliasDeclaration", "InterfaceDeclaration", "AmbientDeclaration"]);
 
 export function findMissingSyntax(tree: Tree): MissingSyntax | null {
   const cursor = tree.cursor();
-  // The children of `declare` are only types.
+  // Skip the children of `declare`, which are only types.
   while (cursor.next(cursor.name !== "AmbientDeclaration")) {
     const error = describeMissingSyntax(cursor.node);
     if (error !== null) return { node: cursor.node, error };

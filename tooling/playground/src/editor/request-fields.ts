@@ -16,8 +16,8 @@ const FUNCTION_NODES = ["Property", "ArrowFunction", "FunctionExpression"];
  *     node.rpc(other, kafka.send, { | })             the content of a message
  */
 export function findRequestAt(state: EditorState, position: number): RequestName | null {
-  // The editor parses in slices of a few milliseconds, which on a busy machine may end early. The text after
-  // the position matters too: only the arrow shows that braces are a parameter.
+  // Force a full parse, because the editor's time-sliced parser may stop early on a busy machine. The text
+  // after the position matters too: only the arrow shows that braces are a parameter.
   const tree = ensureSyntaxTree(state, state.doc.length, Number.POSITIVE_INFINITY) ?? syntaxTree(state);
   const innermost = tree.resolveInner(position, -1);
   const parent = innermost.parent;

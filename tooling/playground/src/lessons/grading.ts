@@ -1,9 +1,9 @@
 /**
  * Grades a step.
  *
- * The displayed run can pass by luck, or because its settings were changed. So grading makes the step's own short
- * run, and then the runs that the engine plans and decides, as for `glomers challenges`. The official run is made
- * with several seeds.
+ * The displayed run can pass by luck, or because its settings were changed. So grading first repeats the
+ * step's default short run, then uses the same test plan and verdict logic as `glomers challenges`. The
+ * official test runs with several seeds.
  */
 import {
   decide,
@@ -42,7 +42,7 @@ export function countGradingRuns(step: Step): number {
   return 1 + planRuns(getPart(step)).filter(({ kind }) => kind === "hard").length + SEEDS.length;
 }
 
-/** Returns null if `execute` does, because the grading was cancelled. */
+/** Grades a step. Returns null if grading was cancelled, which `execute` signals by returning null. */
 export async function gradeStep(
   step: Step,
   execute: (run: GradingRun) => Promise<RunResponse | null>,
@@ -71,7 +71,7 @@ export async function gradeStep(
       if (response === null) return null;
       latest = { run, response };
       warning ??= findWarning(response);
-      // A run that the page had to stop, as for an endless loop, has no evidence of its own.
+      // A stopped run, such as an endless loop, returns no evidence, so count it as a crash.
       const facts = response.evidence ?? {
         run: planned.name,
         status: "crashed",
@@ -112,7 +112,10 @@ export function describeFailure(response: RunResponse): string | null {
   return explainViolatedLimit(response)?.headline ?? null;
 }
 
-/** A run that passes is never displayed, so this is the only sign that the code has thrown in it. */
+/**
+ * Returns a warning about a missed goal or an uncaught error. Passing grading runs are never displayed, so
+ * the user would not otherwise see the error.
+ */
 function findWarning(response: RunResponse): LimitExplanation | null {
   const missedGoal = explainMissedGoal(response);
   if (missedGoal !== null || response.kind === "stopped") return missedGoal;

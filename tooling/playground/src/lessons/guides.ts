@@ -1,4 +1,4 @@
-/** For each step, the hints that a learner can ask for. */
+/** For each step, the hints that a user can ask for. */
 import { getTask } from "@gossip-glomers/engine";
 import type { Step } from "./steps.ts";
 

@@ -1,10 +1,13 @@
 /**
  * Recognizes the starter code and the solutions of earlier releases. Links and saved work still hold them, and the
- * page must not mistake them for a learner's own code.
+ * page must not mistake them for a user's own code.
  */
 type Role = "starter" | "solution";
 
-/** Oldest first: each list begins with a file in JavaScript. A starter that was a solution is listed as the solution. */
+/**
+ * Hashes of released code, oldest first, starting with the JavaScript version. A starter that equalled a
+ * solution is listed only as that solution.
+ */
 const HASHES_BY_STEP: Readonly<Record<string, Readonly<Record<Role, readonly number[]>>>> = {
   "1": { starter: [0x153963af, 0x95ed0035], solution: [0xade2d8ef, 0x8d03faf4] },
   "2": { starter: [0x6b35c8b0, 0x5fa543d4], solution: [0x413c5054, 0xc01fa94f] },

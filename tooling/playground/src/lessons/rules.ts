@@ -1,8 +1,8 @@
 /**
  * What a step asks beyond a valid run and the official limits. `worker/rules.ts` checks it.
  *
- * Only the challenge's page decides what fails. The other rules are goals of our lessons, and a node that misses
- * one solves its step with a warning.
+ * Only requirements from the official challenge page can fail a step. The other rules are optional lesson
+ * goals, and missing one gives a warning.
  */
 import type { LimitResult } from "../worker/messages.ts";
 

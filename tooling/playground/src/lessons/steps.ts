@@ -1,8 +1,10 @@
 /**
- * The six challenges in fourteen steps. Each step poses a problem, and begins with a node that fails: within a challenge, the
- * solution of the step before. The engine has a step's task, its official run and its limits, under the same id.
+ * The six challenges in fourteen steps. Each step poses a problem, and begins with a failing node. Within a
+ * challenge, that node is the previous step's solution. The engine defines each step's task, official test
+ * and limits under the same id.
  *
- * A text says what must hold, but not what to type: that is for the hints, in `guides.ts`. The texts use the markup of `app/markup.tsx`.
+ * The texts state what must hold, and leave the code to the hints in `guides.ts`. They use the markup of
+ * `app/markup.tsx`.
  */
 import { PARTS, type Part, withoutTargets, workloadNames } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
@@ -193,7 +195,7 @@ export function getWorkload({ options }: Step): WorkloadName {
   return workload;
 }
 
-/** Returns the arguments of the step's official run. */
+/** Returns the arguments of the step's official test. */
 export function getOfficialOptions(step: Step): string {
   return getPart(step).args;
 }

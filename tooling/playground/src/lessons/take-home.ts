@@ -1,5 +1,5 @@
 /**
- * Packs the learner's node as a project that runs with `glomers challenges` and on Maelstrom.
+ * Packs the user's node as a project that runs with `glomers challenges` and on Maelstrom.
  *
  * It is the project of `glomers new --library`, so nothing needs to be installed, and `glomers` continues the course
  * with that template. The editor's code is `server.ts`, unchanged.

@@ -8,11 +8,11 @@
 import { readEmbedded } from "../embedded.ts";
 import { isJavaScriptCore, shiftLibraryLines } from "../worker/stack.ts";
 
-/** The worker makes the blob's URL itself, because it cannot load one of the page's origin. */
+/** The worker creates the blob URL itself, because it cannot load a URL from the page's origin. */
 const BLOB_LOADER = `addEventListener("message", ({ data }) => importScripts(URL.createObjectURL(data)), { once: true });`;
 /**
- * WebKit, which is recognised by its engine JavaScriptCore, does not load a blob in a worker with an opaque origin.
- * The indirect `eval` runs the script in the global scope.
+ * The loader for WebKit (detected as JavaScriptCore), which cannot load a blob in a worker with an opaque
+ * origin. The indirect `eval` runs the script in the global scope.
  */
 const TEXT_LOADER = `addEventListener("message", ({ data }) => (0, eval)(data), { once: true });`;
 

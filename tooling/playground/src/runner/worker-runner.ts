@@ -19,7 +19,7 @@ import {
 import type { Workspace } from "../workspace/workspace.ts";
 import type { ProgressListener, Runner } from "./runner.ts";
 
-// An official run takes a few seconds on an idle machine. These timeouts allow for a busy one.
+// An official test takes a few seconds on an idle machine. These timeouts allow for a busy one.
 const SHORT_RUN_TIMEOUT_MS = 25_000;
 const LONG_RUN_TIMEOUT_MS = 180_000;
 
@@ -117,8 +117,8 @@ export class WorkerRunner implements Runner {
 }
 
 /**
- * A browser lets a heap grow to several times its live size before it collects it, so the garbage of one long run
- * would still be there at the peak of the next. Terminating the worker frees it at once.
+ * Whether to terminate the worker after this run to free its memory. Browsers let the heap grow to several
+ * times its live size, so one long run's garbage would add to the next run's peak.
  */
 function leavesMuchGarbage(request: RunRequest): boolean {
   return request.kind === "simulate" && request.planned != null && request.planned.kind !== "hard";

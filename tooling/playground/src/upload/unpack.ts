@@ -13,7 +13,7 @@ const IGNORED_PATH = /\.(html|png|svg)$|(^|\/)(\.|__MACOSX)/;
 const ARCHIVE = /\.(zip|tar|tgz|tar\.gz)$/;
 const UNSUPPORTED_ARCHIVE = /\.(bz2|xz|zst|7z|rar)$/;
 
-/** @throws {Error} with a message for the learner, if a file cannot be read */
+/** @throws {Error} with a message for the user, if a file cannot be read */
 export async function unpackFiles(files: readonly NamedFile[]): Promise<UploadedFiles> {
   const contents = new Map<string, Uint8Array>();
   const hasSeveralArchives = files.filter(({ path }) => ARCHIVE.test(path)).length > 1;
@@ -28,7 +28,7 @@ export async function unpackFiles(files: readonly NamedFile[]): Promise<Uploaded
     const prefix = hasSeveralArchives && ARCHIVE.test(path) ? `${path}/` : "";
     for (const [innerPath, bytes] of unpacked) contents.set(prefix + innerPath, bytes);
   }
-  // Files that were chosen together, or packed with `tar -C store/latest .`, are one run without a folder.
+  // Put loose files into one run folder. They were selected together, or packed with `tar -C store/latest .`.
   const needsFolder = contents.size > 1 && [...contents.keys()].some((path) => !path.includes("/"));
   if (!needsFolder) return contents;
   return new Map([...contents].map(([path, bytes]) => [`run/${path}`, bytes]));

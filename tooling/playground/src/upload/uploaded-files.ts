@@ -11,17 +11,17 @@ export function listRuns(files: UploadedFiles): readonly string[] {
   const runFolders = [...new Set(paths.map(getDirName))].filter((folder) => isRun(folder, fileSystem));
   const abortedFolders = runFolders.filter((folder) => isAbortedRun(folder, fileSystem));
   const historyFiles = abortedFolders.length < runFolders.length ? [] : paths.filter(mayBeHistory);
-  // Without a run, every file is offered, so that the learner is told what is wrong with it.
+  // Without a run, every file is offered, so that the user is told what is wrong with it.
   const found = [
     ...runFolders,
     ...historyFiles.filter((path) => runFolders.length === 0 || hasOperations(path, files)),
   ];
-  // A jepsen.log beside a store or beside history files is no run of its own, and must not hide them.
+  // Ignore a stray jepsen.log next to a store or to history files, so that it does not hide them.
   const strayLogFolders = abortedFolders.filter((folder) =>
     found.some((path) => path.startsWith(`${folder}/`)),
   );
   const candidates = found.filter((path) => !strayLogFolders.includes(path));
-  // An archive of a whole store has its newest runs twice, because Maelstrom links to them.
+  // Skip Maelstrom's `latest` and `current` links, which duplicate the newest runs in an archived store.
   const withoutLinks = candidates.filter((path) => !["latest", "current"].includes(getBaseName(path)));
   const runs = withoutLinks.length > 0 ? withoutLinks : candidates;
   // A run's folder is named after its start time.

@@ -12,7 +12,8 @@ export function mapStepsToLines(findings: readonly Finding[], run: Run, lines: L
   for (const { steps } of findings.flatMap(({ story }) => [story, ...story.others])) {
     let previousLine: number | null = null;
     for (const step of steps) {
-      // The root cause may be a message that was never sent. The last line that did send is the best lead.
+      // The root cause may be a message that was never sent. In that case, fall back to the last line that
+      // did send one.
       const fallback: number | null = step.isGuilty === true ? previousLine : null;
       const line: number | null = findStepLine(step, run, lines) ?? fallback;
       if (line === null) continue;

@@ -12,7 +12,8 @@ export function createBytes(size: number, refuse: Refuse): Uint8Array {
     readBigUInt64BE: (offset = 0) => view.getBigUint64(offset),
     readBigUInt64LE: (offset = 0) => view.getBigUint64(offset, true),
   };
-  // A proxy of the array itself would be no typed array, so only the search for a missing method reaches one.
+  // Proxy the prototype to catch missing methods. A proxy of the array itself would no longer be a typed
+  // array.
   const prototype = new Proxy(Object.assign(Object.create(Uint8Array.prototype), methods), {
     get(target, key, receiver) {
       const isMissing = typeof key === "string" && /^(read|write)/.test(key) && !(key in target);

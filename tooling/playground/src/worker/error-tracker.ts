@@ -1,6 +1,6 @@
 /**
- * Records the errors and likely slips of a learner's code. The first of each kind explains a failure best, and an
- * error that escaped explains it better than one that the code only logged.
+ * Records errors and likely mistakes in the user's code. Keeps the first of each kind, which explains a
+ * failure best, and prefers an uncaught error to a logged one.
  */
 import { isInvalidArgumentError } from "@gossip-glomers/protocol";
 import { createCodeErrorRun, describeError } from "./explain-error.ts";
@@ -52,7 +52,8 @@ export class ErrorTracker {
   recordFatal(error: unknown): void {
     const note = this.#locate(error);
     this.#fatal ??= note === null ? createStoppedRun(describeError(error), "") : createCodeErrorRun(note);
-    // The run goes on if the error came from the init hook of a node that was restarted.
+    // Also record it as uncaught, because the run continues if the error came from a restarted node's init
+    // hook.
     this.recordUncaught(error);
   }
 
@@ -77,12 +78,15 @@ export class ErrorTracker {
     return this.#uncaught ?? this.#logged;
   }
 
-  /** The note for a run that failed: the first error, the likely slip, or both. */
+  /** The note for a failed run: the first error, the likely mistake, or both. */
   get failureNote(): LineNote | null {
     return this.#addLikelySlip(this.firstError);
   }
 
-  /** The note for a storm. Peers retry a request whose handler throws, but no retry follows from a log. */
+  /**
+   * The note for a message storm. Ignores logged errors, because only a handler that throws makes peers
+   * retry.
+   */
   get stormNote(): LineNote | null {
     return this.#addLikelySlip(this.#uncaught);
   }
@@ -107,7 +111,8 @@ export class ErrorTracker {
 
   #locateCaught(error: unknown): LineNote | null {
     const [innermost, ...callers] = findSourceLines(error, this.#lastCallLine);
-    // A helper that sends to an invalid destination usually got it from the nearest call with arguments.
+    // For an invalid destination, blame the nearest call with arguments, which usually passed it to the
+    // helper.
     const caller = callers.find((line) => /\((?!\))/.test(this.#sourceLines[line - 1] ?? ""));
     const isInvalidDest = isInvalidArgumentError(error) && error.argument === "dest";
     const line = isInvalidDest ? (caller ?? innermost) : innermost;

@@ -83,7 +83,10 @@ function explainViolation(metric: MetricName, { run, header }: RunResult, contex
   return cost.length === 0 ? "" : `${describeBroadcastShare(run)} ${render(cost, wording)}`;
 }
 
-/** Reads cost nothing. Without this sentence, the cost per value seems to contradict the cost per operation. */
+/**
+ * Says how many operations were broadcasts. Reads cost no messages, so the cost per value would otherwise
+ * seem to contradict the cost per operation.
+ */
 function describeBroadcastShare({ history }: Run): string {
   const requests = history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
   const broadcasts = requests.filter(({ f }) => f === "broadcast");

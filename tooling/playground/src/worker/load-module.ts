@@ -1,5 +1,5 @@
 /**
- * Turns a learner's compiled module into a server for the simulator.
+ * Turns a user's compiled module into a server for the simulator.
  *
  * The module is evaluated once per node, with a `globalThis` of its own, so that nodes share no state, just
  * like processes.
@@ -77,11 +77,11 @@ function createProbes(node: Node, observer: CodeObserver): Readonly<Record<strin
 
 /** Runs `code` with the fields of `scope` as its variables. The slower `with` only resolves other names. */
 function evaluate(code: string, globalObject: object, scope: Readonly<Record<string, unknown>>): void {
-  // The wrapper shares the code's first line, so that stack traces have the learner's line numbers.
-  // In a function of its own, the code may declare a name that the scope has too, as in `const process = …`.
+  // The wrapper shares the code's first line, so that stack traces show the user's line numbers. The inner
+  // function lets the code shadow a name from the scope, as in `const process = …`.
   const script = `(function(){with(this)return function(${Object.keys(scope)}){(function(){${code}\n})()}})\n//# sourceURL=${SOURCE_FILE}`;
   // biome-ignore lint/complexity/noCommaOperator: an indirect eval cannot see this function's variables
-  // biome-ignore lint/security/noGlobalEval: running the learner's code is the purpose
+  // biome-ignore lint/security/noGlobalEval: running the user's code is the purpose
   const runModule = (0, eval)(script).call(globalObject);
   runModule(...Object.values(scope));
 }

@@ -1,5 +1,5 @@
 /**
- * The worker's entry point. It simulates a learner's node (`simulate.ts`) or checks an uploaded run
+ * The worker's entry point. It simulates a user's node (`simulate.ts`) or checks an uploaded run
  * (`check-upload.ts`).
  *
  * The code runs in a worker so that the page can terminate it if it never returns. The worker is also the
@@ -21,7 +21,8 @@ import { simulate } from "./simulate.ts";
 /** If the browser has not reported a syntax error after this time, there is none. */
 const SYNTAX_ERROR_TIMEOUT_MS = 50;
 
-// A worker has a global `name`. With it, a learner's undeclared `name` would be "" instead of an error.
+// Remove the worker's global `name`, so that an undeclared `name` in the user's code throws instead of being
+// "".
 Reflect.deleteProperty(globalThis, "name");
 
 /** Responds to the current request. Calls after the first are ignored. */
@@ -51,7 +52,10 @@ addEventListener("unhandledrejection", (event) => {
   firstRejection ??= explainUnhandledRejection(event.reason, currentCode);
 });
 
-/** A valid run stays valid, and gets a note. Of any other, the rejection is the best explanation. */
+/**
+ * Adds an unhandled rejection to a valid run as a note. For any other run, returns the rejection as the best
+ * explanation.
+ */
 function addRejection(response: RunResponse, rejection: StoppedRun | null): RunResponse {
   if (rejection === null) return response;
   if (response.kind === "stopped" || response.data.valid !== true) return rejection;
@@ -64,7 +68,7 @@ async function simulateAndLocateError(id: number, request: SimulateRequest): Pro
   const response = await simulate(request, respond, (simulatedSeconds) => {
     if (request.isGrading) postMessage({ id, simulatedSeconds } satisfies ProgressEnvelope);
   });
-  // A short run can end before the browser has had a turn to report a rejection that nothing handled.
+  // Yield once, because a short run can end before the browser has reported an unhandled rejection.
   await new Promise((resolve) => setTimeout(resolve));
   if (response.kind === "finished" || response.line !== null) return response;
   const line = await findSyntaxErrorLine(request.code);

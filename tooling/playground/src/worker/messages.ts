@@ -6,12 +6,12 @@ import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { Evidence, MetricName, PlannedRun } from "@gossip-glomers/engine";
 import type { PageData } from "@gossip-glomers/report";
 
-/** Runs a learner's node in the simulator, and checks the run. */
+/** Runs a user's node in the simulator, and checks the run. */
 export interface SimulateRequest {
   readonly kind: "simulate";
   /** Instrumented CommonJS, from `editor/compile.ts`. */
   readonly code: string;
-  /** Whether the learner has not yet changed the step's code. */
+  /** Whether the user has not yet changed the step's code. */
   readonly isStarterCode: boolean;
   /** Arguments of `glomers test`. */
   readonly options: string;
@@ -67,7 +67,10 @@ export interface FinishedRun {
   /** The source line of each step of an explanation, by `getStepKey`. */
   readonly stepLines: Readonly<Record<string, number>>;
   readonly limits: readonly LimitResult[];
-  /** The first uncaught error, or else the first logged one. If the run failed, this may also be a likely slip, such as a misspelt field. */
+  /**
+   * The first uncaught error, or else the first logged one. If the run failed, this may also be a likely
+   * mistake, such as a misspelt field.
+   */
   readonly error: LineNote | null;
   /** The line that the explanation blames. Null if it blames none, or the source is not available. */
   readonly blame: LineNote | null;

@@ -1,6 +1,6 @@
 /**
- * Refuses by name what Node.js has and the playground lacks. Left undefined, it would throw in a handler, and the run
- * would blame a node that is correct in a terminal.
+ * Stops the run with an error that names a Node.js feature missing from the playground. If the feature were
+ * simply undefined, a handler would throw, and the run would blame a node that passes in the CLI.
  */
 
 /** Ends the run. @param feature - completes "The playground has no" */
@@ -9,10 +9,10 @@ export type Refuse = (feature: string) => never;
 /** The language and the compiler's helpers look for these on any object. */
 const PROBED_NAMES: ReadonlySet<string> = new Set(["then", "toJSON", "__esModule"]);
 
-/** For each refusing object, the value that a feature test sees. */
+/** Maps each proxy to the value that a feature test should see instead. */
 const testedValues = new WeakMap<object, object | undefined>();
 
-/** Returns an object with these members, which refuses any other. */
+/** Returns a proxy of `members` that calls `refuse` when any other member is read. */
 export function refuseOthers<Members extends object>(
   name: string,
   members: Members,

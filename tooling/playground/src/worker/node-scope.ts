@@ -1,6 +1,6 @@
 /**
- * The part of Node.js that a learner's code sees on one node. The clock, the timers and the random functions are those
- * of the terminal's `--module`. Whatever else Node.js has is refused by name.
+ * The Node.js APIs available to the user's code on one node. The clock, timers and random functions are the
+ * same as with the CLI's `--module`. Using any other API stops the run with an error that names it.
  */
 import { simulatedGlobals, simulatedModules } from "@gossip-glomers/engine";
 import type { Runtime } from "@gossip-glomers/protocol";
@@ -45,7 +45,7 @@ export function createNodeScope(runtime: Runtime, pid: number, observer: CodeObs
     const name = specifier.replace(/^node:/, "");
     const members = modules.get(name);
     if (members === undefined) return findPackage(specifier) ?? refuse(describeImport(specifier));
-    // As an ES module, it is not copied by `import * as`, which would lose the refusals.
+    // Set `__esModule`, or `import * as` would copy the members and bypass the proxy.
     const module = refuseOthers(name, { ...members, __esModule: true }, refuse);
     return Object.assign(module, { default: module });
   }
@@ -111,7 +111,10 @@ function createProcess(
   };
 }
 
-/** The browser's `AbortSignal.timeout` counts real time, of which a whole run takes almost none. */
+/**
+ * Makes `AbortSignal.timeout` use virtual time. The browser's version uses real time, which barely advances
+ * during a run.
+ */
 function createAbortSignalClass({ setTimeout }: Globals): typeof AbortSignal {
   function timeout(delayMs: number): AbortSignal {
     const controller = new AbortController();

@@ -1,5 +1,6 @@
 /**
- * Wraps the callbacks that a learner's code gives to its node, to see their errors and likely slips.
+ * Wraps the callbacks that the user's code registers on its node, to observe their errors and likely
+ * mistakes.
  *
  * The wrappers must not change the run: its trace has to equal that of `glomers test --module`. So they return
  * a callback's own promise, since a derived promise would settle a microtask later.
@@ -32,7 +33,7 @@ export interface CodeObserver {
   onUncaughtError(error: unknown): void;
   /** An error escaped from an init hook, which ends the run. */
   onFatalError(error: unknown): void;
-  /** The code used something that only the terminal has. The error names it. */
+  /** The code used a feature that only the CLI supports. The error names the feature. */
   onMissingFeature(error: Error): void;
   /** The handler that begins on this line is about to run. */
   onHandlerCall(line: number): void;
@@ -97,7 +98,7 @@ export function observeTimers(timers: Timers, runtime: Runtime, observer: CodeOb
     runtime.reportException?.({ origin: "callback", error });
   };
   const wrap = (task: TimerTask): TimerTask => {
-    // The call of something that is no function would fail here, and no line of the code would be to blame.
+    // Pass a non-function through. Calling it here would fail with no line of the user's code to blame.
     if (typeof task !== "function") return task;
     return (...args) => {
       observer.onTimerCall();
@@ -122,7 +123,7 @@ function observeHandlers(node: Node, code: string, observer: CodeObserver): void
     // Throwing an RpcError is the normal way to send an error reply.
     if (!isRpcError(error)) observer.onUncaughtError(error);
   };
-  // Without a definition or a function, the node throws a better error than this wrapper would.
+  // If the definition or handler is invalid, skip the wrapper, because the node throws a clearer error.
   const wrap = (definition: AnyDefinition | undefined, handler: AnyHandler): AnyHandler => {
     if (definition === undefined || typeof handler !== "function") return handler;
     const offset = code.indexOf(String(handler));
@@ -206,13 +207,18 @@ function reportSlips(
   };
 }
 
-/** A handler with the parameter `{ hops = 0 }` expects requests without `hops`. */
+/**
+ * Returns the fields that have defaults, as in `{ hops = 0 }`. The handler expects that these may be missing.
+ */
 function findFieldsWithDefaults(handler: AnyHandler): ReadonlySet<string> {
   const [parameters = ""] = String(handler).split(")");
   return new Set(parameters.match(/\w+(?=\s*=[^>])/g));
 }
 
-/** The node itself rejects only arguments that it cannot send. It sends these, but not as they were meant. */
+/**
+ * Reports likely mistakes in the arguments of `send` and `rpc`. The node itself rejects only arguments that
+ * it cannot send at all.
+ */
 function observeSends(node: Node, observer: CodeObserver): void {
   const { send, rpc } = node;
   const check = (method: string, definition: AnyDefinition, payload: object | undefined): void => {
@@ -241,7 +247,8 @@ function findSlipInSend(method: string, definition: AnyDefinition, payload: obje
     if (content.length === 0) return null;
     return `node.${method} takes (receiver, type, content): pass a message type, and then { ${content.join(", ")} }`;
   }
-  // The node reports content that is no object, and `observeUndefinedFields` a field without a value.
+  // Skip non-object content, which the node reports, and undefined fields, which `observeUndefinedFields`
+  // reports.
   const isObject = typeof payload === "object" && payload !== null && !Array.isArray(payload);
   if (!isObject || Object.values(payload).includes(undefined)) return null;
   const violation = checkRequest?.({ ...payload, type }) ?? null;
@@ -249,7 +256,10 @@ function findSlipInSend(method: string, definition: AnyDefinition, payload: obje
   return `The receiver will reject this ${type}: ${formatViolation(violation)}`;
 }
 
-/** JSON drops undefined fields, so a helper that is called without an argument sends a message without it. */
+/**
+ * Reports undefined fields in sent messages, as when a helper is called without an argument. JSON silently
+ * drops them.
+ */
 function observeUndefinedFields({ runtime }: Node, observer: CodeObserver): void {
   const { send } = runtime;
   Object.assign(runtime, {

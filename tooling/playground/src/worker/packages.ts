@@ -1,4 +1,4 @@
-/** The packages that a learner's code can import. */
+/** The packages that a user's code can import. */
 import * as kvClient from "@gossip-glomers/kv-client";
 import * as protocol from "@gossip-glomers/protocol";
 import * as gossip from "@gossip-glomers/protocol/gossip";

@@ -78,7 +78,7 @@ function explain(finding: Finding, wording: Wording): LimitExplanation {
   return { headline, because };
 }
 
-/** Long enough for any acknowledgement, so that a retry in good faith does not count. */
+/** Long enough for any acknowledgement to arrive, so that a legitimate retry does not count. */
 const RESEND_GRACE_NS: Nanoseconds = 1e9;
 
 function findResend({ run, nodes }: RuleContext): ReturnType<RuleCheck> {

@@ -1,6 +1,6 @@
 /**
- * Stops the learner's code from within, since a browser has no thread that could interrupt it: in an endless loop,
- * or before its trace exhausts the memory.
+ * Stops the user's code in an endless loop, or before its trace exhausts memory. The checks run inside that
+ * code, because a browser has no thread that could interrupt it.
  */
 import { explainStorm, renderFinding } from "@gossip-glomers/diagnostics";
 import { explainStop, StallDetector } from "@gossip-glomers/engine/watchdog";
@@ -22,7 +22,9 @@ import { chooseWording } from "./wording.ts";
 const MAX_STEPS_BETWEEN_EVENTS = 10_000_000;
 /** Code that retries after its own bug never ends. This limit is reached before the stack overflows. */
 const MAX_CAUGHT_ERRORS_BETWEEN_EVENTS = 500;
-/** More events would fill the memory of a phone. The official run of an inefficient node has about 400,000. */
+/**
+ * More events would fill a phone's memory. An inefficient node produces about 400,000 in an official test.
+ */
 const MAX_EVENTS = { shortRun: 300_000, grading: 1_000_000 };
 /** Detects a storm early in a short run. Flooding every value to all neighbours takes about 15,000. */
 const MAX_EVENTS_PER_SIMULATED_SECOND = 25_000;
@@ -51,7 +53,7 @@ export class RunGuard {
   #hasLooped = false;
   readonly #iterationsByLine: Uint32Array;
 
-  /** @param onStop is called before the guard throws, because the learner's code may catch the exception */
+  /** @param onStop is called before the guard throws, because the user's code may catch the exception */
   constructor(
     request: SimulateRequest,
     lines: LineTracker,
@@ -99,7 +101,7 @@ export class RunGuard {
       this.#stopForTraffic("The nodes send too many messages.");
   }
 
-  /** A verdict would say nothing about the node, so the run gets none. */
+  /** Stops the run without a verdict, because the failure would say nothing about the node. */
   stopForMissingFeature(error: Error): never {
     this.#stop(explainMissingFeature(error));
   }
@@ -117,7 +119,8 @@ export class RunGuard {
   }
 
   #stopForTraffic(headline: string): never {
-    // Code that catches the error goes on, and each of its events would explain the whole storm again.
+    // If the code caught the stop error and continued, rethrow it instead of explaining the storm again on
+    // every event.
     if (this.#stopError !== null) throw this.#stopError;
     // A handler that throws makes its peers retry, so the error is the better explanation.
     this.#stopAtNote(this.#errors.stormNote);

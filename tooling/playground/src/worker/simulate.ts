@@ -1,4 +1,4 @@
-/** Runs a learner's node in the engine, and explains the result in terms of the node's source lines. */
+/** Runs a user's node in the engine, and explains the result in terms of the node's source lines. */
 import {
   type Finding,
   isReasonForVerdict,
@@ -44,7 +44,10 @@ import { RunGuard } from "./run-guard.ts";
 import { SOURCE_FILE, setStackTraceLimit } from "./stack.ts";
 import { chooseWording } from "./wording.ts";
 
-/** Every case of a finding is explained before the page gets any. A hundred take as long as the run itself. */
+/**
+ * Limits the cases per finding, because all are explained before the page gets a result. A hundred would take
+ * as long as the run itself.
+ */
 const MAX_OTHER_CASES = 10;
 
 interface Trackers {
@@ -53,7 +56,7 @@ interface Trackers {
 }
 
 /**
- * @param onStop receives the response if the guard stops the run. The learner's code may keep running after
+ * @param onStop receives the response if the guard stops the run. The user's code may keep running after
  * that, so the caller must not wait for the returned promise, and should terminate the worker.
  * @param onProgress is called once per simulated second
  */

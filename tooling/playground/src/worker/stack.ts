@@ -1,18 +1,18 @@
 /**
- * Finds the learner's lines in an error.
+ * Finds the user's lines in an error.
  *
  * V8 and SpiderMonkey name evaluated code after its `sourceURL` comment, so its frames can be picked out of the
  * stack. JavaScriptCore (Safari) ignores that comment, and its frames of evaluated code have no position. There,
  * only the error's `line` property is of use.
  */
 
-/** The file name under which the learner's code is evaluated. It has the same in a project that is taken home. */
+/** The file name under which the user's code is evaluated. A downloaded project uses the same name. */
 export const SOURCE_FILE = "server.ts";
 
 /** The lookbehind excludes the frames of other files, such as `test-server.ts` and `src/server.ts`. */
 const SOURCE_FRAME = /(?<![\w/-])server\.ts:(\d+)/g;
 
-/** More lines than a learner's file has. */
+/** More lines than a user's file has. */
 const LIBRARY_LINE_OFFSET = 100_000;
 
 /** In JavaScriptCore, an error has the line of its innermost frame as a property. */
@@ -29,7 +29,7 @@ export function isJavaScriptCore(): boolean {
 }
 
 /**
- * Puts empty lines before the worker's script. In JavaScriptCore, both that script and the learner's code go through
+ * Puts empty lines before the worker's script. In JavaScriptCore, both that script and the user's code go through
  * `eval`, so neither has a file name. Only the line's number can tell which of them made an error.
  */
 export function shiftLibraryLines(script: string): string {
@@ -42,7 +42,7 @@ function isSyntaxErrorInSource(error: Error): error is SyntaxError & { readonly 
 }
 
 /**
- * Returns the lines of the learner's code on an error's stack, innermost first.
+ * Returns the lines of the user's code on an error's stack, innermost first.
  *
  * @param lastCallLine the line that last made a call. In JavaScriptCore, a library's error is attributed to it.
  */
@@ -57,16 +57,16 @@ export function findSourceLines(error: unknown, lastCallLine: number | null = nu
 }
 
 /**
- * V8's default of ten frames can end within the library, above the learner's line. JavaScriptCore's frames would
- * only clutter the node's log, and two suffice for the `line` property.
+ * Raises V8's limit, because ten frames may not reach the user's code. Lowers JavaScriptCore's, because its
+ * frames only clutter the node's log, and two suffice for the `line` property.
  */
 export function setStackTraceLimit(): void {
   Error.stackTraceLimit = isJavaScriptCore() ? 2 : 16;
 }
 
 /**
- * The node logs an error by its stack, so this leaves only the message and the learner's lines there. JavaScriptCore's
- * stack has neither. An error whose stack is read-only stays as it is.
+ * Reduces `error.stack`, which the node logs, to the message and the user's frames. JavaScriptCore's own
+ * stack contains neither. A read-only stack is left unchanged.
  */
 export function replaceUselessStack(error: unknown): void {
   if (!(error instanceof Error)) return;

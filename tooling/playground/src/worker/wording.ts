@@ -1,6 +1,7 @@
 /**
  * The playground's wording of findings. The default wording suits nodes in any language. Here, phrases are
- * overridden by id, to use JavaScript's notation. Which part of the API solves a step is for its third hint to say.
+ * overridden by id to use JavaScript notation. They do not name the API that solves a step, which is left to
+ * the third hint.
  */
 import { type Overrides, phrase, type RenderOptions, render } from "@gossip-glomers/diagnostics";
 import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";
@@ -24,15 +25,13 @@ const JAVASCRIPT_WORDING: Overrides = {
   "advice-maelstrom-misses-stale-reads": "",
 };
 
-/**
- * A step's first run shows why its node falls short. The remedy is for the learner to find, or for a hint.
- */
+/** Hides the fix in findings about the starter code, so that users can work it out or ask for a hint. */
 const WITHOUT_REMEDIES: Overrides = {
   "advice-batch-values": "Each message carried one value.",
   "advice-cas-would-notice": "",
 };
 
-/** Returns the options with which to render the findings about a learner's code. */
+/** Returns the options with which to render the findings about a user's code. */
 export function chooseWording({ isStarterCode }: Pick<SimulateRequest, "isStarterCode">): RenderOptions {
   const overrides = isStarterCode ? { ...JAVASCRIPT_WORDING, ...WITHOUT_REMEDIES } : JAVASCRIPT_WORDING;
   return { overrides, formatValue };

@@ -43,7 +43,7 @@ export function listNodes(options: string): readonly string[] {
   return Array.from({ length: count }, (_, index) => `n${index}`);
 }
 
-/** Returns the first partition that can be drawn. A hard run may have a one-way cut before it. */
+/** Returns the first partition that can be drawn. In an extra test, a one-way cut may precede it. */
 export function getPartition(options: string): Partition | null {
   return findPartition(splitShellWords(options), listNodes(options))?.partition ?? null;
 }
@@ -69,7 +69,7 @@ export function withPartition(options: string, partition: Partition | null): str
   return argv.with(shown.index, script).map(shellQuote).join(" ");
 }
 
-/** The controls show only the first partition, but a hard run may have several in a row. */
+/** Removes all partitions. The controls show only the first, but an extra test may have several in a row. */
 function withoutPartitions(options: string): string {
   const kept: string[] = [];
   for (const word of splitShellWords(options)) {

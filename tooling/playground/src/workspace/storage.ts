@@ -1,8 +1,8 @@
-/** Saves the learner's work in `localStorage`. Browsers hold work under these keys, so they must not change. */
+/** Saves the user's work in `localStorage`. Browsers hold work under these keys, so they must not change. */
 
 /**
  * Each step has three slots. `code` is the editor's content. `solved` is the last code that passed grading.
- * `earlier` is the learner's own code from before a solution, a reset or a shared link replaced it.
+ * `earlier` is the user's own code from before a solution, a reset or a shared link replaced it.
  */
 type Slot = "code" | "solved" | "earlier";
 

@@ -1,4 +1,4 @@
-/** The learner's input. Everything else on the page is derived from it, and a shared link holds exactly this. */
+/** The user's input. Everything else on the page is derived from it, and a shared link holds exactly this. */
 import { getStarterCode } from "../lessons/sources.ts";
 import type { Step } from "../lessons/steps.ts";
 import { loadCode } from "./storage.ts";
