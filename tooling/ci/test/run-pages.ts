@@ -180,7 +180,7 @@ export function testPages(clock: "virtual" | "real", project: Project): void {
       const lines = page.steps.flatMap(({ commands }) => commands);
       skip(!hasGo && lines.some((line) => line.includes("--lang go")));
       skip(!hasPython && lines.some((line) => line.includes("--lang python")));
-      // A write-up makes many official runs, and shows only their figures.
+      // A write-up makes many official tests, and shows only their figures.
       if (page.path.startsWith("packages/")) skipPagesOfValidRuns();
       const problems = await checkPage(page, project);
       expect(problems.length, problems.join("\n")).toBe(0);

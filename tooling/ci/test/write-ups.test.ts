@@ -21,7 +21,7 @@ const PARTS_BY_PACKAGE = {
 
 const parts = Object.entries(PARTS_BY_PACKAGE).flatMap(([name, ids]) => ids.map((id) => ({ name, id })));
 
-test.each(parts)("the write-up of $name shows part $id passing, with its hard runs", ({ name, id }) => {
+test.each(parts)("the write-up of $name shows part $id passing, with its extra tests", ({ name, id }) => {
   const steps = parseSteps(readFileSync(join(root, "packages", name, "README.md"), "utf8"));
   // A block without a sample is shortened, and would prove less.
   const passes = steps.filter(({ fails, samples }) => !fails && samples.length > 0);

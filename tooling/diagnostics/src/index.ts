@@ -27,7 +27,7 @@ export {
   type StoryCase,
   type StoryStep,
 } from "./finding/story.ts";
-export { findSubject, type Subject } from "./finding/subject.ts";
+export { type FailureSubject, findSubject } from "./finding/subject.ts";
 export { getTraits, isReasonForVerdict, isStormFinding } from "./finding/traits.ts";
 export { listThrowingLines, toLoggedError } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
@@ -49,7 +49,11 @@ export { abridgeFindings } from "./results/abridge.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { dependsOnMuting } from "./results/disagreement.ts";
 export { explainVerdict } from "./results/explain.ts";
-export { explainObjection, hasExecution, type Objection } from "./results/objection.ts";
+export {
+  explainRequirementViolation,
+  hasExecution,
+  type RequirementViolation,
+} from "./results/requirement-violation.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
 export { explainInvalidSetupReply, explainSetupFailure, isInvalidReplyTo } from "./results/setup-failure.ts";
 export { describeRestart, describeSetupException, listFailedSetupSteps } from "./results/setup-steps.ts";

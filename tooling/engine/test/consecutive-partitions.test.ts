@@ -1,7 +1,7 @@
-/** A hard run excuses the availability that timeouts across several partitions cost, and nothing else. */
+/** An extra test excuses the availability that timeouts across several partitions cost, and nothing else. */
 import { type Node, RpcError, uniqueIds } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
-import { judgeHardRun } from "../src/challenges/judge-hard-run.ts";
+import { judgeExtraTest } from "../src/challenges/judge-extra-test.ts";
 import { inVirtualTime, parseTestArguments, runAndJudge } from "../src/index.ts";
 
 const OPTIONS = "-w unique-ids --module any --node-count 3 --time-limit 3 --availability total";
@@ -22,7 +22,7 @@ test.each([
   ["failed", "another timeout spans one partition", TWO_CUTS, hang],
   ["failed", "another request gets an error", TWO_CUTS, refuse],
   ["failed", "an id is repeated", TWO_CUTS, repeatId],
-])("a hard run without total availability has %s if %s", async (verdict, _, cuts, generateAtN1) => {
+])("an extra test without total availability has %s if %s", async (verdict, _, cuts, generateAtN1) => {
   function server(node: Node): void {
     node.serve(uniqueIds, {
       generate() {
@@ -36,5 +36,5 @@ test.each([
   const outcome = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
 
   expect(outcome).toHaveProperty(["judged", "results", "availability", "valid?"], false);
-  expect(judgeHardRun(outcome, options)).toBe(verdict);
+  expect(judgeExtraTest(outcome, options)).toBe(verdict);
 });

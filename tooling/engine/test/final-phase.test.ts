@@ -16,7 +16,7 @@ import {
   uniqueIds,
 } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
-import { judgeHardRun } from "../src/challenges/judge-hard-run.ts";
+import { judgeExtraTest } from "../src/challenges/judge-extra-test.ts";
 import {
   inVirtualTime,
   judgeRecording,
@@ -680,7 +680,7 @@ describe("a type of request that hangs", () => {
     expect(result.valid).toBe(true);
   });
 
-  test("does not fail a hard run if the node waits for a stale seq-kv", async () => {
+  test("does not fail an extra test if the node waits for a stale seq-kv", async () => {
     const server = wrap(unreplicatedNodes["g-counter"], async (node, type, next) => {
       if (type !== "add" || node.runtime.now() < 2000) return next();
       await node.rpc("seq-kv", linKvWorkload.write, { key: 0, value: 0 });
@@ -688,8 +688,8 @@ describe("a type of request that hangs", () => {
     });
     const options = parseTestArguments(`${OPTIONS} -w g-counter --node-count 1`.split(" "));
     const outcome = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
-    expect(judgeHardRun(outcome, { ...options, seqKv: "oldest" })).toBe("waits for seq-kv");
-    expect(judgeHardRun(outcome, { ...options, seqKv: "wrapping" })).toBe("failed");
+    expect(judgeExtraTest(outcome, { ...options, seqKv: "oldest" })).toBe("waits for seq-kv");
+    expect(judgeExtraTest(outcome, { ...options, seqKv: "wrapping" })).toBe("failed");
   });
 
   test("does not hide the workload of a bare history", async () => {

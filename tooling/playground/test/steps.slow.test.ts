@@ -98,7 +98,7 @@ browserTest("an uncaught rpc timeout is marked, with advice", async () => {
   await page.locator(".cm-line.has-note", { hasText: "node.rpc(" }).waitFor();
 });
 
-browserTest("a slow run hides the last result, and a failed hard run is shown unasked", async () => {
+browserTest("a slow run hides the last result, and a failed extra test is shown unasked", async () => {
   const step = getStep("3d");
   const { page, errors } = await openPage(`${PAGE_URL}#3d`);
   await waitForStatus(page, /the limit is 30/);

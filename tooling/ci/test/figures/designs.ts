@@ -1,4 +1,4 @@
-/** The designs that each write-up compares in its table, and the figures of their official runs. */
+/** The designs that each write-up compares in its table, and the figures of their official tests. */
 import { createServer as createBroadcast } from "@gossip-glomers/broadcast";
 import { createServer as createCounter } from "@gossip-glomers/g-counter";
 import { createServer as createKafka } from "@gossip-glomers/kafka";

@@ -7,7 +7,7 @@ import {
   simulate,
 } from "@gossip-glomers/workbench/simulate";
 
-/** Runs seed 1, for the 20 s of an official run unless the options have a script. */
+/** Runs seed 1, for the 20 s of an official test unless the options have a script. */
 export async function runOnce(server: Server, options: SimulateOptions): Promise<SimulatedRun> {
   const runs: SimulatedRun[] = [];
   await simulate(server, { ...options, timeLimit: 20, seeds: [1] }, (run) => void runs.push(run));

@@ -46,7 +46,7 @@ interface Handler {
   readonly end: TracePosition;
 }
 
-interface Subject {
+interface FailureSubject {
   readonly data: Datum;
   readonly key: string | undefined;
 }
@@ -116,7 +116,7 @@ export function findOnlyInput(run: Run, sent: SendEvent): SendEvent | undefined 
   return rivals.length === 0 ? input?.message : undefined;
 }
 
-function listOwnExchanges(run: Run, handler: Handler, subject: Subject): readonly HandlerExchange[] {
+function listOwnExchanges(run: Run, handler: Handler, subject: FailureSubject): readonly HandlerExchange[] {
   const journal = Journal.of(run);
   const node = handler.request.dest;
   const start = journal.arrivalPosition(handler.request);
@@ -154,7 +154,7 @@ function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): b
   });
 }
 
-function isAbout(run: Run, message: SendEvent, { data, key }: Subject): boolean {
+function isAbout(run: Run, message: SendEvent, { data, key }: FailureSubject): boolean {
   if (!isService(message.dest)) return mayCarry(message, data);
   return key === undefined || mayConcernKey(run, printKey(message), key);
 }

@@ -5,7 +5,7 @@ import type { Absence } from "../wording/phrases/set-full.ts";
 import type { StepFields } from "./story.ts";
 
 /** Empty if the failure is about the marked message itself, such as a malformed one. */
-export interface Subject {
+export interface FailureSubject {
   readonly key?: string | undefined;
   /** The lost value, as it is printed. */
   readonly value?: string | undefined;
@@ -17,7 +17,11 @@ export interface Subject {
 
 const FORGOTTEN: readonly Absence[] = ["forgotten", "partly-forgotten"];
 
-export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly StepFields[]): Subject {
+export function findSubject(
+  run: Run,
+  headline: HeadlinePhrase,
+  steps: readonly StepFields[],
+): FailureSubject {
   const { params }: { readonly params: unknown } = headline;
   // If the headline covers all keys, use the key of the story's example.
   const key = getText(params, "key") ?? findPolledKey(steps);

@@ -17,7 +17,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import type { Quote, Step } from "../finding/story.ts";
-import type { Subject } from "../finding/subject.ts";
+import type { FailureSubject } from "../finding/subject.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import {
@@ -41,7 +41,7 @@ const MAX_DELAY_NS: Nanoseconds = 1e8;
  */
 export function addLogQuotes(
   run: Run,
-  { waiting }: Subject,
+  { waiting }: FailureSubject,
   steps: readonly Step[],
   stated: readonly Phrase[],
   ownQuotes: readonly Quote[],

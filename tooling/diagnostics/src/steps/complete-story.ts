@@ -19,7 +19,7 @@ import { mayCarry } from "../evidence/carriers.ts";
 import { findTrigger } from "../evidence/handler-exchanges.ts";
 import { isReplierUnproven } from "../evidence/handling.ts";
 import type { Quote, Step } from "../finding/story.ts";
-import type { Subject } from "../finding/subject.ts";
+import type { FailureSubject } from "../finding/subject.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { annotateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { walkCausalPast } from "./causal-past.ts";
@@ -48,7 +48,7 @@ const MAX_PAST_STEPS = { withoutCause: 6, withCause: 2 };
 export function completeStory(
   run: Run,
   ownSteps: readonly Step[],
-  subject: Subject,
+  subject: FailureSubject,
   hasCause: boolean,
 ): CompletedStory {
   const { failures, others } = quoteHandlers(run, ownSteps, subject.key);
@@ -110,7 +110,7 @@ function quoteCausalPast(
   run: Run,
   ownSteps: readonly Step[],
   handlerSteps: readonly Step[],
-  subject: Subject,
+  subject: FailureSubject,
   hasCause: boolean,
 ): readonly Step[] {
   const wrong = ownSteps.find(({ isWrong }) => isWrong);

@@ -6,11 +6,10 @@ import type { TestOptions } from "../options/resolved-options.ts";
 import type { JudgedRun, RunOutcome } from "../run/outcome.ts";
 import { getStatus, hasFailed, type Status } from "../run/status.ts";
 import type { Interference } from "./attempts/attempt.ts";
-import { type Breach, findBreach } from "./breach.ts";
 import { listRequirements, type Part } from "./challenges.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
-import { type HardRunVerdict, hasMalformedReply, judgeHardRun } from "./judge-hard-run.ts";
+import { type ExtraTestVerdict, hasMalformedReply, judgeExtraTest } from "./judge-extra-test.ts";
 import { examineLoad, excuseStart, type LoadEvidence } from "./machine-load.ts";
 import { exceedsBudget } from "./message-budget.ts";
 import {
@@ -21,6 +20,7 @@ import {
   readReportedMetrics,
 } from "./metrics.ts";
 import type { PlannedRun, RunName } from "./plan.ts";
+import { findRequirementViolation, type LabelledViolation } from "./requirement-violation.ts";
 
 export type MetricEntries = readonly (readonly [MetricName, number | null])[];
 
@@ -43,13 +43,13 @@ export interface Evidence extends LoadEvidence {
   /** Whether a node's mistake ended the run early, which makes its metrics meaningless. */
   readonly hasEndedEarly?: boolean;
   /** The requirement that an otherwise valid run violated. */
-  readonly breach?: Breach;
+  readonly violation?: LabelledViolation;
   /** Whether the problem is a data race, and no result was wrong. */
   readonly isOnlyRace?: boolean;
   /** Whether no delay can have caused the problem, as with a crash or a duplicate id. */
   readonly isProven?: boolean;
   /** Why an extra test does not count as a failure, although it is not valid. */
-  readonly excuse?: Exclude<HardRunVerdict, "passed" | "failed"> | "needs more time";
+  readonly excuse?: Exclude<ExtraTestVerdict, "passed" | "failed"> | "needs more time";
   /** Whether a node in virtual time has used a file or a socket. */
   readonly hasUsedIo?: boolean;
   /** Whether the run was made in real time, although it was planned for virtual time. */
@@ -104,7 +104,7 @@ export function examineRun(
     status,
     metrics: [...readReportedMetrics(outcome.results)],
     isProven: isNodesFault(outcome),
-    ...(kind === "hard" ? examineHardRun(outcome, options) : { problem: nameProblem(outcome) }),
+    ...(kind === "extra" ? examineExtraTest(outcome, options) : { problem: nameProblem(outcome) }),
   };
   if (outcome.kind === "crashed")
     return { ...evidence, stoppedBy: outcome.hasSetupFailed ? "failed setup" : "other error" };
@@ -123,14 +123,14 @@ export function examineRun(
     return { ...measured, problem: "malformed reply" };
   if (measured.problem !== null) return measured;
 
-  const ignored = kind === "hard" ? null : findIgnoredRequests(judged.run);
-  const breach = findBreach(part, judged) ?? (planned.demandsAnswers ? ignored : null);
-  if (breach === null) return { ...measured, hasIgnoredRequests: ignored !== null };
-  return { ...measured, problem: breach.label, breach, isProven: true };
+  const ignored = kind === "extra" ? null : findIgnoredRequests(judged.run);
+  const violation = findRequirementViolation(part, judged) ?? (planned.demandsAnswers ? ignored : null);
+  if (violation === null) return { ...measured, hasIgnoredRequests: ignored !== null };
+  return { ...measured, problem: violation.label, violation, isProven: true };
 }
 
-function examineHardRun(outcome: RunOutcome, options: TestOptions): Pick<Evidence, "problem" | "excuse"> {
-  const verdict = judgeHardRun(outcome, options);
+function examineExtraTest(outcome: RunOutcome, options: TestOptions): Pick<Evidence, "problem" | "excuse"> {
+  const verdict = judgeExtraTest(outcome, options);
   if (verdict === "passed") return { problem: null };
   if (verdict !== "failed") return { problem: null, excuse: verdict };
   const status = getStatus(outcome);

@@ -12,7 +12,7 @@ import {
   type Run,
   typeOf,
 } from "@gossip-glomers/history";
-import type { Breach } from "./breach.ts";
+import type { LabelledViolation } from "./requirement-violation.ts";
 
 /**
  * Tolerates one ignored request, which a node may drop while it starts. The client sends the next after a 5 s
@@ -20,7 +20,7 @@ import type { Breach } from "./breach.ts";
  */
 const MIN_IGNORED_REQUESTS = 2;
 
-export function findIgnoredRequests(run: Run): Breach | null {
+export function findIgnoredRequests(run: Run): LabelledViolation | null {
   // Ignore the final phase: a reply from an idle cluster does not make up for a whole run of timeouts.
   const end = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
   const asked = clientRequests(run).filter(({ request }) => request.at < end);

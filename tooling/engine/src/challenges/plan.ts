@@ -10,19 +10,19 @@ import { withoutOptions } from "../options/command-line.ts";
 import { runOptions } from "../options/test-options.ts";
 import { selectWorkload } from "../workloads/registry.ts";
 import type { Part } from "./challenges.ts";
-import { describeProcessRun, type HardRun, type HardRunName, listHardRuns } from "./hard-runs.ts";
+import { describeProcessRun, type ExtraTest, type ExtraTestName, listExtraTests } from "./extra-tests.ts";
 import { type MessageBudget, planMessageBudget } from "./message-budget.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
-export type RunName = HardRunName | "official" | "healthy cluster" | "process";
+export type RunName = ExtraTestName | "official" | "healthy cluster" | "process";
 
-export interface PlannedRun extends Omit<HardRun, "name" | "changes"> {
+export interface PlannedRun extends Omit<ExtraTest, "name" | "changes"> {
   readonly name: RunName;
   /**
    * Limits apply only to the official test. A follow-up runs only if a node ignored requests in the official
    * test.
    */
-  readonly kind: "hard" | "official" | "follow-up";
+  readonly kind: "extra" | "official" | "follow-up";
   /** Whether the run is long and has no faults, so that a node has no excuse for ignoring a type of request. */
   readonly demandsAnswers?: boolean;
   readonly budget?: MessageBudget | undefined;
@@ -60,7 +60,9 @@ export function planRuns(
   if (isOfficialOnly) return [maelstromRun];
 
   const isHealthy = getOfficialOptions(part).nemesis.length === 0;
-  const hardRuns = listHardRuns(part).map(({ changes: _, ...run }): PlannedRun => ({ ...run, kind: "hard" }));
+  const extraTests = listExtraTests(part).map(
+    ({ changes: _, ...run }): PlannedRun => ({ ...run, kind: "extra" }),
+  );
   const official: PlannedRun = {
     ...maelstromRun,
     args: [...maelstromRun.args, "--final-phase", "--official-figures"],
@@ -75,7 +77,7 @@ export function planRuns(
     args: withoutOptions(official.args, [runOptions.nemesis]),
     demandsAnswers: true,
   };
-  const runs = isHealthy ? [...hardRuns, official] : [...hardRuns, official, followUp];
+  const runs = isHealthy ? [...extraTests, official] : [...extraTests, official, followUp];
   if (isRealTime) return runs.map((run) => withoutNeedlessWaits(run, part));
   return processRun === undefined ? runs : [...runs, planProcessRun(part, processRun)];
 }
@@ -85,7 +87,7 @@ function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
   return {
     ...describeProcessRun(part),
     name: "process",
-    kind: "hard",
+    kind: "extra",
     difference: "The same program passed its tests in virtual time.",
     endsAtFatalMistake: true,
     clock: "real",

@@ -31,7 +31,7 @@ const BACKOFF_SHARE = 0.1;
  * The length of a typical official test, including recovery. We extrapolate to it, because an extra test may
  * end before its loops reach the limit.
  */
-const OFFICIAL_RUN_NS: Nanoseconds = 30_000 * NS_PER_MS;
+const OFFICIAL_TEST_NS: Nanoseconds = 30_000 * NS_PER_MS;
 
 /** A period in which every request of one type has received a `crash` error. */
 interface Outage {
@@ -205,7 +205,7 @@ export class CrashLoops {
   #limitEndlessLoops(reply: SendEvent, outage: Outage): void {
     const timeWithoutFault = reply.at - Math.max(outage.since, this.#lastFaultAt);
     if (timeWithoutFault <= CLIENT_TIMEOUT_MS * NS_PER_MS) return;
-    const extrapolation = Math.max(1, OFFICIAL_RUN_NS / (reply.at - outage.since));
+    const extrapolation = Math.max(1, OFFICIAL_TEST_NS / (reply.at - outage.since));
     this.#host.limitSize(reply, outage.savedMessages * extrapolation);
   }
 }

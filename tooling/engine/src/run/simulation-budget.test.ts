@@ -4,8 +4,8 @@ import { BudgetMeter } from "./simulation-budget.ts";
 
 const BUDGET = { messages: 3_000, megabytes: 3 };
 
-const OFFICIAL_RUN = { timeLimitSeconds: 20, recoverySeconds: 10 };
-const HARD_RUN = { timeLimitSeconds: 1, recoverySeconds: 29 };
+const OFFICIAL_TEST = { timeLimitSeconds: 20, recoverySeconds: 10 };
+const EXTRA_TEST = { timeLimitSeconds: 1, recoverySeconds: 29 };
 
 interface Traffic {
   readonly perSecond: (second: number) => number;
@@ -15,7 +15,7 @@ interface Traffic {
 }
 
 /** Returns the second in which a run is ended, and why. Null if it is not. */
-function findEnd(run: typeof OFFICIAL_RUN, { perSecond, bytes = 0, isDropped, maxMessages }: Traffic) {
+function findEnd(run: typeof OFFICIAL_TEST, { perSecond, bytes = 0, isDropped, maxMessages }: Traffic) {
   const meter = new BudgetMeter(BUDGET, { ...run, maxMessages });
   const message = { id: 0, src: "n0", dest: "n1", body: "x".repeat(bytes) };
   for (let second = 0; second < run.timeLimitSeconds + run.recoverySeconds; second += 1) {
@@ -32,18 +32,18 @@ function findEnd(run: typeof OFFICIAL_RUN, { perSecond, bytes = 0, isDropped, ma
 
 const duringLoad = (rate: number) => (second: number) => (second < 20 ? rate : 0);
 
-describe("an official run", () => {
+describe("an official test", () => {
   it("stays if the rest of its load is within the budget", () => {
-    expect(findEnd(OFFICIAL_RUN, { perSecond: duringLoad(157) })).toBeNull();
+    expect(findEnd(OFFICIAL_TEST, { perSecond: duringLoad(157) })).toBeNull();
   });
 
   it("ends after one second at a steady excess of messages or of bytes", () => {
-    expect(findEnd(OFFICIAL_RUN, { perSecond: duringLoad(158) })).toEqual({
+    expect(findEnd(OFFICIAL_TEST, { perSecond: duringLoad(158) })).toEqual({
       second: 1,
       reason:
         "At this rate the run sends another 3,002 messages, and virtual time is faster only up to 3,000 messages.",
     });
-    expect(findEnd(OFFICIAL_RUN, { perSecond: duringLoad(20), bytes: 10_000 })).toEqual({
+    expect(findEnd(OFFICIAL_TEST, { perSecond: duringLoad(20), bytes: 10_000 })).toEqual({
       second: 1,
       reason: expect.stringContaining("another 4 MB"),
     });
@@ -52,7 +52,7 @@ describe("an official run", () => {
   it("ends if its timers wake the nodes too often, however little they send", () => {
     const project = (steps: number): string | null => {
       const budget = { ...BUDGET, timersPerSecond: 100 };
-      const meter = new BudgetMeter(budget, { ...OFFICIAL_RUN, countSteps: () => steps });
+      const meter = new BudgetMeter(budget, { ...OFFICIAL_TEST, countSteps: () => steps });
       return meter.record(createSendEvent(1e9, { id: 0, src: "c0", dest: "n0", body: {} }, undefined));
     };
     expect(project(100)).toBeNull();
@@ -61,36 +61,36 @@ describe("an official run", () => {
 
   it("ends early if its traffic keeps growing, although the average is within the budget", () => {
     const perSecond = (second: number) => 30 * Math.min(second + 1, 20);
-    expect(findEnd(OFFICIAL_RUN, { perSecond })?.second).toBe(8);
+    expect(findEnd(OFFICIAL_TEST, { perSecond })?.second).toBe(8);
   });
 
   it("stays if what grows is the retries during a partition", () => {
     const perSecond = (second: number) => (second < 12 ? 30 * (second + 1) : 0);
-    expect(findEnd(OFFICIAL_RUN, { perSecond, isDropped: true })).toBeNull();
+    expect(findEnd(OFFICIAL_TEST, { perSecond, isDropped: true })).toBeNull();
   });
 
   it("stays if its traffic rises only in the second half of the load", () => {
     const perSecond = (second: number) => (second < 10 ? 1 : duringLoad(500)(second));
-    expect(findEnd(OFFICIAL_RUN, { perSecond })).toBeNull();
+    expect(findEnd(OFFICIAL_TEST, { perSecond })).toBeNull();
   });
 });
 
 describe("a run whose challenge limits its messages", () => {
   it("stays however many it sends", () => {
-    expect(findEnd(OFFICIAL_RUN, { perSecond: duringLoad(200), maxMessages: 4_500 })).toBeNull();
+    expect(findEnd(OFFICIAL_TEST, { perSecond: duringLoad(200), maxMessages: 4_500 })).toBeNull();
   });
 
   it("ends for their size only if it would exceed the budget before the limit stops it", () => {
     const traffic = { perSecond: (second: number) => (second < 2 ? 200 : 0), bytes: 2_000 };
-    expect(findEnd(OFFICIAL_RUN, { ...traffic, maxMessages: 1_000 })).toBeNull();
-    expect(findEnd(OFFICIAL_RUN, { ...traffic, maxMessages: 4_500 })?.reason).toContain("MB");
+    expect(findEnd(OFFICIAL_TEST, { ...traffic, maxMessages: 1_000 })).toBeNull();
+    expect(findEnd(OFFICIAL_TEST, { ...traffic, maxMessages: 4_500 })?.reason).toContain("MB");
   });
 });
 
-describe("a hard run", () => {
+describe("an extra test", () => {
   it("ends after three seconds of a recovery that would exceed its share of the budget", () => {
-    expect(findEnd(HARD_RUN, { perSecond: () => 42 })).toBeNull();
-    expect(findEnd(HARD_RUN, { perSecond: () => 43 })).toEqual({
+    expect(findEnd(EXTRA_TEST, { perSecond: () => 42 })).toBeNull();
+    expect(findEnd(EXTRA_TEST, { perSecond: () => 43 })).toEqual({
       second: 4,
       reason: expect.stringMatching(/another 1,118 messages.* 1,100 messages/),
     });
@@ -98,6 +98,6 @@ describe("a hard run", () => {
 
   it("stays if its nodes fall silent once they have worked off a backlog", () => {
     const rates = [500, 2_000, 500, 10];
-    expect(findEnd(HARD_RUN, { perSecond: (second) => rates[second] ?? 1 })).toBeNull();
+    expect(findEnd(EXTRA_TEST, { perSecond: (second) => rates[second] ?? 1 })).toBeNull();
   });
 });

@@ -22,7 +22,7 @@ import {
   type TraceSink,
 } from "@gossip-glomers/history";
 import type { SimulationConfig } from "@gossip-glomers/simulator";
-import { HARD_LATENCY_MS } from "../challenges/hard-runs.ts";
+import { EXTRA_TEST_LATENCY_MS } from "../challenges/extra-tests.ts";
 import { DEFAULT_HOP_MS } from "../options/test-options.ts";
 import { CrashLoops } from "./crash-loops.ts";
 import { LoopTracker } from "./loop-tracker.ts";
@@ -113,7 +113,7 @@ export class StormLimit implements TraceSink {
     this.#latencyMs = latencyMs;
     // Allow gaps within a burst only on a fast network. On a slow one, a large cluster's periodic gossip
     // could look like a burst.
-    const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
+    const isFastNetwork = latencyMs > 0 && latencyMs <= EXTRA_TEST_LATENCY_MS;
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
     this.#loops = new LoopTracker(nodeCount, (message) => this.#isSenderResuming(message));
     this.#crashLoops = new CrashLoops({
@@ -155,7 +155,7 @@ export class StormLimit implements TraceSink {
       return;
     }
     // Skip the experiment on a slow network, where every hop counts as a pause, as in virtual time.
-    if (this.#latencyMs > HARD_LATENCY_MS) return;
+    if (this.#latencyMs > EXTRA_TEST_LATENCY_MS) return;
     const gate = new RepeatGate(clock, {
       isComparing: () => this.#messages > UNCOMPARED_MESSAGES,
       getMaxRepeats: () => this.#getMaxRepeats(),

@@ -1,6 +1,6 @@
 /**
  * Tests the fault schedules against every combination of when a node waits, for whom, and for how long.
- * The hard runs must catch the wrong nodes, because the official run has a long partition only on some seeds.
+ * The extra tests must catch the wrong nodes, because the official test has a long partition only on some seeds.
  */
 import { describe, expect, test } from "vitest";
 import { PARTS, type Part } from "../../src/challenges/challenges.ts";
@@ -10,7 +10,7 @@ import { type PlannedRun, planRuns } from "../../src/challenges/plan.ts";
 import { inVirtualTime, parseTestArguments, runAndJudge } from "../../src/index.ts";
 import { createWaitingServer, DURATIONS, OCCASIONS, PEERS, type Wait } from "./server.ts";
 
-/** The official parts whose official run has partitions. */
+/** The official parts whose official test has partitions. */
 const PARTITIONED_PARTS = PARTS.filter((part) => part.limit !== null && hasPartitions(part));
 
 export function testGrid(seeds: readonly number[]): void {

@@ -9,7 +9,7 @@ import {
   traceLine,
   type Visit,
 } from "@gossip-glomers/history";
-import type { Recorder, Subject } from "../record/recorder.ts";
+import type { FailureSubject, Recorder } from "../record/recorder.ts";
 import type { Wait } from "../record/stalls.ts";
 
 /** Beyond these limits, a code listing is not worth delaying the report. */
@@ -30,7 +30,7 @@ export interface RecordingRequest {
   readonly messages: ReadonlySet<number>;
   /** The ids of those messages whose values are to be followed back to the lines that stored them. */
   readonly followed: ReadonlySet<number>;
-  readonly subject: Subject;
+  readonly subject: FailureSubject;
   /** The executions of these lines are wanted, too. */
   readonly visits: readonly Visit[];
   /** Also record the line at which the node was blocked during this wait. */

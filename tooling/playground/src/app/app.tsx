@@ -65,7 +65,7 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
     // Only preview official tests and the smoke run, so that the user keeps working with a short run. An
     // official test is too long, and the smoke run has too few requests to measure limits.
     const { planned } = run;
-    const isPreview = planned !== null && (planned.kind !== "hard" || planned.name === "smoke");
+    const isPreview = planned !== null && (planned.kind !== "extra" || planned.name === "smoke");
     if (isPreview) controls.startPreview({ options, seed });
     else controls.changeSettings({ options, seed });
   };

@@ -28,7 +28,7 @@ function describeRun(run: GradingRun): { readonly condition: string; readonly in
         introduction:
           "The node passed with your settings, but failed with the default settings, shown below.",
       };
-    case "hard":
+    case "extra":
     case "follow-up":
       return {
         condition: `In the ${nameRun(run.planned.name)}`,

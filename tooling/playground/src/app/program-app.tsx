@@ -42,13 +42,15 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
 
   // Do not save the official test's settings, because it is too long to repeat on every reload.
   const officialOptions = getOfficialOptions(step);
-  const isOfficialRun = workspace.options === officialOptions;
+  const isOfficialTest = workspace.options === officialOptions;
   useEffect(() => {
-    if (!isOfficialRun) saveProgramSettings(step.id, workspace);
+    if (!isOfficialTest) saveProgramSettings(step.id, workspace);
   }, [workspace]);
-  const toggleOfficialRun = (): void =>
+  const toggleOfficialTest = (): void =>
     update(
-      isOfficialRun ? createProgramWorkspace(step, workspace.code, isRealTime) : { options: officialOptions },
+      isOfficialTest
+        ? createProgramWorkspace(step, workspace.code, isRealTime)
+        : { options: officialOptions },
     );
 
   const { upload, openUpload, closeUpload } = useUpload();
@@ -97,8 +99,8 @@ export function ProgramApp({ program, initialStep, createWorker }: Props): JSX.E
           program={program}
           step={step}
           repeatCommand={finished?.data.replay?.command}
-          isOfficialRun={isOfficialRun}
-          onToggleOfficialRun={toggleOfficialRun}
+          isOfficialTest={isOfficialTest}
+          onToggleOfficialTest={toggleOfficialTest}
         />
         {upload !== null && <UploadedRun upload={upload} runner={uploadRunner} onClose={closeUpload} />}
         {upload === null && (
@@ -118,13 +120,13 @@ interface ProgramPanelProps {
   readonly program: Program;
   readonly step: Step;
   readonly repeatCommand: string | undefined;
-  readonly isOfficialRun: boolean;
-  readonly onToggleOfficialRun: () => void;
+  readonly isOfficialTest: boolean;
+  readonly onToggleOfficialTest: () => void;
 }
 
 /** Takes the place of the editor. */
 function ProgramPanel(props: ProgramPanelProps): JSX.Element {
-  const { program, step, repeatCommand, isOfficialRun, onToggleOfficialRun } = props;
+  const { program, step, repeatCommand, isOfficialTest, onToggleOfficialTest } = props;
   return (
     <section class="program" aria-label="Program">
       <h2>{program.name}</h2>
@@ -135,9 +137,9 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
         To test a different challenge, select it at the top.
       </p>
       <p>
-        {isOfficialRun ? "This is the challenge’s official test." : "This is a short run."}{" "}
-        <button type="button" class="link" onClick={onToggleOfficialRun}>
-          {isOfficialRun ? "Back to the short run" : "Run the official test"}
+        {isOfficialTest ? "This is the challenge’s official test." : "This is a short run."}{" "}
+        <button type="button" class="link" onClick={onToggleOfficialTest}>
+          {isOfficialTest ? "Back to the short run" : "Run the official test"}
         </button>
       </p>
       <p>To run the official test in a terminal:</p>

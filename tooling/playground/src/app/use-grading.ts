@@ -118,7 +118,7 @@ async function grade(
     if (response === null || signal.aborted) return null;
     lastRunMs = performance.now() - startedAt;
     // The limits do not apply to extra tests.
-    if (isValid(response) && run.planned?.kind !== "hard") grading = { ...grading, limits: response.limits };
+    if (isValid(response) && run.planned?.kind !== "extra") grading = { ...grading, limits: response.limits };
     // Stay below `totalRuns` until the verdict is known, because reaching it means "solved".
     grading = { ...grading, passedRuns: Math.min(grading.passedRuns + 1, totalRuns - 1) };
     return response;

@@ -15,7 +15,7 @@ import { createWorkspace } from "../workspace/workspace.ts";
 import { type GradingRun, gradeStep } from "./grading.ts";
 import { getPart, getStep } from "./steps.ts";
 
-/** The other steps' official runs take many seconds each. */
+/** The other steps' official tests take many seconds each. */
 const STEP_IDS = ["1", "3a", "3b", "3c", "4"];
 
 const directory = mkdtempSync(join(tmpdir(), "glomers-test-"));

@@ -10,12 +10,12 @@ import { createWorkspace } from "../workspace/workspace.ts";
 import { type GradingRun, gradeStep } from "./grading.ts";
 import { getStep, STEPS } from "./steps.ts";
 
-/** Keeps the suite quick: about a tenth of an official run, or a thousand operations. */
+/** Keeps the suite quick: about a tenth of an official test, or a thousand operations. */
 function shorten(options: string): string {
   return withOption(options, "--time-limit", getNumberOption(options, "--rate", 0) >= 1000 ? "1" : "2");
 }
 
-/** Makes the short run, the hard runs and one shortened official run. Stops at the first failure. */
+/** Makes the short run, the extra tests and one shortened official test. Stops at the first failure. */
 async function grade(
   stepId: string,
   code: string,

@@ -39,7 +39,7 @@ const SEEDS = [1, 2];
 
 /** Returns the number of runs that a solution usually needs. */
 export function countGradingRuns(step: Step): number {
-  return 1 + planRuns(getPart(step)).filter(({ kind }) => kind === "hard").length + SEEDS.length;
+  return 1 + planRuns(getPart(step)).filter(({ kind }) => kind === "extra").length + SEEDS.length;
 }
 
 /** Grades a step. Returns null if grading was cancelled, which `execute` signals by returning null. */
@@ -58,9 +58,9 @@ export async function gradeStep(
 
   const part = getPart(step);
   const plan = planRuns(part);
-  const hardEvidence: Evidence[] = [];
+  const extraTestEvidence: Evidence[] = [];
   for (const seed of seeds) {
-    const evidence = [...hardEvidence];
+    const evidence = [...extraTestEvidence];
     for (
       let planned = findNextRun(part, plan, evidence);
       planned !== null;
@@ -79,7 +79,7 @@ export async function gradeStep(
         metrics: [],
       };
       evidence.push(facts);
-      if (planned.kind === "hard") hardEvidence.push(facts);
+      if (planned.kind === "extra") extraTestEvidence.push(facts);
     }
     const verdict = decide(part, evidence);
     if (verdict.outcome !== "passed") return { failure: explainFailure(latest, verdict), warning };
@@ -90,8 +90,8 @@ export async function gradeStep(
 }
 
 function explainFailure(graded: GradedRun, verdict?: Verdict): StepGrade["failure"] {
-  const breach = verdict?.breach;
-  if (breach) return { ...graded, headline: breach.headline, because: breach.because };
+  const violation = verdict?.violation;
+  if (violation) return { ...graded, headline: violation.headline, because: violation.because };
   const headline = describeProblem(graded.response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
   return { ...graded, headline, because: explainViolatedLimit(graded.response)?.because ?? "" };
 }

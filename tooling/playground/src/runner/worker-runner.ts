@@ -121,7 +121,7 @@ export class WorkerRunner implements Runner {
  * times its live size, so one long run's garbage would add to the next run's peak.
  */
 function leavesMuchGarbage(request: RunRequest): boolean {
-  return request.kind === "simulate" && request.planned != null && request.planned.kind !== "hard";
+  return request.kind === "simulate" && request.planned != null && request.planned.kind !== "extra";
 }
 
 function explainTimeout(timeoutMs: number): StoppedRun {

@@ -2,7 +2,7 @@
 import { type Finding, type FindingKind, renderFinding, traceValueRoutes } from "@gossip-glomers/diagnostics";
 import {
   deriveMetrics,
-  findBreach,
+  findRequirementViolation,
   judgeRun,
   PARTS,
   type RunResult,
@@ -30,7 +30,7 @@ type RuleCheck = (context: RuleContext) => LimitExplanation | null | "not-applic
 const CHECKS: { readonly [Id in RuleId]: RuleCheck } = {
   "own-values": ({ run, header, stepId }) => {
     const part = PARTS.find(({ id }) => id === stepId);
-    return part === undefined ? "not-applicable" : findBreach(part, { run, header });
+    return part === undefined ? "not-applicable" : findRequirementViolation(part, { run, header });
   },
   "no-resends": findResend,
   "stored-before-ack": findUnstoredAdds,

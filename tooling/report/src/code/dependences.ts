@@ -1,7 +1,7 @@
 /** Finds data and control dependences between the lines of one execution, after folding its loops. */
 import { type ExecutedLine, type Execution, getOrAdd, type RunCode } from "@gossip-glomers/history";
 import { type Excerpt, type Focus, foldLoops } from "./fold-loops.ts";
-import { isTurn, toOutcomeKey } from "./lines.ts";
+import { skipsCode, toOutcomeKey } from "./lines.ts";
 import { Outline } from "./outline.ts";
 import { restoreHeads } from "./restore-heads.ts";
 
@@ -93,7 +93,7 @@ export class FoldedExecution implements Excerpt {
       other.action === "jump" &&
       other.file === line.file &&
       this.#outline.locate(other).blocks[0] === line.line;
-    const exit = isTurn(line) ? this.lines.find(isExit) : undefined;
+    const exit = skipsCode(line) ? this.lines.find(isExit) : undefined;
     return exit === undefined ? context : context.add(exit);
   }
 

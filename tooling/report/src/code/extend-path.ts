@@ -1,5 +1,5 @@
 /** Finds where a value went from an execution: into a message, or into state that a timer reads. */
-import type { Subject } from "@gossip-glomers/diagnostics";
+import type { FailureSubject } from "@gossip-glomers/diagnostics";
 import {
   type ExecutedLine,
   type Execution,
@@ -25,7 +25,7 @@ export interface Search {
   readonly executions: readonly Execution[];
   readonly run: Run;
   readonly links: Links;
-  readonly subject: Subject;
+  readonly subject: FailureSubject;
   /** The node that sent the wrong reply. */
   readonly goal: string | undefined;
   /** The state that the wrong reply was made from. */

@@ -1,10 +1,10 @@
 /** Matches the steps of a failure's story to the recorded executions. */
 import {
+  type FailureSubject,
   type Finding,
   findSubject,
   getTraits,
   type StoryStep,
-  type Subject,
 } from "@gossip-glomers/diagnostics";
 import { type Execution, findLastExchange, type Run, type Visit } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
@@ -13,7 +13,7 @@ import { findFaultyStep } from "./marks.ts";
 /** The failure that a listing explains. */
 export interface Failure {
   readonly steps: readonly StoryStep[];
-  readonly subject: Subject;
+  readonly subject: FailureSubject;
   /** Whether the steps name the exact lines that failed, as for a data race or a crash. */
   readonly isAtNamedLines?: boolean;
   /** The step whose line of code gets a mark. */

@@ -1,6 +1,6 @@
 import { type ExecutedLine, runOfEvents } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
-import { keepSubjectPasses } from "./follow-subject.ts";
+import { keepSubjectIterations } from "./follow-subject.ts";
 
 function createPass(message: number): ExecutedLine[] {
   const blank = { file: "a.py", role: "normal", values: [], facts: [], visits: [] } as const;
@@ -16,5 +16,5 @@ it.each([7, "7"])("keeps only the loop pass that sent a message with the key %j"
     { kind: "send", at: 1, id: 2, src: "n0", dest: "lin-kv", body: { type: "read", key: 8 } },
   ]);
   const lines = [...createPass(1), ...createPass(2)];
-  expect(keepSubjectPasses(lines, { key: "7" }, run, [])).toEqual(createPass(1));
+  expect(keepSubjectIterations(lines, { key: "7" }, run, [])).toEqual(createPass(1));
 });

@@ -1,4 +1,4 @@
-import type { StoryStep, Subject } from "@gossip-glomers/diagnostics";
+import type { FailureSubject, StoryStep } from "@gossip-glomers/diagnostics";
 import {
   type ExecutedLine,
   type Execution,
@@ -44,7 +44,7 @@ const summing = createExecution("n0", 1, [
 function list(
   steps: readonly StoryStep[],
   executions: readonly Execution[],
-  subject: Subject = {},
+  subject: FailureSubject = {},
 ): string[] {
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions };
   const [listing = ""] = renderExecutedLines({ steps, subject }, code, runOfEvents([]), createStyle(false));

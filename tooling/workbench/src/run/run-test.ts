@@ -128,19 +128,19 @@ function mayCiteLines(outcome: RunOutcome): boolean {
  * Repeats a run that has no source lines, and finds the line that sent each message.
  *
  * @param controls - must end the repeat where they ended the run
- * @param objections - what the report shows besides the run's own findings. If this is given, the repeat may end at the
+ * @param violations - what the report shows besides the run's own findings. If this is given, the repeat may end at the
  *   last message that any of them cites.
  */
 export async function repeatForSourceLines(
   run: CompletedRun,
   { trace: _trace, observer: _observer, ...controls }: RunControls,
-  objections?: readonly Finding[],
+  violations?: readonly Finding[],
 ): Promise<CompletedRun> {
   const { subject, again, outcome } = run;
   if (run.omitsSourceLines !== true || !hasSource(subject) || controls.signal?.aborted === true) return run;
   const repeatControls = { ...controls, again, omitsSourceLines: false, mutesOutput: true };
-  if (objections !== undefined && outcome.kind === "judged" && !needsAllLines(outcome)) {
-    const maxEvents = countCitedEvents(outcome.judged.run, [...objections, ...outcome.judged.findings]);
+  if (violations !== undefined && outcome.kind === "judged" && !needsAllLines(outcome)) {
+    const maxEvents = countCitedEvents(outcome.judged.run, [...violations, ...outcome.judged.findings]);
     if (maxEvents === 0) return run;
     const partial = await execute(vary(run, {}), { ...repeatControls, maxEvents });
     const start = partial.outcome.events.slice(0, maxEvents);

@@ -5,12 +5,12 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
+  type FailureSubject,
   type Finding,
   hasExecution,
   isStormFinding,
   listFailedSetupSteps,
   type StoryStep,
-  type Subject,
   showsException,
 } from "@gossip-glomers/diagnostics";
 import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
@@ -50,7 +50,7 @@ const IGNORE_REPORTS = { onEvent() {}, onNote() {}, mutesOutput: true };
 interface Failure {
   readonly run: Run;
   readonly steps: readonly StoryStep[];
-  readonly subject: Subject;
+  readonly subject: FailureSubject;
   readonly isAtNamedLines?: boolean;
   readonly isWorthRepeating: boolean;
   /** A storm gets no grace period, because its handlers may never finish, and it is slow to replay. */

@@ -1,4 +1,4 @@
-/** A part's report and its stored run say what a verdict on the run leaves out: a breach, a limit, a log, a timeout. */
+/** A part's report and its stored run say what a verdict on the run leaves out: a violation, a limit, a log, a timeout. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -5,8 +5,8 @@ import { writeFiles } from "@gossip-glomers/config/create-project";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { useDebianCrates } from "../utils/debian-crates.ts";
+import { readFailedRun } from "../utils/extra-tests.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "../utils/glomers.ts";
-import { readFailedRun } from "../utils/hard-runs.ts";
 import { isSupported, listSenders, locate } from "../utils/rust-programs.ts";
 
 /** The first build compiles serde_json. */

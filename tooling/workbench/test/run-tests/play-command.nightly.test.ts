@@ -33,7 +33,7 @@ test.skipIf(!hasBrowser)(
     await page.reload();
     await page.locator(".program", { hasText: "--latency 7" }).waitFor();
 
-    // The official run asks for the challenge's full time limit. The test does not wait for it to finish.
+    // The official test asks for the challenge's full time limit. The test does not wait for it to finish.
     const officialRequest = page.waitForRequest(
       (sent) => sent.postData()?.includes("--time-limit 10") === true,
     );

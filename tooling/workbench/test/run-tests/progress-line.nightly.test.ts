@@ -39,7 +39,7 @@ it("updates its progress line in place in a terminal", async () => {
   expect(stdout).toContain("Everything looks good!");
 });
 
-it("says in a terminal that the hard runs have passed, above the official run's bar", async () => {
+it("says in a terminal that the extra tests have passed, above the official test's bar", async () => {
   writeFileSync(
     join(directory.path, "server.mjs"),
     `const echo = { type: "echo", replyType: "echo_ok", checkRequest: null, checkReply: null };

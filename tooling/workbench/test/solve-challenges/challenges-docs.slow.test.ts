@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 const page = readFileSync(new URL("../../../../docs/reference/challenges.md", import.meta.url), "utf8");
 const attemptsPage = readFileSync(new URL("../../../../docs/internals/attempts.md", import.meta.url), "utf8");
 
-it("docs/reference/challenges.md has the options of every official run", () => {
+it("docs/reference/challenges.md has the options of every official test", () => {
   const official = PARTS.filter(({ limit }) => limit !== null);
   expect(page).toContain(official.map(({ id, args }) => `| ${id} | \`${args}\` |`).join("\n"));
 });

@@ -117,7 +117,7 @@ describe("a node that crashes in virtual time", () => {
     expect(report.again).toContain("--module");
   });
 
-  it("fails if only the official run is long enough for its bug", async () => {
+  it("fails if only the official test is long enough for its bug", async () => {
     const folder = createProject({ "node.mjs": writeEcho("if (count === 50) echo.no.such;") });
     const { report, ...result } = await runEcho(folder);
     expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
@@ -272,7 +272,7 @@ describe("a pass in virtual time", () => {
 describe("the budget", () => {
   const KAFKA = withoutTargets(getPart("5b"));
 
-  it("ends the official run of a naive log in JavaScript, and no hard run", async () => {
+  it("ends the official test of a naive log in JavaScript, and no extra test", async () => {
     const task = createTask(KAFKA, fixture("one-key-log/node.mjs"));
     expect(await findFirstMovedRun(task, createProject({}))).toBe("official test");
   });
@@ -336,7 +336,7 @@ describe("the budget", () => {
   it.each([
     ["3b", "ping-pong"],
     ["3b", "flood"],
-  ])("leaves a storm in the official run of %s to virtual time: %s", async (id, mode) => {
+  ])("leaves a storm in the official test of %s to virtual time: %s", async (id, mode) => {
     const subject = { kind: "module", file: fixture("subtle-nodes.mjs"), args: [mode] } as const;
     const task = createTask(withoutTargets(getPart(id)), "", { subject, isOfficialOnly: true });
     const [run] = await runBesideStandIn(task, createProject({}), forbidRealTime);

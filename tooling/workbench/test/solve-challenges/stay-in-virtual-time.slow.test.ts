@@ -90,7 +90,7 @@ describe("the budget", () => {
     expect(result).toMatchObject({ outcome: "passed", moves: [] });
   });
 
-  it("does not move a hard run that has given a wrong answer by then", async () => {
+  it("does not move an extra test that has given a wrong answer by then", async () => {
     const task = createTask(SHORT_ECHO, "node.mjs");
     const folder = createProject({
       "node.mjs": STARTS_HEAVILY.replace("count += 1;", 'count += 1; echo = "wrong";'),

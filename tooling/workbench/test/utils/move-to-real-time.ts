@@ -7,7 +7,7 @@ import type { PartTask } from "../../src/challenges/run/task.ts";
 import { Interruption } from "../../src/cli/interruption.ts";
 import { createProgram, type Program } from "../../src/program/program.ts";
 
-/** Challenge 1 in a tenth of the time. Its smoke run has about 20 requests, and its official run about 100. */
+/** Challenge 1 in a tenth of the time. Its smoke run has about 20 requests, and its official test about 100. */
 export const SHORT_ECHO: Part = {
   ...withoutTargets(getPart("1")),
   args: "-w echo --node-count 1 --time-limit 1 --rate 100 --recovery 0",

@@ -7,7 +7,7 @@ import { involvesClient, type Run, type SendEvent } from "@gossip-glomers/histor
 import { seconds } from "@gossip-glomers/simulator/vocabulary";
 import type { Part } from "../challenges.ts";
 import { provesBug } from "../evidence.ts";
-import { hasAnsweredRequest } from "../judge-hard-run.ts";
+import { hasAnsweredRequest } from "../judge-extra-test.ts";
 import { describeWait, findAnyWait, wasStartCrowded } from "../machine-load.ts";
 import type { Signs } from "./attempt.ts";
 import { type ExaminedAttempt, findRecovery, readTraceSigns } from "./signs.ts";
@@ -31,7 +31,7 @@ export function hasShortRecovery({
   planned,
   conditions,
 }: Pick<ExaminedAttempt, "planned" | "conditions">): boolean {
-  return planned.kind === "hard" && conditions.clock === "real" && conditions.hasShortRecovery;
+  return planned.kind === "extra" && conditions.clock === "real" && conditions.hasShortRecovery;
 }
 
 export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: RealTimeFacts): Signs {
@@ -42,7 +42,7 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
   const signs = {
     ...readTraceSigns(part, evidence, run),
     hasOverlapped: overlap !== "none",
-    sendsLate: planned.kind === "hard" && !isShort && judged !== null && sendsLate(judged.run),
+    sendsLate: planned.kind === "extra" && !isShort && judged !== null && sendsLate(judged.run),
   };
   if (evidence.problem === null) return signs;
 

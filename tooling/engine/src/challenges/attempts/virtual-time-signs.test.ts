@@ -16,7 +16,7 @@ it.each([
 
 it.each<[string, NonNullable<Failure["evidence"]>, boolean, boolean]>([
   ["a wrong answer of a program for Deno may be due to a gap", {}, true, true],
-  ["so may a hard run that was too short", { problem: null, excuse: "too short" }, true, true],
+  ["so may an extra test that was too short", { problem: null, excuse: "too short" }, true, true],
   ["that of a program for Node is not", {}, false, false],
   ["nor is a storm", { problem: "storm" }, true, false],
   ["a crash has rules of its own", { status: "crashed" }, true, false],

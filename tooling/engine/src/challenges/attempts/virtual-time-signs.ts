@@ -41,7 +41,7 @@ export async function readVirtualTimeSigns(
     mayAwaitRealIo: mayHideRealIo && isComplete && signs.mayBeStuck === true,
     // Check only extra tests for bugs. They are stopped after the clients finish, and are small enough to
     // check quickly.
-    hasShownBug: isOverBudget && planned.kind === "hard" && (await showsBug(run)),
+    hasShownBug: isOverBudget && planned.kind === "extra" && (await showsBug(run)),
   };
 }
 

@@ -69,7 +69,7 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
     if (overlapsWith === "none" || conditions.isAlone || !conditions.seesOldFiles) return;
     // Do not start the official test early if it has limits, because parallel runs would distort its metrics.
     const isSuited = {
-      hard: !conditions.hasShortRecovery,
+      extra: !conditions.hasShortRecovery,
       official: listRequirements(part).length === 0,
       "follow-up": false,
     };
@@ -103,7 +103,7 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
     return {
       writtenFile: executor.listWrittenFiles()[0],
       hasUsedFile: executor.listCandidateFiles(false).length > 0,
-      mayCarryFile: plan[0]?.kind === "hard" && executor.listCandidateFiles(isFirst).length > 0,
+      mayCarryFile: plan[0]?.kind === "extra" && executor.listCandidateFiles(isFirst).length > 0,
     };
   }
 

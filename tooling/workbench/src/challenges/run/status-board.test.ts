@@ -20,7 +20,7 @@ it("counts the seconds of a step that reports nothing, until it is closed", () =
   expect(output.statuses.at(-1)).toBeNull();
 });
 
-it("numbers the hard runs of a part, and does not count the process run among them", () => {
+it("numbers the extra tests of a part, and does not count the process run among them", () => {
   const part = PARTS.find(({ id }) => id === "3c");
   if (part === undefined) throw new Error("there is no part 3c");
   const captions = planRuns(part, { processRun: "always" }).map((run) => captionRun(part, run) ?? "");

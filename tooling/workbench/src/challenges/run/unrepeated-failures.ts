@@ -43,7 +43,7 @@ export function keepReplacedRuns(
   });
   if (replaced.length === 0) return [];
   function describeFailure({ run, evidence }: MadeAttempt): Failure {
-    const isOwnFinding = evidence.problem !== null && evidence.breach === undefined;
+    const isOwnFinding = evidence.problem !== null && evidence.violation === undefined;
     const finding = isOwnFinding ? describeRun(run, null, directory).findings[0] : undefined;
     return finding ?? describeShortfall(part, evidence);
   }
@@ -60,10 +60,10 @@ export function keepReplacedRuns(
 
 /** Describes a failure that has no finding, such as a missed limit, or any failure on Maelstrom. */
 export function describeShortfall(part: Part, evidence: Evidence): Failure {
-  const { run, problem, breach } = evidence;
+  const { run, problem, violation } = evidence;
   const shortfalls = run === "official" ? decide(part, [evidence]).screenShortfalls : [];
   const text = shortfalls.join("; ") || (problem ?? "a late reply");
-  return { kind: "disqualified", headline: breach?.headline ?? `${text}.` };
+  return { kind: "disqualified", headline: violation?.headline ?? `${text}.` };
 }
 
 /**

@@ -10,18 +10,18 @@ const SINGLE_THREADED_EXTENSIONS = [".js", ".mjs", ".cjs", ".ts"];
 /**
  * Returns one line, or null if the runs have left no gap that we know of.
  *
- * @param hardRuns - empty if they were skipped
+ * @param extraTests - empty if they were skipped
  * @param unconfirmed - why no process has confirmed the pass
  */
 export function describeUntested(
   official: CompletedRun,
-  hardRuns: readonly Evidence[],
+  extraTests: readonly Evidence[],
   unconfirmed: string | null,
 ): string | null {
   const gaps = [
     describeMissingLoad(official),
-    describeMissingHardRuns(hardRuns),
-    describeSlowRun(hardRuns),
+    describeMissingExtraTests(extraTests),
+    describeSlowRun(extraTests),
     describeRaces(official),
     describeGapOfBuild(official),
     unconfirmed && `a run as a process, as ${unconfirmed}`,
@@ -47,9 +47,9 @@ function describeMissingLoad({ outcome, options }: CompletedRun): string | null 
   return `the full load, because slow replies limited the clients to ${counts} operations`;
 }
 
-function describeMissingHardRuns(hardRuns: readonly Evidence[]): string | null {
-  if (hardRuns.length === 0) return "the extra tests and the final phase, which --official skips";
-  const short = hardRuns
+function describeMissingExtraTests(extraTests: readonly Evidence[]): string | null {
+  if (extraTests.length === 0) return "the extra tests and the final phase, which --official skips";
+  const short = extraTests
     .filter(({ excuse }) => excuse === "too short")
     .map(({ run }) => `the ${nameRun(run)}`);
   if (short.length === 0) return null;
@@ -57,8 +57,8 @@ function describeMissingHardRuns(hardRuns: readonly Evidence[]): string | null {
   return `much of ${names}, because one request type never succeeded in the short time available`;
 }
 
-function describeSlowRun(hardRuns: readonly Evidence[]): string | null {
-  const slow = hardRuns.find(({ excuse }) => excuse === "too slow");
+function describeSlowRun(extraTests: readonly Evidence[]): string | null {
+  const slow = extraTests.find(({ excuse }) => excuse === "too slow");
   if (slow === undefined) return null;
   return `much of the ${nameRun(slow.run)}, because the nodes broke down under a delay that the official test does not have`;
 }

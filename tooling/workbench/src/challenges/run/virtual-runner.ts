@@ -50,7 +50,7 @@ export function createVirtualRunner(
   async function begin({ planned, earlier }: Position, conditions: Conditions): Promise<MadeAttempt> {
     const { hasBudget } = conditions;
     // Start nothing in parallel with the first run, where most failures appear.
-    if (ahead !== undefined && !isClosed && planned.kind === "hard" && earlier.length > 0)
+    if (ahead !== undefined && !isClosed && planned.kind === "extra" && earlier.length > 0)
       runs.startEarly(ahead, { hasBudget }, true);
     executor.follow(planned, earlier);
     const unsaved = await runs.finish(planned, { hasBudget });

@@ -18,13 +18,13 @@ const WAITS_FOR_SEQ_KV =
   "The nodes poll seq-kv until it catches up. Maelstrom's seq-kv catches up by chance, but sequential consistency does not guarantee that.";
 
 /** Returns one line for each kind of warning in the runs of a challenge that passed. */
-export function listWarnings(official: CompletedRun, hardRuns: readonly ExecutedRun[]): readonly string[] {
+export function listWarnings(official: CompletedRun, extraTests: readonly ExecutedRun[]): readonly string[] {
   const linesByKind = new Map<string, string>();
   const add = (kind: string, label: string, text: string): void => {
     if (!linesByKind.has(kind)) linesByKind.set(kind, `${label}: ${escapeControls(text)}`);
   };
   for (const finding of listFindings(official)) add(finding.kind, "warning", describeWarning(finding));
-  for (const { planned, run, evidence } of hardRuns) {
+  for (const { planned, run, evidence } of extraTests) {
     const label = `warning in the ${nameRun(planned.name)}`;
     if (evidence.excuse === "waits for seq-kv") add(evidence.excuse, label, WAITS_FOR_SEQ_KV);
     for (const finding of listFindings(run)) add(finding.kind, label, describeWarning(finding));

@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { createFolder, glomers } from "../user.ts";
 
-/** The ids number the replies of an echo node, because the official run of challenge 2 has 30,000 requests. */
+/** The ids number the replies of an echo node, because the official test of challenge 2 has 30,000 requests. */
 const SNOWFLAKE_NODE = `#!/usr/bin/env python3
 import json
 import sys

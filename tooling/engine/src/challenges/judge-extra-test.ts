@@ -26,14 +26,14 @@ import { lookup } from "./metrics.ts";
  * - `waits for seq-kv`: the nodes kept asking a stale seq-kv. Maelstrom's would have caught up by chance.
  * - `too slow`: no result was wrong, but requests failed at a node that was slowed.
  */
-export type HardRunVerdict = "failed" | "passed" | "too short" | "waits for seq-kv" | "too slow";
+export type ExtraTestVerdict = "failed" | "passed" | "too short" | "waits for seq-kv" | "too slow";
 
 type Conditions = Pick<TestOptions, "seqKv" | "slowMs">;
 
 /** The error codes `not-supported` and `malformed-request`, which a longer run would not cure. */
 const REJECTION_CODES: readonly unknown[] = [10, 12];
 
-export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunVerdict {
+export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraTestVerdict {
   const isStale = options.seqKv === "oldest";
   if (outcome.kind === "crashed") {
     return isStale && pollsSeqKvInSetup(outcome.events) ? "waits for seq-kv" : "failed";

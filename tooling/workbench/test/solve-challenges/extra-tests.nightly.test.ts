@@ -3,15 +3,15 @@
 import { phrase } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { afterAll, describe, expect, it } from "vitest";
+import { LUCKY_COUNTER_SEED, readFailedRun, run, runExtraTestsOnly } from "../utils/extra-tests.ts";
 import { createTempDirectory, glomers } from "../utils/glomers.ts";
-import { LUCKY_COUNTER_SEED, readFailedRun, run, runHardOnly } from "../utils/hard-runs.ts";
 import { ANY_NUMBER, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
 
 describe("a part fails", () => {
-  it("if its node needs a fresh seq-kv, with the reason and a command that repeats the hard run", async () => {
+  it("if its node needs a fresh seq-kv, with the reason and a command that repeats the extra test", async () => {
     const { code, out } = await run(
       directory.path,
       "challenges 4 --verbose",
@@ -77,7 +77,7 @@ describe("a part fails", () => {
     expect(code).toBe(1);
   });
 
-  it("only in the official run with --official", async () => {
+  it("only in the official test with --official", async () => {
     const { out } = await run(directory.path, "challenges 3a --official --verbose", "unwritten");
     expect(out).toMatch(/✗ 3a .* incorrect behaviour$/m);
   });
@@ -129,23 +129,23 @@ describe("the rolling partition finds an acknowledgement that removes another en
     ["3c", "removes-by-stale-index", 3],
     ["3d", "leaf-clears-queue", 1],
   ])("%s: %s, with seed %i", async (id, mode, seed) => {
-    const completed = await runHardOnly(id, mode, { seed });
+    const completed = await runExtraTestsOnly(id, mode, { seed });
     expect(completed.at(-1)?.evidence).toMatchObject({ run: "rolling partition", problem: "invalid" });
   });
 
   it("and passes a queue that removes just the acknowledged one", async () => {
-    const completed = await runHardOnly("3c", "retry-queue");
+    const completed = await runExtraTestsOnly("3c", "retry-queue");
     expect(completed.at(-1)?.evidence).toMatchObject({ run: "rolling partition", problem: null });
   });
 });
 
-describe("the hard runs do not accuse a node that relies on", () => {
+describe("the extra tests do not accuse a node that relies on", () => {
   it.each([
     ["the order of a link", "5b", "streams-log"],
     ["a service to save its state in the background", "6b", "saves-in-background"],
     ["seq-kv retaining only 32 states", "4", "pads-history"],
   ])("%s", async (_, id, mode) => {
-    const completed = await runHardOnly(id, mode);
+    const completed = await runExtraTestsOnly(id, mode);
     expect(
       completed.filter(({ verdict }) => verdict !== "passed").map(({ evidence }) => evidence.run),
     ).toEqual([]);
@@ -155,7 +155,7 @@ describe("the hard runs do not accuse a node that relies on", () => {
 it.each(["hangs-on-timeout", "exits-on-timeout"])(
   "only a wrong result fails the slow node run: %s",
   async (mode) => {
-    const completed = await runHardOnly("5b", mode);
+    const completed = await runExtraTestsOnly("5b", mode);
     expect(completed.map(({ verdict }) => verdict)).toEqual(["passed", "passed", "too slow"]);
   },
 );
@@ -163,7 +163,7 @@ it.each(["hangs-on-timeout", "exits-on-timeout"])(
 it.each(["plain-read", "gives-up-on-cas"])(
   "a counter that needs a fresh seq-kv also fails with the short recovery of real time: %s",
   async (mode) => {
-    const completed = await runHardOnly("4", mode, { isRealTime: true, seed: LUCKY_COUNTER_SEED });
+    const completed = await runExtraTestsOnly("4", mode, { isRealTime: true, seed: LUCKY_COUNTER_SEED });
     expect(completed.at(-1)?.evidence).toMatchObject({
       problem: "invalid",
       run: expect.stringMatching(/stale reads|last add/),
@@ -173,7 +173,7 @@ it.each(["plain-read", "gives-up-on-cas"])(
 
 describe("the short recovery of real time", () => {
   async function runAsProcess(mode: string) {
-    const completed = await runHardOnly("3c", mode, { isRealTime: true });
+    const completed = await runExtraTestsOnly("3c", mode, { isRealTime: true });
     return completed.map(({ verdict, run }) => `${verdict} after ${run.options.recoverySeconds} s`);
   }
 
@@ -184,7 +184,7 @@ describe("the short recovery of real time", () => {
   });
 
   it("is enough for a node at which nothing succeeds", async () => {
-    const completed = await runHardOnly("4", "fails-on-missing-key", { isRealTime: true });
+    const completed = await runExtraTestsOnly("4", "fails-on-missing-key", { isRealTime: true });
     expect(completed.map(({ verdict, run }) => [verdict, run.options.recoverySeconds])).toEqual([
       ["failed", 1],
     ]);

@@ -8,7 +8,7 @@ import { explainFirstException } from "../triage/uncaught-error.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** A violated requirement, in the challenge's own wording, with the messages that show one example. */
-export interface Objection {
+export interface RequirementViolation {
   readonly headline: string;
   readonly because: string;
   /** The id of a client's request whose reply is wrong, or missing. */
@@ -17,20 +17,20 @@ export interface Objection {
   readonly messages: readonly number[];
 }
 
-export function explainObjection(
+export function explainRequirementViolation(
   run: Run,
   kind: "disqualified" | "missed-limit",
-  objection: Objection,
+  violation: RequirementViolation,
 ): readonly Finding[] {
-  const headline = phrase("challenge-unmet", { text: objection.headline });
-  const demand = phrase("challenge-demand", { text: objection.because });
+  const headline = phrase("challenge-unmet", { text: violation.headline });
+  const demand = phrase("challenge-demand", { text: violation.because });
   // If a node threw an exception, explain that, as for any failed run.
   const exception = explainFirstException(run);
   if (exception !== undefined) {
     const because = [demand, exception.headline, ...(exception.because ?? [])];
     return buildFindings(run, kind, "error", [{ ...exception, headline, because }]);
   }
-  const shown = showCase(run, objection);
+  const shown = showCase(run, violation);
   const because = [...(shown.because ?? []), demand];
   return buildFindings(run, kind, "error", [
     { ...shown, headline, because, signature: shown.signature ?? kind },
@@ -45,9 +45,9 @@ export function hasExecution({ kind, story }: Finding): boolean {
   return kind === "disqualified" || (kind === "missed-limit" && story.failedAt !== undefined);
 }
 
-function showCase(run: Run, objection: Objection): Omit<FindingCase, "headline"> {
-  const asked = clientRequests(run).find(({ request }) => request.id === objection.request);
-  const messages = objection.messages.flatMap((id) => run.messages.get(id) ?? []);
+function showCase(run: Run, violation: RequirementViolation): Omit<FindingCase, "headline"> {
+  const asked = clientRequests(run).find(({ request }) => request.id === violation.request);
+  const messages = violation.messages.flatMap((id) => run.messages.get(id) ?? []);
   if (asked === undefined) return { steps: listWitnessSteps(run, { messages }) };
   if (asked.hasTimedOut) return explainSkip(run, asked);
   const cause = { facts: [], cited: messages };

@@ -24,7 +24,7 @@ import { hasDemand, type Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 import { type Cut, cutToRing, isSmallCluster, listHalves, listRings, listThirds } from "./partition-turns.ts";
 
-export type HardRunName =
+export type ExtraTestName =
   | "smoke"
   | "stale reads"
   | "last add"
@@ -34,8 +34,8 @@ export type HardRunName =
   | "final partition"
   | "rolling partition";
 
-export interface HardRun {
-  readonly name: HardRunName;
+export interface ExtraTest {
+  readonly name: ExtraTestName;
   /** One sentence on what this test does that the official test seldom does. Null if it is only shorter. */
   readonly difference: string | null;
   /**
@@ -53,7 +53,7 @@ export interface HardRun {
  * The mean latency of an extra test: enough to overlap about six requests, but too short to trigger a node's
  * timeouts.
  */
-export const HARD_LATENCY_MS = 2;
+export const EXTRA_TEST_LATENCY_MS = 2;
 
 const CALM_RATE = 20;
 const BURST_RATE = 300;
@@ -138,7 +138,7 @@ interface Turn {
   readonly toMs: number;
 }
 
-interface Recipe extends Pick<HardRun, "name" | "difference"> {
+interface Recipe extends Pick<ExtraTest, "name" | "difference"> {
   appliesTo(official: TestOptions, part: Part): boolean;
   plan(official: TestOptions): Plan;
 }
@@ -240,7 +240,7 @@ const RECIPES: readonly Recipe[] = [
 ];
 
 /** Returns a challenge's extra tests, in running order. */
-export function listHardRuns(part: Part): readonly HardRun[] {
+export function listExtraTests(part: Part): readonly ExtraTest[] {
   const official = getOfficialOptions(part);
   const recipes = RECIPES.filter((recipe) => recipe.appliesTo(official, part));
   return recipes.map(({ name, difference, plan }) => ({
@@ -254,7 +254,7 @@ export function listHardRuns(part: Part): readonly HardRun[] {
  * Returns the client traffic and network conditions of the process run. It uses a burst, which finds the most
  * bugs in one second. A partition exercises the retry code, which users tend to test least.
  */
-export function describeProcessRun(part: Part): Pick<HardRun, "askedBy" | "args"> {
+export function describeProcessRun(part: Part): Pick<ExtraTest, "askedBy" | "args"> {
   const official = getOfficialOptions(part);
   const burst = RECIPES.find((recipe) => recipe.name === "contention" && recipe.appliesTo(official, part));
   const plan = burst?.plan(official) ?? { rate: CALM_RATE, seconds: 1 };
@@ -266,7 +266,7 @@ export function describeProcessRun(part: Part): Pick<HardRun, "askedBy" | "args"
   return { askedBy, args };
 }
 
-function describePlan(part: Part, plan: Plan): Pick<HardRun, "askedBy" | "changes" | "args"> {
+function describePlan(part: Part, plan: Plan): Pick<ExtraTest, "askedBy" | "changes" | "args"> {
   const official = getOfficialOptions(part);
   const changes = listChanges(official, plan);
   const args = ["-w", official.workload, ...toRunArguments({ ...official, ...changes })];
@@ -330,7 +330,12 @@ function chooseBurstRate({ workload, rate, timeLimitSeconds }: TestOptions): num
 
 function addLatency({ latencyMs }: TestOptions): Changes {
   if (latencyMs > 0) return {};
-  return { latencyMs: HARD_LATENCY_MS, latencyDistribution: "exponential", isLatencyFixed: true, fifo: true };
+  return {
+    latencyMs: EXTRA_TEST_LATENCY_MS,
+    latencyDistribution: "exponential",
+    isLatencyFixed: true,
+    fifo: true,
+  };
 }
 
 /**

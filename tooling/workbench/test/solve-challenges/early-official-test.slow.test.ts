@@ -1,4 +1,4 @@
-/** With four cores, the official run starts beside the hard runs. No result may depend on that. */
+/** With four cores, the official test starts beside the extra tests. No result may depend on that. */
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -46,7 +46,7 @@ async function runPart(cores: number, mode: string) {
 
 it.each([
   { name: "pass", mode: "retry-queue", code: 0 },
-  { name: "failure of a later hard run", mode: "no-retry", code: 1 },
+  { name: "failure of a later extra test", mode: "no-retry", code: 1 },
 ])("a $name is stored as it is on two cores", async ({ mode, code }) => {
   const alone = await runPart(2, mode);
   const beside = await runPart(4, mode);

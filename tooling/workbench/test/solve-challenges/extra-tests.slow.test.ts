@@ -1,4 +1,4 @@
-/** Hard runs catch their bugs, and a part repeats a failure that may be ours. Also the latency of a program in virtual time. */
+/** Extra tests catch their bugs, and a part repeats a failure that may be ours. Also the latency of a program in virtual time. */
 
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,8 +9,15 @@ import { getPart } from "../../src/challenges/results.fixture.ts";
 import type { Executor } from "../../src/challenges/run/create-executor.ts";
 import { keepReplacedRuns } from "../../src/challenges/run/unrepeated-failures.ts";
 import { loadStoredCase } from "../../src/shrink/stored-case.ts";
+import {
+  createPart,
+  execute,
+  LUCKY_COUNTER_SEED,
+  PROGRAM,
+  run,
+  runExtraTestsOnly,
+} from "../utils/extra-tests.ts";
 import { createTempDirectory, fixture, glomers } from "../utils/glomers.ts";
-import { createPart, execute, LUCKY_COUNTER_SEED, PROGRAM, run, runHardOnly } from "../utils/hard-runs.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -27,7 +34,7 @@ it.each([
   { id: "4", mode: "drops-first-add", name: "stale reads" },
   { id: "5b", mode: "steps-over-gap", name: "slow node" },
 ])("the $name run of $id is the first to catch $mode", async ({ id, mode, name, seed = 1 }) => {
-  const completed = await runHardOnly(id, mode, { seed });
+  const completed = await runExtraTestsOnly(id, mode, { seed });
   expect(completed.find(({ verdict }) => verdict === "failed")?.evidence.run).toBe(name);
 });
 
@@ -37,7 +44,7 @@ it.each([
 ])(
   "bounded waits in two partitions do not add up to a failure: $mode",
   async ({ id, mode, name, status }) => {
-    const completed = await runHardOnly(id, mode);
+    const completed = await runExtraTestsOnly(id, mode);
     expect(completed.at(-1)?.evidence).toMatchObject({ run: name, status, problem: null });
   },
 );
@@ -75,7 +82,7 @@ it("the report of an unmatched reply lists the line that sent it, and not the on
 });
 
 it("a node that is not ready during the short runs gets the later ones too, and fails none", async () => {
-  const completed = await runHardOnly("3b", "warms-up");
+  const completed = await runExtraTestsOnly("3b", "warms-up");
   expect(completed.map(({ verdict }) => verdict)).toEqual(["too short", "too short"]);
 });
 
@@ -85,11 +92,11 @@ it("a node that hangs when Maelstrom's own run has no more to ask fails, but not
 });
 
 it("a run whose node exits has crashed, and no load can excuse that", async () => {
-  const completed = await runHardOnly("1", "exit", { file: fixture("misbehave.mjs") });
+  const completed = await runExtraTestsOnly("1", "exit", { file: fixture("misbehave.mjs") });
   expect(completed.at(-1)?.evidence).toMatchObject({ status: "crashed", isProven: true });
 });
 
-it("an official run ends once it is over its budget of messages, and has a lower bound for a figure", async () => {
+it("an official test ends once it is over its budget of messages, and has a lower bound for a figure", async () => {
   const { part, executor } = await createPart("3d", "no-retry");
   const official = planRuns(part).filter(({ kind }) => kind === "official");
   expect(official).toMatchObject([{ budget: { maxMessages: 120_000, minMessagesPerOp: 50 } }]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { hasDemand, PARTS } from "./challenges.ts";
-import { listHardRuns } from "./hard-runs.ts";
+import { listExtraTests } from "./extra-tests.ts";
 import { CLIENT_TIMEOUT_MS } from "./machine-load.ts";
 
 const parse = (args: readonly string[]) => parseTestArguments([...args, "--bin", "any"]);
@@ -49,44 +49,45 @@ function classifyCut(targets: readonly string[], nodes: readonly string[]): stri
   return areMajorities && areDifferent && hasDirections ? "ring" : "other";
 }
 
-describe.each(PARTS)("the hard runs of $id", (part) => {
+describe.each(PARTS)("the extra tests of $id", (part) => {
   const officialArgs = part.args.split(" ");
-  const hardRuns = listHardRuns(part);
+  const extraTests = listExtraTests(part);
 
   it("keep the official nodes, clients and models, and add no faults", () => {
-    for (const { args } of hardRuns) expect(listFixedSettings(args)).toEqual(listFixedSettings(officialArgs));
+    for (const { args } of extraTests)
+      expect(listFixedSettings(args)).toEqual(listFixedSettings(officialArgs));
   });
 
   it("print arguments that parse to their options", () => {
-    for (const { args, changes } of hardRuns) {
+    for (const { args, changes } of extraTests) {
       const options = { ...parse(officialArgs), ...changes };
       expect(buildTraceHeader(parse(args), 0)).toEqual(buildTraceHeader(options, 0));
       expect(parse(args).isLatencyFixed).toBe(options.isLatencyFixed);
     }
   });
 
-  it("have partitions if and only if the official run has, or the page asks for them", () => {
-    const verbs = hardRuns.flatMap(({ args }) => parse(args).script?.faults ?? []).map(({ verb }) => verb);
+  it("have partitions if and only if the official test has, or the page asks for them", () => {
+    const verbs = extraTests.flatMap(({ args }) => parse(args).script?.faults ?? []).map(({ verb }) => verb);
     const isAsked = officialArgs.includes("--nemesis") || hasDemand(part, "partition tolerance");
     expect(new Set(verbs)).toEqual(new Set(isAsked ? ["cut"] : []));
   });
 
-  it("have a partition that outlasts a client's timeout if and only if the official run has partitions", () => {
-    const cuts = hardRuns.flatMap(({ args }) => parse(args).script?.faults ?? []);
+  it("have a partition that outlasts a client's timeout if and only if the official test has partitions", () => {
+    const cuts = extraTests.flatMap(({ args }) => parse(args).script?.faults ?? []);
     const hasLongCut = cuts.some(({ from, to }) => to - from > CLIENT_TIMEOUT_MS * 1e6);
     expect(hasLongCut).toBe(officialArgs.includes("--nemesis"));
   });
 
   // An earlier partition would excuse the timeout that the long one is meant to cause.
   it("make no other partition before one that outlasts a client's timeout", () => {
-    for (const { args } of hardRuns) {
+    for (const { args } of extraTests) {
       const laterCuts = parse(args).script?.faults.slice(1) ?? [];
       expect(laterCuts.filter(({ from, to }) => to - from > CLIENT_TIMEOUT_MS * 1e6)).toEqual([]);
     }
   });
 
   it("make one partition at a time", () => {
-    for (const { args } of hardRuns) {
+    for (const { args } of extraTests) {
       let healedAt = 0;
       for (const { from, to } of parse(args).script?.faults ?? []) {
         expect(from).toBeGreaterThanOrEqual(healedAt);
@@ -97,16 +98,16 @@ describe.each(PARTS)("the hard runs of $id", (part) => {
 
   it("make every kind of partition that Maelstrom's nemesis does, and no other, if they make any", () => {
     const { nodes } = parse(officialArgs);
-    const cuts = hardRuns.flatMap(({ args }) => parse(args).script?.faults ?? []);
+    const cuts = extraTests.flatMap(({ args }) => parse(args).script?.faults ?? []);
     const kinds = new Set(cuts.map(({ targets }) => classifyCut(targets, nodes)));
     if (kinds.size > 0) expect(kinds).toEqual(new Set(KINDS_BY_NODE_COUNT[nodes.length]));
   });
 
-  it("make no more broadcasts than the official run", () => {
+  it("make no more broadcasts than the official test", () => {
     const official = parse(officialArgs);
     if (official.workload !== "broadcast") return;
     const officialRequests = official.rate * official.timeLimitSeconds;
-    for (const { args } of hardRuns) {
+    for (const { args } of extraTests) {
       const { rate, timeLimitSeconds, script } = parse(args);
       expect(rate * timeLimitSeconds).toBeLessThanOrEqual(officialRequests);
       // Half of the generated requests are reads.
@@ -115,21 +116,21 @@ describe.each(PARTS)("the hard runs of $id", (part) => {
   });
 
   it("include one that assigns as Maelstrom 0.2.3 does, if the workload is kafka", () => {
-    const shares = hardRuns.flatMap(({ args }) => parse(args).assignShare ?? []);
+    const shares = extraTests.flatMap(({ args }) => parse(args).assignShare ?? []);
     expect(shares).toEqual(parse(officialArgs).workload === "kafka" ? [1 / 8] : []);
   });
 
   it("keep each link in order, and seq-kv within the states that Maelstrom retains", () => {
-    for (const { args } of hardRuns) {
+    for (const { args } of extraTests) {
       const { fifo, latencyDistribution, slowMs, seqKv } = parse(args);
       if (latencyDistribution !== "constant" || slowMs.size > 0) expect(fifo).toBe(true);
       expect(seqKv).not.toBe("stalest");
     }
   });
 
-  it("leave as much time for their requests as the official run would, and then ask every node", () => {
+  it("leave as much time for their requests as the official test would, and then ask every node", () => {
     const official = parse(officialArgs);
-    for (const { args } of hardRuns) {
+    for (const { args } of extraTests) {
       const { rate, timeLimitSeconds, recoverySeconds, finalPhase } = parse(args);
       const officialSeconds = Math.max(timeLimitSeconds, (rate * timeLimitSeconds) / official.rate);
       expect(timeLimitSeconds + recoverySeconds).toBeGreaterThanOrEqual(
@@ -141,8 +142,8 @@ describe.each(PARTS)("the hard runs of $id", (part) => {
 });
 
 function parseRollingPartition(id: string) {
-  const hardRuns = PARTS.filter((part) => part.id === id).flatMap(listHardRuns);
-  const rolling = hardRuns.find(({ name }) => name === "rolling partition");
+  const extraTests = PARTS.filter((part) => part.id === id).flatMap(listExtraTests);
+  const rolling = extraTests.find(({ name }) => name === "rolling partition");
   const { nodes, script, timeLimitSeconds } = parse(rolling?.args ?? []);
   return { nodes, timeLimitSeconds, cuts: script?.faults ?? [], operations: script?.operations ?? [] };
 }

@@ -57,14 +57,14 @@ export async function execute(
   return runs;
 }
 
-/** Makes only the hard runs of a part, in virtual time. They may be scheduled as for `--bin`. */
-export async function runHardOnly(
+/** Makes only the extra tests of a part, in virtual time. They may be scheduled as for `--bin`. */
+export async function runExtraTestsOnly(
   id: string,
   mode: string,
   { isRealTime = false, seed = 1, file = PROGRAM } = {},
 ) {
   const { part, executor } = await createPart(id, mode, { seed, file });
-  const plan = planRuns(part).filter(({ kind }) => kind === "hard");
+  const plan = planRuns(part).filter(({ kind }) => kind === "extra");
   const executed = await execute(part, plan, executor, { isRealTime });
   return executed.map(({ run, evidence }) => {
     const verdict = evidence.problem === null ? (evidence.excuse ?? "passed") : "failed";

@@ -1,5 +1,5 @@
 /** Finds violations of a challenge's requirements in an otherwise valid run. */
-import type { Objection } from "@gossip-glomers/diagnostics";
+import type { RequirementViolation } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import type { RunResult } from "../run/outcome.ts";
 import { hasDemand, type Part } from "./challenges.ts";
@@ -7,19 +7,19 @@ import { findServiceDependency } from "./own-transactions.ts";
 import { findValueFromService } from "./own-values.ts";
 
 /** A violation of a requirement on the challenge's page. */
-export interface Breach extends Objection {
+export interface LabelledViolation extends RequirementViolation {
   /** A few words for the table of results. */
   readonly label: string;
 }
 
 type RecordedRun = Pick<RunResult, "run" | "header">;
 
-export function findBreach(part: Part, recorded: RecordedRun): Breach | null {
+export function findRequirementViolation(part: Part, recorded: RecordedRun): LabelledViolation | null {
   if (hasDemand(part, "own values")) return checkOwnValues(recorded.run);
   return hasDemand(part, "own transactions") ? checkOwnTransactions(recorded) : null;
 }
 
-function checkOwnTransactions({ run, header }: RecordedRun): Breach | null {
+function checkOwnTransactions({ run, header }: RecordedRun): LabelledViolation | null {
   const found = findServiceDependency(run, header);
   if (found === null) return null;
   return {
@@ -33,7 +33,7 @@ function checkOwnTransactions({ run, header }: RecordedRun): Breach | null {
   };
 }
 
-function checkOwnValues(run: Run): Breach | null {
+function checkOwnValues(run: Run): LabelledViolation | null {
   const found = findValueFromService(run);
   if (found === null) return null;
   const { value, broadcast, read, serviceReply } = found;
