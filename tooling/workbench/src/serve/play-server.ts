@@ -40,12 +40,14 @@ export function createPlayServer({ page, runner }: PlayServerConfig): Server {
 }
 
 /** Embeds the program's name. The content security policy then allows requests to us, and forbids `eval`. */
-function adaptPageToProgram(html: string, { kind, file }: Subject): string {
+export function adaptPageToProgram(html: string, { kind, file }: Pick<Subject, "kind" | "file">): string {
   const data = JSON.stringify({ name: file, kind }).replaceAll("<", "\\u003c");
+  const script = `<script type="application/json" id="program">${data}</script>`;
+  // Insert the script with a function, because a replacement string would expand `$&` in the file name.
   return html
     .replace("default-src 'none'", "default-src 'none'; connect-src 'self'")
     .replace(" 'unsafe-eval'", "")
-    .replace('<div id="app">', `<script type="application/json" id="program">${data}</script><div id="app">`);
+    .replace('<div id="app">', (app) => script + app);
 }
 
 async function streamChanges(runner: ProgramRunner, response: ServerResponse): Promise<void> {
