@@ -76,7 +76,7 @@ function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRou
       cause,
     }),
     at: operations[1]?.time ?? 0,
-    // Name a node only if it alone issued the id.
+    // Name a node only if it alone issued the id. If several did, none is more to blame than the others.
     node: nodes.length === 1 ? (nodes[0] ?? null) : null,
     operations: shown.map(({ index }) => index),
     messages: shown.flatMap(({ index }) => operationMessageIds(run, index)),

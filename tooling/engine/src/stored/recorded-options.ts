@@ -102,7 +102,7 @@ function readStartDate(content: unknown): string | null {
   const recorded = parseRecordedOptions(content);
   if (recorded !== null)
     return readFlag(recorded.testArguments, "--module") === null ? null : FORMER_START_DATE;
-  // `explore` runs record no options, and always use virtual time.
+  // A run whose message order only `explore` can repeat records no options, and always uses virtual time.
   const words = splitCommand(content);
   return words[findRepeatSubcommand(words)] === "explore" ? FORMER_START_DATE : null;
 }

@@ -105,7 +105,9 @@ export function listSolvedIds(
   return ids;
 }
 
-/** Returns the best status, unless the current code has failed in any store. */
+/**
+ * Returns the best status across stores. As within one store, a failure of the current code overrides a pass.
+ */
 function combineStandings(standings: readonly Standing[]): PartStatus {
   if (standings.some(({ status, isCurrent }) => status === "failed" && isCurrent)) return "failed";
   return findBest(standings)?.status ?? "not run";

@@ -7,9 +7,7 @@ const MAX_TEXT_LENGTH = 100;
 /** Stop printing a collection's elements after this many characters. */
 const MAX_COLLECTION_LENGTH = 60;
 
-/**
- * Objects with more keys are printed only once, because reading any of their keys means enumerating them all.
- */
+/** Objects with more keys are printed only once, because listing even one key enumerates them all. */
 const MAX_KEYS = 200;
 const largeObjects = new WeakSet<object>();
 
