@@ -54,7 +54,7 @@ export interface Evidence extends LoadEvidence {
   readonly hasUsedIo?: boolean;
   /** Whether the run was made in real time, although it was planned for virtual time. */
   readonly hasMoved?: boolean;
-  /** Whether a node has answered no request of some type, which a partition may explain. */
+  /** Whether a node ignored every request of one type, such as all reads. A partition may explain this. */
   readonly hasIgnoredRequests?: boolean;
   /** Whether a late reply was blamed on a busy machine rather than on the node. */
   readonly hasExcusedDelay?: boolean;

@@ -64,7 +64,10 @@ const BURST_RATE = 300;
  */
 const FREQUENT_ASSIGN_SHARE = 1 / 8;
 
-/** The extra delay of each message to or from the slow node. It leaves n1 time for two requests, also in real time. */
+/**
+ * The extra delay of each message to or from the slow node. It is long enough for n1 to serve two requests
+ * meanwhile, even in real time.
+ */
 const SLOW_NODE_DELAY_MS = 50;
 
 /**
@@ -95,7 +98,9 @@ const LONG_TURN_MS = 1_130;
  */
 const LOAD_PER_TURN_MS = 400;
 
-/** A scripted value follows the start of its turn by this long, so that the new cut is in force. */
+/**
+ * The delay between the start of a turn and its scripted broadcasts, so that the new cut is already in place.
+ */
 const VALUE_DELAY_MS = 10;
 
 /**
@@ -107,8 +112,9 @@ const PAST_TIMEOUT_SECONDS = 7;
 const SHORT_PARTITION_RUN_SECONDS = 3;
 
 /**
- * Maelstrom's first partition starts with the first requests, which a node may use to set itself up. With an opening
- * cut of this length, a request from the first second times out if it waits for the heal.
+ * The duration of the cut at the start of a run. Maelstrom's first partition also covers the first requests,
+ * on which a node may initialise itself. The cut is long enough that a request from the first second times
+ * out if the node waits for the heal.
  */
 const OPENING_CUT_SECONDS = 6;
 
@@ -303,16 +309,16 @@ function hasRollingPartition(official: TestOptions, part: Part): boolean {
 }
 
 /**
- * False for broadcast, whose rolling partition test includes the opening cut. That keeps the healed partition
- * test, which most buggy broadcast nodes fail, short.
+ * Whether the healed partition test starts with the long opening cut. For broadcast, the rolling partition
+ * test does so instead. Most buggy broadcast nodes fail the healed partition test, so it should stay short.
  */
 function needsOpeningCut(official: TestOptions, part: Part): boolean {
   return hasPartitions(official) && !hasRollingPartition(official, part);
 }
 
 /**
- * On three nodes, Maelstrom's ring is the only partition that does more than to cut off one node. On two nodes,
- * it cuts nothing.
+ * Whether to test Maelstrom's ring partition. On three nodes, it is the only partition that does more than
+ * isolate one node. On two nodes, it cuts nothing.
  */
 function hasOneWayRing({ nodes }: TestOptions): boolean {
   return nodes.length === 3;

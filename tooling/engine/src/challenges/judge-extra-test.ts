@@ -64,9 +64,9 @@ export function hasMalformedReply(findings: readonly Finding[]): boolean {
 }
 
 /**
- * Whether our slowing of a node may have caused the failure. The delay exists only to order the handlers'
- * steps, and the official test has none, so a correct node may have shorter timeouts. Once those expire, only
- * a wrong result proves a bug.
+ * Whether the failure may be due to the delay that we added to one node. We add it only to force an order of
+ * events. The official test has no such delay, so a correct node may use timeouts that expire here. After a
+ * request has failed, therefore, only a wrong result proves a bug.
  */
 function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult): boolean {
   const hasFailedRequest = [...run.operationEvents.values()].some(
@@ -109,8 +109,8 @@ function waitsForSeqKvAtEnd(judged: RunResult): boolean {
 }
 
 /**
- * Whether any request succeeded. A leader election is no excuse, because the final phase retries for ten
- * seconds.
+ * Whether any request succeeded. Even a node that must first elect a leader has time for this, because the
+ * final phase retries for ten seconds.
  */
 export function hasAnsweredRequest({ operationEvents }: Run): boolean {
   return [...operationEvents.values()].some(({ op, reply }) => op.type === "ok" && reply !== undefined);

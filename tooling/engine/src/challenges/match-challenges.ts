@@ -34,7 +34,10 @@ export function matchParts(header: TraceHeader): readonly Part[] {
   });
 }
 
-/** Fills in `--preempt` for a Go program: a short pause, unless the run is held against official limits. */
+/**
+ * Sets the default `--preempt` for a Go program: a short pause, or none if official performance limits apply
+ * to the run.
+ */
 export function withDefaultPreemption(options: TestOptions): TestOptions {
   if (options.preemptMs !== null) return options;
   const hasLimits = matchParts(buildTraceHeader(options, 0)).some(({ limit }) => limit?.length !== 0);

@@ -8,7 +8,10 @@
 import type { Part } from "./challenges.ts";
 import type { Metrics } from "./metrics.ts";
 
-/** Published runs of 3d and 3e have as few as 1,717 operations, where we make about 2,050. */
+/**
+ * How many fewer operations Maelstrom may run. Published runs of 3d and 3e have as few as 1,717, while ours
+ * have about 2,050.
+ */
 const FEWER_OPERATIONS_PERCENT = 17;
 
 const NARROW_SHARE_OF_LIMIT = 4 / 5;

@@ -7,7 +7,7 @@
 /** The nodes on one side of a partition, or the links that it cuts. */
 export type Cut = readonly string[];
 
-/** Up to this size, a cluster has so few splits that a run can make them all. */
+/** Up to this size, a cluster has so few possible partitions that one run can test them all. */
 const MAX_SMALL_CLUSTER_NODES = 5;
 
 export function isSmallCluster(nodes: readonly string[]): boolean {

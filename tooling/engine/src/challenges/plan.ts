@@ -44,7 +44,7 @@ interface PlanOptions {
   readonly processRun?: ProcessRunNeed | undefined;
 }
 
-/** Returns the runs in the order in which they count. */
+/** Returns a part's runs, in the order in which their results are considered. */
 export function planRuns(
   part: Part,
   { isOfficialOnly = false, isRealTime = false, processRun }: PlanOptions = {},
@@ -102,10 +102,11 @@ function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
 function withoutNeedlessWaits(run: PlannedRun, part: Part): PlannedRun {
   return {
     ...run,
-    // End the recovery early only if Maelstrom has none, because Maelstrom would notice a crash during its
-    // own.
+    // End the recovery early only if Maelstrom's test has no recovery period. Otherwise we could miss a crash
+    // that Maelstrom would see during that period.
     args: hasOfficialRecovery(part) ? run.args : [...run.args, "--probe-recovery"],
-    // Always finish the slow node test, whose remainder shows whether our delay excuses an exit.
+    // Always finish the slow node test. Our added delay may have caused a node to exit, and we need the rest
+    // of the run to decide that.
     endsAtFatalMistake: run.name !== "slow node",
   };
 }

@@ -44,7 +44,10 @@ interface FileContext {
 /** The context needed to parse a run option. */
 interface RunContext extends ScriptContext, FileContext {}
 
-/** Maelstrom would treat a node whose name starts with `c` as a client, and give it no latency. */
+/**
+ * Parses a node name. It must not start with `c`, because Maelstrom would treat the node as a client, and
+ * give it no latency.
+ */
 const nodeName: Parse<string> = (text) => {
   const name = text.trim();
   if (name === "" || /[\s,]/.test(name)) throw new InvalidValue("Must be a name without spaces");
@@ -63,9 +66,9 @@ export const DEFAULT_HOP_MS = 1;
 const MAX_RATE_OF_DEFAULT_HOP = 200;
 
 /**
- * Returns the default latency in virtual time. It shrinks at high rates, where handlers still overlap and
- * there is more data. For example, a final poll that fetches 10,000 messages from lin-kv one by one succeeds
- * on Maelstrom, but would time out at 1 ms per hop.
+ * Returns the default latency in virtual time. It is lower at high request rates, where handlers overlap
+ * anyway and nodes must move more data. For example, a final poll that fetches 10,000 messages from lin-kv
+ * one by one succeeds on Maelstrom, but would time out at 1 ms per hop.
  */
 export function computeDefaultHopMs(rate: number): number {
   return Number((DEFAULT_HOP_MS * Math.min(1, MAX_RATE_OF_DEFAULT_HOP / rate)).toPrecision(1));
@@ -480,7 +483,10 @@ function parseConcurrency(text: string, nodeCount: number): number {
   return clients;
 }
 
-/** Returns a script's lines. They are parsed again later, but an error raised here can name the option. */
+/**
+ * Validates a script and returns its lines. They are parsed again later, but validating here lets the error
+ * name the option.
+ */
 function validateScript(text: string, context: RunContext): readonly string[] {
   const lines = splitLines(text);
   parseScript(lines, context);

@@ -50,7 +50,9 @@ export function toSubjectArguments({
   return words;
 }
 
-/** Whether a command that omits the option gets its fallback. */
+/**
+ * Whether omitting the option is certain to give its `fallback` value. Some defaults depend on other options.
+ */
 function isFallbackCertain(
   name: string,
   { workload, subject, script, isLatencyFixed }: TestOptions,
@@ -67,7 +69,10 @@ function isFallbackCertain(
  */
 export const WORKLOAD_FILE_OPTION = "workload-file";
 
-/** Any other option is left out of the header unless it is set, so that adding one changes no seed's trace. */
+/**
+ * Options that the header records even when they are unset. All others are omitted unless set, so that adding
+ * a new option does not change existing traces.
+ */
 const RECORDED_WHEN_UNSET: readonly string[] = ["availability", "keyCount", "maelstromCompat"];
 
 /** Builds the first line of a trace. It has no paths and no times, so it is the same on every machine. */

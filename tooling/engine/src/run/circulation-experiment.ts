@@ -33,7 +33,7 @@ const MAX_TICKS = 80;
 
 const REQUIRED_LAPS = 10;
 
-/** One round may succeed by chance, if the machine has stalled every node just before. */
+/** Require several rounds, because one may succeed by chance if the machine has just stalled every node. */
 const REQUIRED_ROUNDS = 3;
 
 /** A message that has crossed this link before, and whose sender has itself received the same content. */

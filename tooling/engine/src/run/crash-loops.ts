@@ -2,10 +2,11 @@
  * Handles a retry loop against a handler that only throws, in virtual time. Such a loop looks like a wait for a lock
  * (polls.ts), but it may run in the background, where no client's timeout shows that it is futile.
  *
- * The error `crash` alone proves nothing. A handler may throw until its node is ready, and Go's library sends that
- * code for any plain error, such as "locked". So the limit on messages decides, as for any wait. Reaching it would
- * cost hundreds of thousands of exceptions, so the errors are delayed with exponential backoff, and the messages
- * that this saves count towards the limit.
+ * A `crash` error alone does not prove a bug. A handler may throw until its node is ready, and Go's library
+ * sends that code for any plain error, such as "locked". So the loop fails the run only when it reaches the
+ * message limit, like any other wait. Reaching that limit would cost hundreds of thousands of exceptions.
+ * Instead, we delay the errors with exponential backoff, and count the messages saved as if they had been
+ * sent.
  *
  * That count is right only if the loops would have kept retrying. To find out, one loop, the *probe*, is exempt from
  * the backoff. If the probe gives up, the backoff ends and the count is discarded.
@@ -24,7 +25,10 @@ import { type RetryLoop, WaitingLoops } from "./waiting-loops.ts";
 
 const CRASH_CODE = 13;
 
-/** A delay is this share of the time since the first error, so a loop notices a recovery at most 10 % late. */
+/**
+ * Each delay is this fraction of the time since the first error, so a loop notices a recovery at most 10 %
+ * late.
+ */
 const BACKOFF_SHARE = 0.1;
 
 /**

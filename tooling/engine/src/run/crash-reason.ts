@@ -37,10 +37,11 @@ interface CrashWording {
 }
 
 /**
- * Returns the error's message, with evidence from the run inserted after its first line. The message alone
- * can mislead: "n0 did not reply to init within 10 s" is also true of a node that replied immediately with
- * `"in_reply_to": "1"`, and of one whose reply is still in a buffer. So a reply that was invalid or that
- * the client dropped replaces the line about the timeout, and a deadlock precedes it.
+ * Returns the error's message, with evidence from the run inserted after its first line.
+ *
+ * The message alone can mislead: "n0 did not reply to init within 10 s" is also true if n0 replied
+ * immediately with `"in_reply_to": "1"`, or if its reply is still in a buffer. So if the reply was invalid,
+ * or the client dropped it, we report that instead of the timeout. A deadlock is reported before the timeout.
  */
 export function explainCrash(
   thrown: unknown,
@@ -106,7 +107,10 @@ function isInitTimeout({ failure }: SetupError): boolean {
   return failure.problem === "timeout" && failure.type === "init";
 }
 
-/** Inserts the errors that the nodes logged after the first line of a reason, unless that line is such an error. */
+/**
+ * Inserts the nodes' logged errors after the first line of a crash reason, unless that line already reports a
+ * logged error.
+ */
 export function addLoggedErrors(reason: string, run: Run): string {
   const [firstLine = "", ...otherLines] = reason.split("\n");
   if (describeSetupException(run).length > 0 || locateThrownError(run, firstLine).length > 0) return reason;
@@ -171,8 +175,8 @@ function locateThrownError(run: Run, message: string): readonly string[] {
 }
 
 /**
- * Lists the faults of a node and of the peer that it waits for, and any deadlock, since a node may wait
- * for one through others. The node's own exit is omitted, because the error already reports that.
+ * Lists the faults of a node and of the peer that it waits for. Includes deadlocks on any node, because this
+ * node may be blocked on them indirectly. Omits the node's own exit, which the error already reports.
  */
 function listFaults(run: Run, node: string, awaitedPeer: string | undefined): readonly Finding[] {
   const isRelevant = (finding: Finding) => {

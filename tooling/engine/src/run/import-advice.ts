@@ -1,6 +1,6 @@
 /**
- * Also matches a failed call, because the protocol package exports a deprecated `linKv` contract, so that
- * import succeeds.
+ * Matches the errors from importing a service client from the protocol package. That package exports a
+ * deprecated `linKv` contract, so importing `linKv` succeeds, and only calling it fails.
  */
 const WRONG_IMPORT =
   /\b(linKv)\)? is not a function|does not provide an export named '(linKv|seqKv|lwwKv|linTso)'/;

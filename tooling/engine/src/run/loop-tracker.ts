@@ -1,7 +1,7 @@
 /**
- * Follows forwarding loops for the storm limit. Counting hops takes a fifth of a chatty run's time, and the limit needs
- * the counts only during a long burst. So events are held back until then, and the oldest are dropped. Dropping events
- * loses hops, which can only delay the detection of a loop.
+ * Tracks forwarding loops for the storm limit. Counting hops takes a fifth of the time in a run with many
+ * messages, and the limit needs the counts only during a long burst. So events are buffered until then, and
+ * the oldest are dropped. Dropping events undercounts hops, which at worst delays the detection of a loop.
  */
 import { HopCounter } from "@gossip-glomers/diagnostics";
 import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
@@ -12,7 +12,10 @@ const MIN_POSTPONED_EVENTS = 5_000;
 export class LoopTracker {
   readonly #nodeCount: number;
   readonly #isSenderResuming: (message: SendEvent) => boolean;
-  /** The host knows only its latest preemptions, so it is asked when a message is sent. */
+  /**
+   * The messages sent just after a preemption ended. This is recorded at send time, because the host
+   * remembers only its latest preemptions.
+   */
   readonly #sentOnResuming = new WeakSet<SendEvent>();
   readonly #loopingRequestsInFlight = new Set<number>();
   #postponed: TraceEvent[] = [];

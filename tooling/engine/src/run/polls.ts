@@ -1,7 +1,8 @@
 /**
- * Recognises the *polls* in a burst of messages: requests whose sender waits for the reply, as in a spin lock on
- * lin-kv. A loop of polls ends once another node changes the answer, so its repeats prove nothing. They count as
- * futile only when a client has given up meanwhile, and no fault can have kept that other node from acting.
+ * Recognises the *polls* in a burst of messages: requests whose sender waits for the reply, as in a spin lock
+ * on lin-kv. Repeated polls are not a storm, because they stop once another node acts, for example by
+ * releasing the lock. They count as futile only if a client has timed out meanwhile, and no fault can have
+ * blocked that other node.
  */
 import {
   bodyField,

@@ -5,7 +5,7 @@ import { CirculationExperiment } from "./circulation-experiment.ts";
 import { printWithoutIds } from "./polls.ts";
 
 interface Rules {
-  /** Whether the run has enough messages to be worth comparing. */
+  /** Whether the run has sent enough messages to start looking for repeats. */
   isComparing(): boolean;
   getMaxRepeats(): number;
   /** A fault can silence a node, and so spoils the experiment. */

@@ -45,7 +45,7 @@ export interface Recording {
   readonly events: readonly TraceEvent[];
   /** Why the run could not be completed. Null if it was, or if it was interrupted. */
   readonly crash: Crash | null;
-  /** Why the storm limit has cut the run short, in words that follow "the run was". Null if it has not. */
+  /** Why the storm limit stopped the run, worded to follow "the run was". Null if it did not. */
   readonly stopReason: string | null;
   readonly fatalMistake?: FatalMistake | undefined;
   readonly hasDelayedMessages?: boolean;

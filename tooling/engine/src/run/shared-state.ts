@@ -1,9 +1,10 @@
 /**
  * Detects servers that share state through variables.
  *
- * In virtual time, servers run in one thread. They share `globalThis` and installed packages, and under `simulate`
- * every variable outside `server`. Such a solution passes there and fails everywhere else. The sign is a read that returns another node's
- * writes before the reading node has received any message from a node or a service.
+ * In virtual time, servers run in one thread. They share `globalThis` and installed packages, and under
+ * `simulate` every variable outside `server`. A solution that relies on this passes in virtual time and fails
+ * everywhere else. We look for a read that returns another node's writes before the reading node has received
+ * any message from a node or a service.
  */
 import { isClient, isExactRecord, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
 

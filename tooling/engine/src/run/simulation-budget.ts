@@ -34,15 +34,19 @@ export interface SimulationBudget {
 const BUDGET_SECONDS = 30;
 
 /**
- * Every run's share of the budget assumes Maelstrom's recovery time. An extra test recovers for only a second
- * in real time, but is worth keeping in virtual time for its preemptions, which find races.
+ * The recovery time assumed when scaling the budget to a run's length. It is always Maelstrom's, although an
+ * extra test recovers for only a second in real time. This favours keeping extra tests in virtual time, where
+ * preemptions find races.
  */
 const REAL_RECOVERY_SECONDS = 10;
 
 /** The number of projections during the main phase. They continue at the same interval afterwards. */
 const PROJECTIONS_PER_LOAD = 20;
 
-/** A rate counts as lasting once it has held for this long. The backlog of a healed partition is gone sooner. */
+/**
+ * A traffic rate is assumed to continue once it has held for this long. The backlog after a healed partition
+ * drains sooner.
+ */
 const STEADY_SECONDS = 3;
 
 const BYTES_PER_MEGABYTE = 2 ** 20;
@@ -58,7 +62,7 @@ interface RunLength {
 
 type Measure = "messages" | "bytes";
 
-/** The messages of a period, and how many the network has dropped in it. */
+/** The traffic sent in one period, and the number of messages that the network dropped. */
 type Traffic = Record<Measure | "drops", number>;
 
 export class BudgetMeter {

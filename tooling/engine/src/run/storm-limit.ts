@@ -35,7 +35,10 @@ const MAX_MESSAGES = 500_000;
 /** Flooding every value to all of 25 nodes costs about 600 messages per operation. */
 const MAX_MESSAGES_PER_OPERATION = 1_000;
 
-/** Heartbeats reach the limits above only in a long run with few operations, and are much slower than this. */
+/**
+ * Keeps heartbeats from counting as a storm. In a long run with few operations, they can exceed both limits
+ * above, but they stay far below this rate.
+ */
 const MAX_MESSAGES_PER_SECOND = 2_000;
 
 /** Comparing messages takes time, so it begins only after this many in one burst, which few runs reach. */
@@ -44,7 +47,10 @@ const UNCOMPARED_MESSAGES = 1_000;
 /** An exchange counts as endless after this many consecutive repeats, unless they may be a backlog. */
 const MIN_REPEATS = 4_000;
 
-/** A backlog has about one request for each operation and node. This leaves room for retries. */
+/**
+ * The requests allowed for catching up after a partition. That takes about one per operation and node, and
+ * the rest is a margin for retries.
+ */
 const BACKLOG_PER_OPERATION_AND_NODE = 2;
 
 interface Network {
@@ -92,8 +98,9 @@ export class StormLimit implements TraceSink {
   #burstStart: Nanoseconds = 0;
   #messagesInBurst = 0;
   /**
-   * The burst's latest calls of services, which are compared only once they could reach a limit. A correct node
-   * may make tens of thousands at one instant, to read a long log.
+   * Service messages in this burst that have not been checked for repeats yet. The check is deferred until
+   * they could reach a limit, because a correct node may make tens of thousands of calls at one instant to
+   * read a long log.
    */
   #postponed: SendEvent[] = [];
   readonly #polls = new Polls();
@@ -252,9 +259,11 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Whether a preemption explains the gap before a message. That pause is ours, so it must not end the burst: between
-   * two nodes, every preemption stops the whole loop. A request counts only if its own sender has just resumed, because
-   * in a large cluster some node is always preempted, and periodic gossip would look like one endless burst.
+   * Whether a preemption explains the gap before a message. The simulator caused such a gap, so it must not
+   * end the burst. Otherwise we would miss a loop between two nodes, which every preemption pauses.
+   *
+   * For a request, only a preemption of its own sender counts. In a large cluster some node is always
+   * preempted, so periodic gossip would otherwise look like one endless burst.
    */
   #followsPreemption(event: SendEvent): boolean {
     if (this.#maxGap === 0) return false;
@@ -280,8 +289,8 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Equal messages can be progress: after a partition, a node may forward each "add 1" that its peers have
-   * missed. Returns the most messages that such a backlog can explain, with a reply to each request.
+   * Returns the most messages, including replies, that catching up after a partition can explain. These may
+   * be identical without being a storm: a node may forward each "add 1" that its peers missed.
    */
   #countBacklogMessages(): number {
     const maxRequests = this.#operations * this.#nodeCount * BACKLOG_PER_OPERATION_AND_NODE;

@@ -60,8 +60,9 @@ export class WaitingLoops {
 }
 
 /**
- * Prefers a loop whose retry is due now: after the node's usual pause, or immediately. Such a retry may differ from
- * the last attempt, because a node may send its current state each time, or try the next peer.
+ * Finds the loop that a request retries. Prefers a loop whose retry is due now, either immediately after its
+ * error or after the node's usual pause. The content then need not match, because a node may send its current
+ * state each time, or try the next peer.
  */
 function findLoop(sender: Sender, request: SendEvent, isForClient: boolean): RetryLoop | undefined {
   const sameContent = sender.loopsByContent.get(printContent(request));

@@ -12,8 +12,8 @@ import {
 const TIMESTAMP = /\d{7}|\d{4}-\d\d-\d\d/;
 
 /**
- * Whether a reading of the wall clock may be in a node's message. Most nodes read the clock only for their log or their
- * timeouts, which are the same on any day.
+ * Whether a node's message may contain a wall-clock time. Most nodes read the clock only for logs and
+ * timeouts, where the date does not matter.
  */
 export function maySendWallTime(run: Run): boolean {
   for (const message of run.messages.values()) {

@@ -37,7 +37,7 @@ import type { Workload } from "../workloads/workload.ts";
 
 type FaultVerb = ScriptedFault["verb"];
 
-/** A fault of the network may also target links. */
+/** Process faults target only nodes. Network faults may also target links. */
 const TARGET_BY_VERB: { readonly [verb in FaultVerb]: "process" | "network" } = {
   kill: "process",
   pause: "process",
@@ -208,7 +208,10 @@ export function findUnknownNodes({ faults }: Script, nodes: readonly string[]): 
   return [...new Set(ends)].filter((end) => isDefaultNodeName(end) && !nodes.includes(end));
 }
 
-/** Returns the lines of network faults that name every node. These affect only links to the other nodes. */
+/**
+ * Returns the lines of network faults that name every node. These have no effect, because a fault applies
+ * only to links between the named nodes and the rest.
+ */
 export function findFaultsWithoutLinks({ faults }: Script, nodes: readonly string[]): readonly string[] {
   return faults
     .filter(({ verb, targets }) => NETWORK_VERBS.includes(verb) && !targets.some(isLink))

@@ -47,7 +47,8 @@ export function explainAbortedRun(stored: StoredRun, log: RunLog | null, config:
   const mistakes = operations === null ? findSetupMistakes(run) : findMistakes(run, config);
   const errors = mistakes.filter(({ severity }) => severity === "error");
   const warnings = mistakes.filter(({ severity }) => severity === "warning");
-  // List the errors first if they caused the crash, as with a timeout. An exit is a separate bug.
+  // Report the cause first. If Maelstrom stopped for a reason such as a timeout, the nodes' errors led to it,
+  // so they come first. If a node exited, that is a separate bug, and it precedes the errors.
   const isEffect = errors.length > 0 && crash?.kind !== "node-exited";
   const unfinished =
     crash === null
@@ -84,14 +85,17 @@ function recoverOperations(
   };
 }
 
-/** These say how an operation failed, which stays true whether or not a later one succeeds. */
+/**
+ * Findings about a single failed operation. They hold even in an incomplete run, because later operations
+ * cannot change them.
+ */
 const FAILED_OPERATION_KINDS: readonly Finding["kind"][] = [
   "malformed-reply",
   "unexpected-exception",
   "late-reply",
 ];
 
-/** Returns the findings that no continuation of the run could have excused. */
+/** Returns the findings that would hold even if the run had continued. */
 function findMistakes(run: Run, config: CheckConfig): readonly Finding[] {
   const { definition } = config;
   if (definition === null) return [];

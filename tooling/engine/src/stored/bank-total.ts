@@ -13,8 +13,8 @@ export interface InferredTotal {
 }
 
 /**
- * Returns the most frequent total, and of equally frequent ones the earliest. Reads that end before the first
- * transfer begins overrule all others, because no transfer can have torn them or lost money by then.
+ * Returns the most frequent total, breaking ties by the earliest read. If any reads ended before the first
+ * transfer began, only those are used, because a faulty transfer cannot have affected them.
  *
  * @returns null if no read has balances
  */

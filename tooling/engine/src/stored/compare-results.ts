@@ -47,9 +47,9 @@ export interface Comparison {
 type AnyDifference = Difference | ExpectedDifference;
 
 /**
- * The reasons why stored results may differ from ours without disagreeing: Maelstrom's own analysis depends
- * on the machine, and early versions knew less. None of them covers valid against invalid. Kinds of
- * transactional anomalies have their own list, which the checkers' `compareKinds` applies.
+ * The known reasons why stored results may differ from ours: Maelstrom's analysis depends on the machine, and
+ * its early versions detected less. None of them excuses a run that is valid in one result and invalid in the
+ * other. Differences in transactional anomaly kinds are handled by `compareKinds` in `checkers`.
  */
 export const EXPECTED_DIFFERENCES: Readonly<
   Record<"plotsFailed" | "checkerGaveUp" | "olderElle" | "droppedTimeout", Phrase>

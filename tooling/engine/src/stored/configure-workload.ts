@@ -1,7 +1,7 @@
 /**
- * Gives a workload the checker that the options of `glomers check` ask for. Jepsen's tests choose theirs in
- * code, and a history records neither that choice nor a bank's total. So what the options leave open is
- * assumed, and reported.
+ * Selects a workload's checker from the options of `glomers check`. Jepsen tests select their checker in
+ * code, so a history records neither that choice nor a bank's total. If the options do not supply a setting,
+ * we assume a value and report the assumption.
  */
 import {
   type Checker,

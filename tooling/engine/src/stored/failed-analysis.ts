@@ -5,7 +5,7 @@ import { describeFailedAnalysis, type Phrase, phrase } from "@gossip-glomers/dia
 import { type Datum, isRecord, itemsOf, printEdn, type StoredRun } from "@gossip-glomers/history";
 import type { RunLog } from "@gossip-glomers/maelstrom";
 
-/** Returns nothing if the analysis came to its end, or never began. */
+/** Returns an empty list if the analysis completed, or never began. */
 export function explainFailedAnalysis({ results, trace }: StoredRun, log: RunLog | null): readonly Phrase[] {
   if (trace !== null) return [];
   if (results !== null) {

@@ -30,7 +30,7 @@ export class InapplicableOptionError extends OptionError {
   }
 }
 
-/** With one object and one operation at a time, the two names mean the same. */
+/** These two models are equivalent when each transaction is a single operation on a single object. */
 const LINEARIZABLE: readonly string[] = ["linearizable", "strict-serializable"];
 
 export function isLinearizable(model: string): boolean {

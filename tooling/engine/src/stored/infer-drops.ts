@@ -29,7 +29,10 @@ export function inferDrops(
   return queues.flatMap((queue) => inferDropsInQueue(queue, faults, receivedIds));
 }
 
-/** Omits messages that may still have been queued when the run ended, because others took that long to arrive. */
+/**
+ * Omits drops so close to the end of the run that the message may still have been queued. The margin is the
+ * longest transit time of any delivered message.
+ */
 export function omitPossiblyQueued(
   drops: readonly DropEvent[],
   events: readonly TraceEvent[],

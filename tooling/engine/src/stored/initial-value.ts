@@ -96,7 +96,10 @@ function findRegisterStart(history: readonly Operation[]): AlternativeStart | nu
   };
 }
 
-/** Transactions write each value at most once per key, so an initial value can simply be renamed to nil. */
+/**
+ * Looks for an initial value in a transactional history: one that is read but never written. Every read of it
+ * must have seen the initial state, so replacing it with nil gives an equivalent history.
+ */
 function findTxnStart(history: readonly Operation[]): AlternativeStart | null {
   const readValues = new Set<Datum>();
   const writtenValues = new Set<Datum>();

@@ -82,8 +82,8 @@ function matchAll(
   nodes: readonly string[],
   clockOffset: Nanoseconds,
 ): readonly Match[] {
-  // A workload reuses either all of its clients or none. The wrong assumption matches fewer operations, and may
-  // give a short-lived process the client of another.
+  // A workload reuses either all of its clients after a crash, or none. Try both assumptions, and keep the
+  // one that matches more operations. The wrong one may pair a short-lived process with another's client.
   const byProcess = matchGroups(processes, clients, nodes, clockOffset);
   const threads = groupCallsByThread(processes, inferThreadCount(processes));
   if (threads.size === processes.size) return byProcess;

@@ -80,7 +80,7 @@ function readRunJson(directory: string, files: Files): unknown {
   return readJson(joinPath(directory, "run.json"), files);
 }
 
-/** Returns the arguments that a stored run's `args` lack, now that their defaults have changed. */
+/** Returns the arguments to add to a stored run's `args`, to restore defaults that have changed since. */
 function listFormerDefaults(args: readonly string[], content: unknown): readonly string[] {
   const defaults: string[] = [];
   const recorded = parseRecordedOptions(content);
@@ -128,8 +128,9 @@ export function findWorkloadFile({ testArguments }: RecordedOptions): string | n
 }
 
 /**
- * Older runs recorded only their command, as it was typed. The words that start `glomers` vary in number, the
- * program's arguments may lack the `--` before them, and `--no-color` was the only option of all commands.
+ * Recovers the options of an older run, which recorded only its command as typed. Any number of words may
+ * precede `test`, and the program's arguments may lack the `--` separator. Drops `--no-color`, which was the
+ * only global option.
  */
 function migrateCommand(command: string): RecordedOptions | null {
   const words = splitShellWords(command);

@@ -136,8 +136,9 @@ export function hasKey({ process, f, value }: Operation): boolean {
 }
 
 /**
- * A register's write or cas returns nothing, and a read returns the key that it was given. A completion that
- * changes its arguments is from another model, such as a register that returns versions.
+ * Finds a completion whose arguments differ from its invocation's. For a plain register, a write or cas keeps
+ * its arguments, and a read keeps its key. A difference means that the history needs another model, such as a
+ * register that returns versions.
  */
 function findChangedArguments(history: readonly Operation[]): HistoryProblem | null {
   const invokedValues = new Map<Process, Datum>();

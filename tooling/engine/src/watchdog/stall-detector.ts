@@ -14,10 +14,10 @@ export class StallDetector {
   }
 
   /**
-   * Returns whether the activity has reached the limit.
+   * Returns whether the work spent on the current activity has reached the limit.
    *
-   * @param activity - identifies what the code is doing, and changes with progress. Null if it does nothing.
-   * @param work - since the previous call. It counts only if the activity has lasted all that time.
+   * @param activity - identifies what the code is doing, and changes with progress. Null if it is idle.
+   * @param work - the work done since the previous call. It counts only if the activity has not changed.
    */
   observe(activity: number | null, work: number): boolean {
     const isUnchanged = activity !== null && activity === this.#activity;

@@ -4,8 +4,9 @@
  * 1. Each node gets one more request of each type that it has stopped answering. Any reply will do, even an error.
  * 2. If a node's last reply to a type was an error, all nodes are asked in turns, until any one succeeds.
  *
- * The request is a copy of the one that has failed, because a node may fail for only one key. Each workload lists the
- * types that may be copied. A workload file has none, because its updates may rightly wait, as for a lock.
+ * Each retry is a copy of the request that failed, because a node may fail for only one key. Each workload
+ * lists the request types that may be retried. Workload files list none, because their updates may
+ * legitimately block, for example on a lock.
  */
 import { ASK_AGAIN, isAskedAgain, isServed, listFinalCalls, readAskedType } from "@gossip-glomers/checkers";
 import {
@@ -53,8 +54,8 @@ export interface Renewal {
   /** Set if earlier stages already require this request type to succeed, so that errors need no retry. */
   readonly hasSucceededEarlier?: true;
   /**
-   * Replaces `renew` after an error, if a correct node might refuse that copy too, with any error code.
-   * Returns a request that the node must accept, or null if there is none.
+   * Used instead of `renew` after an error reply, for request types whose copy a correct node might also
+   * refuse, with any error code. Returns a request that the node must accept, or null if there is none.
    */
   renewRefused?(history: readonly Operation[]): ExactRecord | null;
 }
@@ -120,7 +121,10 @@ function askAfterErrors(finalPhase: FinalPhase, renewals: Renewals, options: Fin
   };
 }
 
-/** Returns one request of each type that got an unexpected error, unless a node has served a copy of that type since. */
+/**
+ * Returns one request of each type that got an unexpected error. Omits types for which a retry has since
+ * succeeded.
+ */
 function listUnserved(
   finalPhase: FinalPhase,
   refused: readonly RefusedRequest[],
@@ -140,8 +144,8 @@ function listUnserved(
 }
 
 /**
- * Whether error replies can affect the verdict. They cannot if a node without a client may be the leader, or
- * if the run has already failed.
+ * Whether retrying after error replies can affect the verdict. It cannot if the run has already failed, or if
+ * some node has no client, because that node may be the leader.
  */
 function canRefusalsDecide(
   finalPhase: FinalPhase,

@@ -1,6 +1,7 @@
 /**
- * The final phase of `--final-phase`: after the recovery, clients ask every node for everything, and repeat each
- * question until it is answered. A correct node may need that, as for an election that its first request starts.
+ * Implements `--final-phase`. After the recovery, clients read all data back from every node, and retry each
+ * request (a "question") until it is answered. Even a correct node may need retries, for example if the first
+ * request triggers an election.
  *
  * Each workload lists its own stages. `checkFinalPhase` in `checkers` judges them by the same rules.
  */

@@ -24,7 +24,7 @@ const RULES: FinalPhaseRules = {
 
 const ROUND_COUNT = 2;
 
-/** Last-write-wins by a clock must not see the two rounds as simultaneous. */
+/** Separates the rounds, so that nodes using last-write-wins give their writes different timestamps. */
 const PAUSE_BETWEEN_ROUNDS_NS = milliseconds(100);
 
 /** @param write - the workload's name for a write: `append` or `w` */

@@ -24,7 +24,10 @@ import type { WorkloadOptions } from "./workload-options.ts";
 const MAX_PROCESSES_PER_KEY = 20;
 /** Values are 0 … 4, few enough for a cas to succeed now and then. */
 const VALUE_COUNT = 5;
-/** With `--own-keys`, reads are rare, because a read through another node may take the key from its owner's node. */
+/**
+ * With `--own-keys`, reads are rare, because a read through another node may take ownership of the key away
+ * from the writer's node.
+ */
 const OWN_KEYS_READ_SHARE = 0.2;
 
 export function createLinKvWorkload({
@@ -117,7 +120,8 @@ function generatePerKey({ nodes, concurrency }: GeneratorOptions): Generator {
         "each. Use --concurrency 2n, or a multiple of it such as 4n",
     );
   }
-  // With more than 10 nodes, a group starts above the limit, and would get no operations at all.
+  // Raise the limit for more than 10 nodes, where a group would exceed it from the start, and get no
+  // operations.
   const processes = Math.max(MAX_PROCESSES_PER_KEY, groupSize);
   return independentKeys(concurrency / groupSize, groupSize, (key) =>
     processLimit(processes, reserve(nodes.length, generateReads(key), generateUpdates(key))),

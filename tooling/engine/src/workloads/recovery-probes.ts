@@ -1,6 +1,7 @@
 /**
- * The probes of `--probe-recovery`. Each asks what its workload's final phase asks, and changes no state that a
- * checker reads. A probe that is too strict only costs time. One that is too lax would accuse a slow node.
+ * The probes of `--probe-recovery`. Each makes the same check as its workload's final phase, and changes no
+ * state that a checker reads. Probes should err on the strict side, which only costs time. A lax probe would
+ * end the recovery too early, and fail a correct but slow node.
  */
 import { isSameDatum } from "@gossip-glomers/checkers";
 import type { Datum, Operation } from "@gossip-glomers/history";

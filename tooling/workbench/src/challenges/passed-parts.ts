@@ -89,7 +89,10 @@ function lookUp<Result>(
   return [...listOtherKeys(place), getKey(place)].flatMap((key) => byProgram.get(key) ?? []);
 }
 
-/** Makes a snapshot comparable with those of the passes that an earlier release has stored. */
+/**
+ * Adds the digests needed to compare a snapshot with passes stored by earlier releases, or under the
+ * program's aliases.
+ */
 export async function addOlderDigests(
   snapshot: InputSnapshot,
   passes: readonly Pass[],
@@ -118,7 +121,11 @@ async function snapshotAliases(place: ProgramPlace): Promise<readonly InputSnaps
   return snapshots.filter((snapshot) => snapshot !== null);
 }
 
-/** @param snapshot - null if the program has not been built yet, which leaves its passes as they are */
+/**
+ * Splits the passed parts into current and outdated ones.
+ *
+ * @param snapshot - null if the program has not been built yet. All passes then count as current.
+ */
 export function classifyPasses(passes: readonly Pass[], snapshot: InputSnapshot | null): PassedParts {
   const current = listParts(passes.filter((pass) => snapshot === null || isCurrent(pass, snapshot)));
   return { current, outdated: listParts(passes).filter((id) => !current.includes(id)) };
@@ -146,8 +153,8 @@ export function listUnchangedParts(snapshot: InputSnapshot): readonly string[] {
 }
 
 /**
- * Stores the results. A failure removes a pass of the same program version only, because the node for 3e may
- * rightly fail 3d.
+ * Stores the results. A failure removes an earlier pass only if both are for the same version of the program.
+ * For example, tuning a node for 3e may make it fail 3d, and the old pass of 3d should stay.
  */
 export function recordResults(snapshot: InputSnapshot, results: readonly PartSummary[]): void {
   const { scope } = snapshot;

@@ -1,8 +1,9 @@
 /**
  * Says which parts a user has passed or failed, from the stores of the working directory and of the folders below it.
  *
- * A folder's results are always judged as `--list` would judge them there, with that folder's own program and inputs.
- * Seen from above, the same program has another build command and other neighbours, so its digests would not match.
+ * Each subfolder's results are evaluated as `--list` would evaluate them in that subfolder. From the parent
+ * folder, the same program has a different build command and different input files, so its digests would not
+ * match.
  */
 import { readdirSync } from "node:fs";
 import { isAbsolute, join, relative, resolve } from "node:path";
@@ -30,7 +31,10 @@ type Place = Pick<Context, "directory" | "env" | "version" | "buildId">;
 export interface Progress {
   /** The status of each part that has a program in the table, by its id. */
   readonly statuses: ReadonlyMap<string, PartStatus>;
-  /** The best result from a subfolder, for each part on which a different program there got further. */
+  /**
+   * The results of other programs in subfolders. Lists the best one for each part, if it beats the status in
+   * this folder.
+   */
   readonly elsewhere: readonly FolderResult[];
 }
 

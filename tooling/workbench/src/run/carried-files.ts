@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { TOOL_FOLDERS } from "./folder-view.ts";
 
-/** Reaches `app/journal` and `app/n0`. The search goes deeper only in a folder that is named for a node. */
+/** Deep enough for `app/journal` and `app/n0`. The search goes deeper only in folders named after a node. */
 const MAX_DEPTH = 2;
 
 /** Limited because each candidate holds a file descriptor. */

@@ -2,8 +2,8 @@
 import { hasTimedOut, type TraceEvent, type TraceSink } from "@gossip-glomers/history";
 
 /**
- * Nodes that are not ready after this many samples with an idle core, or about 2 s, are waiting for something else
- * than a processor. Maelstrom would wait 10 s, which is too long for a failure that virtual time has found already.
+ * A setup counts as stalled after this many samples with an idle core (about 2 s), because the nodes are then
+ * not short of CPU. Maelstrom would wait 10 s, which is too long just to confirm a failure from virtual time.
  */
 const MAX_IDLE_SAMPLES_IN_SETUP = 10;
 
@@ -17,7 +17,7 @@ export interface CrashWatch extends TraceSink {
   stop(): void;
 }
 
-/** Without these, only an exit ends the run. */
+/** By default, only a node's exit ends the run. */
 interface CrashWatchOptions {
   /** Samples whether a core is idle. If given, a node that does not start ends the run. */
   readonly hasIdleCore?: () => Promise<boolean>;

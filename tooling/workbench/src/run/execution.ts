@@ -12,7 +12,10 @@ export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineL
   readonly omitsSourceLines?: boolean;
   /** Whether to drop what a server prints through `console`. A repeat would print it all again. */
   readonly mutesOutput?: boolean;
-  /** Whether a server's run ends, as one that needs real time, once a node begins I/O outside the simulation. */
+  /**
+   * If true, a server's run ends as soon as a node starts I/O outside the simulation, and is marked as
+   * needing real time.
+   */
   readonly stopsAtRealIo?: boolean;
   /** Called if the run starts again with the subject's fallback. The events so far belong to `abandoned`. */
   readonly onRestart?: (abandoned: RunOutcome) => void;

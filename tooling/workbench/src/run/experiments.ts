@@ -1,6 +1,7 @@
 /**
- * Repeats a run that failed in virtual time without its faults, and without preemption, to learn whether the
- * failure needs them. If Maelstrom would mute a node, another repeat finds Maelstrom's verdict. Other runs cost nothing more.
+ * Finds out what a failure in virtual time depends on, by repeating the run with its faults turned off, and
+ * with preemption turned off. If Maelstrom would mute a node, a further repeat with muting finds Maelstrom's
+ * verdict. Runs to which none of this applies are not repeated.
  */
 import {
   applyExperiments,
@@ -28,7 +29,8 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   const faults = listFaultNames(options);
   if (faults.length === 0 && !needsPreemptionTrial(judged) && !needsMutingTrial(judged)) return run;
 
-  // With the baseline, messages keep their latencies and clients their turns, so a repeat cannot pass by luck.
+  // Replay the original message latencies and client order, so that a repeat cannot pass through a luckier
+  // schedule.
   const baseline = {
     sends: listBaselineSends(outcome.events),
     nemesisTurns: listNemesisTurns(outcome.events),
@@ -84,8 +86,8 @@ async function findNeededFaults(
 }
 
 /**
- * For a failure that needs no single fault kind. Returns all the faults if all are unofficial, because the
- * failure then needs at least one unofficial fault.
+ * Used when no one kind of fault is necessary by itself. If all the faults are unofficial, returns them all,
+ * because the failure must then depend on at least one. Otherwise returns none.
  */
 function findJointlyNeeded(options: TestOptions, faults: readonly FaultName[]): readonly FaultName[] {
   return selectUnofficial(options, faults).length === faults.length ? faults : [];

@@ -36,8 +36,9 @@ export function withoutFaults(options: TestOptions, names: readonly FaultName[])
 }
 
 /**
- * Returns the faults that no official challenge has, or none if the workload is not that of a challenge.
- * Maelstrom has only partitions, but in a small cluster those include one-way cuts. Any node may be slow.
+ * Returns the faults that cannot occur in an official challenge, or none if no challenge uses this workload.
+ * One-way cuts count as official, because Maelstrom's partitions include them in small clusters. So do slow
+ * nodes, which can occur in any run.
  */
 export function selectUnofficial(
   { workload }: TestOptions,

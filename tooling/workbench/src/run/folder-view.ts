@@ -17,7 +17,7 @@ import { join, resolve, sep } from "node:path";
 import { trySymlink } from "@gossip-glomers/history/store";
 import type { TestSubject } from "../program/resolved-subject.ts";
 
-/** Tools write to these, and nodes do not. */
+/** Folders to skip when searching for node state, because only development tools write to them. */
 export const TOOL_FOLDERS = [".git", ".gradle", ".idea", ".venv", "__pycache__", "node_modules", "target"];
 
 /** Reaches `data/n0/wal/1.log`, and bounds the search in a folder such as the user's home. */
@@ -26,10 +26,11 @@ const MAX_DEPTH = 4;
 const STDOUT_AND_STDERR = [1, 2];
 
 /**
- * Returns the absolute paths of the files in a command line's folder that have changed since a time.
+ * Returns the absolute paths of the files in a command's working directory that have changed since `sinceMs`.
  *
- * @param store - the absolute path of the folder of runs, which is left out
- * @param outputDescriptors - of our own output, which the user may have redirected into the folder
+ * @param store - the absolute path of the folder of runs, which is skipped
+ * @param outputDescriptors - the descriptors of our own output, which is skipped in case the user redirected
+ * it into the folder
  */
 export function listWrittenFiles(
   subject: TestSubject,

@@ -18,7 +18,7 @@ export interface RunJob extends JudgedJob {
   readonly kind: "run" | "screen";
   readonly endsEarly: boolean;
   readonly omitsSourceLines: boolean;
-  /** Whether the run leaves the real files as they are, as far as they are under our control. */
+  /** Whether to avoid changing real files, as far as we can prevent it. */
   readonly isDryRun?: boolean;
   readonly baseline?: RunConfig["baseline"];
   readonly maxMessages: RunConfig["maxMessages"];

@@ -71,7 +71,8 @@ export async function runAndStore(
  * Runs a test and writes each event as it happens. After an interruption or a crash, the folder has
  * all events up to that point, and results.edn gives the reason.
  *
- * @param isWanted - for a run that may yet be cancelled. It gets no folder, and holds its events back, until this is true
+ * @param isWanted - for a run that may still be cancelled. Until this returns true, events are buffered, and
+ * no folder is created.
  */
 export async function runIntoStore(
   test: Test,

@@ -46,7 +46,7 @@ export interface CompletedRun extends Test, Execution {
   readonly again: string;
   /** The complete logs, where the trace truncates them. */
   readonly longLogs?: SpooledLogs;
-  /** Set if only a repeat can tell which lines sent the messages. */
+  /** Set if the run did not record which source lines sent its messages. A repeat can add them. */
   readonly omitsSourceLines?: boolean;
   /** The number of events, from the start of the run, to which a repeat has added source lines. */
   readonly repeatedEvents?: number;
@@ -100,7 +100,7 @@ export function hasCostlyLines(subject: TestSubject): boolean {
   return chooseSourceLines(subject) !== "always";
 }
 
-/** Whether even a single run begins without source lines. */
+/** Whether source lines are always left to a repeat, even for a single run rather than one of many. */
 export function defersSourceLines(subject: TestSubject): boolean {
   return chooseSourceLines(subject) === "on repeat";
 }
@@ -117,8 +117,8 @@ export async function withSourceLines(run: CompletedRun, controls: RunControls):
 }
 
 function mayCiteLines(outcome: RunOutcome): boolean {
-  // Only a failed setup cites messages. Any other crash may have hit a limit, which the repeat would exhaust
-  // again.
+  // Among crashes, only the report of a failed setup cites messages. Any other crash may come from exceeding
+  // a limit, which the repeat would do again.
   if (outcome.kind === "crashed") return outcome.hasSetupFailed === true;
   if (hasFailed(getStatus(outcome)) || hasEndedInStorm(outcome)) return true;
   return outcome.judged.findings.some(({ story }) => story.steps.length > 0);
@@ -127,9 +127,9 @@ function mayCiteLines(outcome: RunOutcome): boolean {
 /**
  * Repeats a run that has no source lines, and finds the line that sent each message.
  *
- * @param controls - must end the repeat where they ended the run
- * @param violations - what the report shows besides the run's own findings. If this is given, the repeat may end at the
- *   last message that any of them cites.
+ * @param controls - must stop the repeat at the same point as the original run
+ * @param violations - findings that the report shows in addition to the run's own. If given, the repeat may
+ * stop after the last cited message.
  */
 export async function repeatForSourceLines(
   run: CompletedRun,

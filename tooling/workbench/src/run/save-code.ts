@@ -46,7 +46,7 @@ const GRACE = seconds(1);
 
 const IGNORE_REPORTS = { onEvent() {}, onNote() {}, mutesOutput: true };
 
-/** The steps that the code is to explain. */
+/** A failure whose steps need a code listing. */
 interface Failure {
   readonly run: Run;
   readonly steps: readonly StoryStep[];
@@ -88,7 +88,7 @@ async function collectCode(
   return { sources: pool.selectSources(listNamedFiles(failure, executions)), executions };
 }
 
-/** Stores the files from which a function has sent messages. Only the trace of a failed run names any. */
+/** Stores the source files from which a server function sent messages. Only failed runs record those. */
 export function saveSendingFiles({ outcome }: CompletedRun, folder: string, directory: string): void {
   if (outcome.kind === "crashed" || !hasFailed(outcome.judged.status)) return;
   const paths = [...listSendingFiles(outcome.judged.run)].map((file) => resolve(directory, file));
@@ -116,8 +116,8 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const isFailure = judged.status !== "valid" || hasExecution(first);
   const storm = judged.findings.find(isStormFinding);
   const isStorm = first === storm || (storm !== undefined && showsException(first));
-  // A finding about a storm, or its first exception, needs only the storm's start. Any other finding may need
-  // a replay of the whole storm.
+  // Avoid replaying a whole storm, which is slow. A finding about the storm itself, or its first exception,
+  // needs only the start. Any other finding may need all of it.
   const isSlow = !isStorm && (judged.interrupted !== null || storm !== undefined);
   return {
     run: judged.run,
@@ -183,8 +183,8 @@ async function record(
 }
 
 /**
- * Marks whether the execution received a message that the finding cites. A report that shows the whole run
- * instead of the finding's steps cannot work that out.
+ * Marks whether the execution received a message that the finding cites. This is stored because a report may
+ * show the whole run instead of the finding's steps, and then cannot compute it.
  */
 function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
   const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];

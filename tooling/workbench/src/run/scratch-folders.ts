@@ -1,6 +1,7 @@
 /**
- * Keeps the nodes of a run from changing the user's files, and from sharing one with another run. A scratch folder
- * stands in for the root of the disk, and has the nodes' working directory and home at their usual paths.
+ * Keeps a run's nodes from changing the user's files, and from sharing files with another run. A scratch
+ * folder mirrors the file system's root, and contains the nodes' working directory and home at their usual
+ * paths.
  *
  * Invariant: no link in it leads to a file of the user's, because a write would follow that link.
  */
@@ -43,7 +44,7 @@ export function enterScratchFolders(program: Executable, folders: RunFolders): E
   return { ...program, args, cwd, env };
 }
 
-/** Returns the user's home and the folders like it, by the variables from which a process would learn them. */
+/** Returns the user's home and similar folders, keyed by the environment variables that point to them. */
 export function findUserFolders({ env }: Pick<Executable, "env">): ReadonlyMap<string, string> {
   const folders = new Map([["HOME", homedir()]]);
   for (const [name, value = ""] of Object.entries({ ...process.env, ...env })) {

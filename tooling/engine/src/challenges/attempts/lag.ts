@@ -16,8 +16,8 @@ import { findRecovery } from "./signs.ts";
 export const PACE_RECOVERY_SECONDS: number = SHORT_RECOVERY_SECONDS / 2;
 
 /**
- * Whether the failed process did worse than the simulated run, so that the short recovery does not explain
- * its failure.
+ * Whether the failed process did worse than the same program in virtual time. If so, the process has a real
+ * problem, and was not merely cut off by the short recovery period.
  */
 export function lagsBehind(process: Run, virtual: Pick<RunResult, "run" | "valid">): boolean {
   if (virtual.valid === true) return true;

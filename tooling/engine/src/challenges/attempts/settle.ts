@@ -91,8 +91,8 @@ function findInterference(counted: Attempt, answers: ReadonlyMap<Rule, Answer>):
 }
 
 /**
- * If the passing retry served fewer requests than it took to trigger a failure, restores that failure and
- * marks the part as not judged.
+ * Rejects a passing retry that served fewer requests than it took to trigger the failure. The failure is then
+ * restored, and the part is not judged.
  */
 function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A> {
   const { counted: pass, replaced } = settlement;
@@ -114,8 +114,8 @@ function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A>
 }
 
 /**
- * Whether the whole part moves to real time. It does if its first and simplest run did, unless that run only
- * exceeded its budget.
+ * Whether the whole part moves to real time after one of its runs has moved. That happens if it was the first
+ * and simplest run, unless it moved only because it exceeded its budget.
  */
 export function doesPartMove(cause: RealTimeNeed["cause"] | "crash", isFirstRun: boolean): boolean {
   return isFirstRun && cause !== "budget";

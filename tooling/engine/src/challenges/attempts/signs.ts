@@ -93,8 +93,8 @@ export function readTraceSigns(
 }
 
 /**
- * Names what went wrong. "too short" fails no part, but counts here, because it means that one type of
- * operation never succeeded.
+ * Names what went wrong. The excuse "too short" does not fail a part, but it is still a symptom, because one
+ * type of operation never succeeded.
  */
 function nameSymptom({ problem, excuse }: Evidence, outcome: RunOutcome): string | undefined {
   if (problem === null) return excuse === "too short" ? excuse : undefined;
@@ -113,9 +113,9 @@ export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; unt
 }
 
 /**
- * Counts the requests that the busiest node received before the failure. Returns undefined for a failure
- * after the main phase, because every passing run gets that far, although real time usually fits in slightly
- * fewer requests.
+ * Counts the requests that the busiest node received before the failure, which a passing retry must match.
+ * Returns undefined for a failure after the main phase. Every passing run gets that far, even though a
+ * real-time run usually serves slightly fewer requests.
  */
 function countRequestsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
   const requests = listMainRequests(outcome.events);

@@ -192,9 +192,11 @@ export interface Model<M extends Messages, State> {
   /** States count as equal if their fingerprints are. By default, they are compared by content. */
   readonly fingerprint?: (state: NoInfer<State>) => string | number;
   /**
-   * Whether later updates could build on the state to give a read-only request this reply, as a log leads to
-   * every read that starts with it. States that lead to no read count as equal, which makes concurrent appends
-   * much faster to check. It is only correct if updates always succeed, and their replies reveal nothing.
+   * Whether further updates could turn this state into one in which a read-only request gets `reply`. For
+   * example, the log "ab" can lead to a read of "abc".
+   *
+   * States that lead to no observed read count as equal, which makes concurrent appends much faster to check.
+   * This is correct only if updates always succeed, and their replies reveal nothing about the state.
    */
   readonly leadsTo?: (state: NoInfer<State>, reply: ReadReply<M>) => boolean;
   /**

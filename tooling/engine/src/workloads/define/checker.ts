@@ -56,8 +56,8 @@ function adaptCanIgnore(
 }
 
 /**
- * Clears errors that only other messages declare. A `Model` has a single list of errors, and would treat them
- * as regular answers.
+ * Removes an operation's error if it is declared only for other message types. A `Model` has one list of
+ * errors for all types, and would otherwise treat that error as a regular answer.
  */
 function withoutUndeclaredErrors(run: Run, messages: Messages): Run {
   const names = new Set([...messages.values()].flatMap(({ errors }) => [...errors.keys()]));
@@ -69,7 +69,7 @@ function withoutUndeclaredErrors(run: Run, messages: Messages): Run {
   return { ...run, history: run.history.map((op) => (isAmbiguous(op) ? { ...op, error: null } : op)) };
 }
 
-/** Adds the line to a mistake that the checkers found, such as a state that cannot be compared. */
+/** Adds the source line to a model bug that the checkers found, such as a state that cannot be compared. */
 function locateModelError({ part, operation, problem, cause }: ModelError, locate: Locate): WorkloadError {
   const path = part === "step" && operation !== null ? ["model", part, operation.f] : ["model", part];
   if (cause !== undefined) return explainThrown(locate, path, cause);

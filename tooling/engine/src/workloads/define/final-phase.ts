@@ -25,7 +25,8 @@ export function createFinalPhase(definition: Definition): FinalPhase {
   const rules: FinalPhaseRules = {
     allowsSingleLeader: true,
     isRegularFailure(completion) {
-      // An update of unknown outcome must not be repeated, and may be one that rightly waits, as for a lock.
+      // Accept an unknown outcome. Retrying the update is unsafe, and it may legitimately block, for example
+      // on a lock.
       if (completion.type === "info" || RESULTS.has(readErrorName(completion))) return true;
       const message = messages.get(completion.f);
       return message !== undefined && findDeclaredError(message, completion) !== undefined;

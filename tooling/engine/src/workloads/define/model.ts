@@ -142,7 +142,8 @@ function parseTransition(
     if (typeof error === "string" && message.errors.has(error)) return { error };
     return `but messages.${message.type}.errors does not declare that error`;
   }
-  // An undefined state is usually a missing entry, and must not pass for "no change".
+  // Reject `state: undefined`, which usually comes from a failed lookup, instead of treating it as "no
+  // change".
   if ("state" in result && state === undefined) return "but the state must not be undefined; use null";
   if (reply === undefined) {
     if (needsReply) return "which lacks the reply. To allow any reply, add reply: {}";

@@ -40,8 +40,8 @@ const MAX_PAIRS = 3;
 const MAX_DRAWS = 200;
 
 /**
- * Draws a pair of operations for each type of request that `generate` makes without earlier results. The two
- * operations of a pair share a seed, and all pairs have the same key, so that they conflict.
+ * Generates a pair of conflicting operations for each request type that `generate` returns for a client with
+ * no earlier calls. To make them conflict, the two operations share a seed, and all pairs use the same key.
  */
 export function listConflictingOperations(definition: Definition, nodeCount: number): readonly string[] {
   const pairs = new Map<string, readonly OpSpec[]>();

@@ -104,8 +104,8 @@ export class UserFunction {
   }
 
   /**
-   * Calls the function twice, without the clock and `Math.random`. A function that keeps a counter, or draws
-   * from `node:crypto`, gives itself away by two different results.
+   * Calls the function twice, with the clock and `Math.random` disabled, and throws if the results differ.
+   * This catches functions that keep a counter, or use `node:crypto`.
    */
   callPure(action: () => unknown, describeArguments: () => string): unknown {
     return runDeterministically(() => {
@@ -121,7 +121,10 @@ export class UserFunction {
   }
 }
 
-/** V8 records ten frames by default, which the interrupt and a library that the workload calls can use up. */
+/**
+ * V8 records only ten frames by default. The interrupt handler and library code can fill those, and hide the
+ * workload's own frame.
+ */
 const STUCK_STACK_FRAMES = 100;
 
 function captureDeepStack(): Error {

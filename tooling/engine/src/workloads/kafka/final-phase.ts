@@ -35,7 +35,10 @@ const RULES: FinalPhaseRules = {
   expectedErrors: { commit_offsets: ["key-does-not-exist", "precondition-failed"] },
 };
 
-/** A node may ask a service for each key in turn, and must still reply before the client's timeout. */
+/**
+ * Keeps requests small, so that a node which calls a service once per key can reply before the client's
+ * timeout.
+ */
 const KEYS_PER_REQUEST = 10;
 
 const CRASHES: readonly string[] = [NEMESIS_OPERATIONS.kill.start, NEMESIS_OPERATIONS["power-loss"].start];
@@ -63,7 +66,8 @@ export const KAFKA_RENEWALS: Renewals = {
   send: { renew: (_, newValue) => ({ msg: newValue }) },
   poll: {
     renew: ({ offsets }, _, history) => ({ offsets: rewindToNewestMessages(offsets, history) }),
-    // After a timeout, a new client polls no keys, which a node can answer without its logs.
+    // Later poll replies do not show that the node has recovered. After a timeout, the new client polls no
+    // keys, which a node can answer without reading its logs.
     ignoresLaterReplies: true,
     hasSucceededEarlier: true,
   },
@@ -80,7 +84,10 @@ export const KAFKA_RENEWALS: Renewals = {
   },
 };
 
-/** A poll may wait for a new message, so its copy asks only for messages that exist. */
+/**
+ * Returns the offsets for retrying a poll. They point at messages that exist, because a node may otherwise
+ * block until a new one arrives.
+ */
 function rewindToNewestMessages(offsets: ExactJson | undefined, history: readonly Operation[]): ExactRecord {
   const isPolled = (key: string): boolean => isExactRecord(offsets) && Object.hasOwn(offsets, key);
   const known = [...findKnownOffsets(history)];
@@ -114,8 +121,9 @@ function askForForeignCommits(own: ReadonlySet<string>, others: ReadonlySet<stri
 }
 
 /**
- * Returns the keys whose commits the selected nodes acknowledged. A successful poll implies a successful
- * commit. Only commits after the last crash count, because any node may be holding them in memory.
+ * Returns the keys whose commits the selected nodes acknowledged. Clients commit as part of each poll, so a
+ * successful poll implies a successful commit. Ignores commits from before the last crash, because the
+ * crashed node may have held them only in memory.
  */
 function listCommittedKeys(
   history: readonly Operation[],

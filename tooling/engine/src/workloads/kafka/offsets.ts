@@ -47,8 +47,8 @@ export function findKnownOffsets(history: readonly Operation[]): Offsets {
 }
 
 /**
- * Applies an operation to the highest acknowledged offsets that no poll has reached. Returns the same map
- * unless the operation is an acknowledged send, or a poll that reaches one of them.
+ * Updates the unread offsets after an operation. An acknowledged send raises its key's offset, and a poll
+ * removes the keys that it has caught up on. If neither applies, returns the same map.
  */
 export function updateUnread(unread: Offsets, operation: Operation): Offsets {
   const sent = getSentOffsets(operation);

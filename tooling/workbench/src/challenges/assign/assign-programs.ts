@@ -120,8 +120,8 @@ export function chooseForParts(
 }
 
 /**
- * Chooses programs as if there were no `glomers.json`. If the user names no parts, skips challenges that
- * neither a program's code nor its name refers to.
+ * Chooses programs as if there were no `glomers.json`. If the user names no parts, a challenge is skipped
+ * unless some program mentions it in its code or name.
  */
 export function draftTable(
   parts: readonly Part[],

@@ -40,9 +40,9 @@ async function canLoad(program: BuiltProgram): Promise<boolean> {
 }
 
 /**
- * Keeps a program from outside the folder from replacing the folder's own. Otherwise, a user who tries
- * someone else's solution once would keep seeing its passes. A program with a build command counts as inside
- * the folder, wherever its output goes.
+ * Returns the parts for which to remember the program. A program from outside the folder is not remembered
+ * for parts that have a local one. Otherwise, a user who tries someone else's solution once would keep seeing
+ * its passes. A program with a build command counts as local, wherever its output goes.
  */
 function selectPartsToRemember(
   { subject, path }: BuiltProgram,

@@ -65,8 +65,8 @@ async function compareChoices({ program, parts }: Naming, place: Place): Promise
   const { kind } = program.entry;
   const ids = parts.map(({ id }) => id);
   const deletion: Undo = { by: "deleting", path: locateRecord(place) };
-  // In a workspace, only deleting the record restores the solutions. Return early, because searching it would
-  // take seconds.
+  // A workspace runs its solutions by default, and only deleting the record restores that. Return early,
+  // because searching a workspace for programs takes seconds.
   if (before.config === null && isInWorkspace(place.directory)) return { ids, kind, undo: deletion };
 
   const affected = listAffectedParts(parts);
@@ -90,7 +90,7 @@ async function compareChoices({ program, parts }: Naming, place: Place): Promise
   return { ids: replaced.map(({ id }) => id), kind, undo };
 }
 
-/** Our unofficial parts, such as 3d+f, count only if they were named. */
+/** Returns the named parts, plus the official parts with the same workloads. */
 function listAffectedParts(named: readonly Part[]): readonly Part[] {
   const ids = named.map(({ id }) => id);
   const workloads = named.map(getWorkload);

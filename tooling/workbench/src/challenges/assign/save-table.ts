@@ -57,7 +57,10 @@ export function saveTable(request: ProgramRequest, context: Context): ExitCode {
   return exitCode.valid;
 }
 
-/** A challenge whose parts all have the same program takes one line. */
+/**
+ * Formats the entries for `glomers.json`. If all parts of a challenge use the same program, they share one
+ * entry.
+ */
 function formatEntries(table: ProgramTable, context: Context): readonly string[] {
   const programs = new Map<string, Subject>();
   for (const [{ id }, choice] of table) {

@@ -8,13 +8,13 @@ import type { ChallengesOptions } from "../command-options.ts";
 import { listUnchangedParts } from "../passed-parts.ts";
 import { listAssignments, type ProgramTable } from "./assign-programs.ts";
 
-/** Reports those parts as passed, and returns the others. */
+/** Reports the unchanged parts as passed, and returns the rest of the table. */
 export async function skipUnchanged(
   table: ProgramTable,
   options: ChallengesOptions,
   context: Context,
 ): Promise<ProgramTable> {
-  // No pass is stored for a run with other options.
+  // Skip nothing if there are custom test options, because passes are stored only for the default options.
   if (options.testArguments.length > 0) return table;
   const store = resolve(context.directory, options.store);
   const disk = new DiskCache();

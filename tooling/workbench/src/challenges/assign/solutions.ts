@@ -109,7 +109,9 @@ export function isSolutionTable(table: ReadonlyMap<Part, ChosenProgram | NoChoic
   );
 }
 
-/** A workspace without `glomers.json` was written for a release without these targets, and must keep passing. */
+/**
+ * Drops the `server bytes` targets. A workspace without `glomers.json` predates them, and must keep passing.
+ */
 function omitByteTargets(part: Part): Part {
   const targets = part.targets.filter(
     (target) => !("measure" in target) || target.measure !== "server bytes",
@@ -117,7 +119,10 @@ function omitByteTargets(part: Part): Part {
   return { ...part, targets };
 }
 
-/** The shipped solutions are used only if the user has none: in a mix, a pass might not be the user's own. */
+/**
+ * Whether to use the solutions bundled with glomers. They are never mixed with the user's solutions, so that
+ * users cannot mistake our pass for theirs.
+ */
 export function usesShippedSolutions({
   directory,
   installDirectory,

@@ -136,8 +136,9 @@ export function planStep(
 }
 
 /**
- * Returns the last of the consecutive parts of this workload whose limits these metrics miss, starting at
- * `part`.
+ * Advances from `part` through the following parts of its workload, as long as these metrics miss their
+ * limits too, and returns the last one. For example, a node that misses the limits of 3d may also miss those
+ * of 3e.
  */
 export function findLastMissedPart(part: Part, metrics: Metrics): Part {
   const next = findNextPart(part);
@@ -175,8 +176,8 @@ function listNextWords(
   const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
   const isSameWorkload = getWorkload(next) === getWorkload(passed);
   if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
-  // Do not name a remembered program again. That would remember it for one more part, which the printed undo
-  // command would miss.
+  // Omit the flags for a program that is already remembered. Passing them again would also remember it for
+  // the next part, and the undo command that we printed earlier would not cover that part.
   const isRemembered = isSameProgram && own.origin === "remembered" && isDeepStrictEqual(own.entry, entry);
   const needsOptions = own === null || (origin === "named" && !isRemembered);
   const finalArgs = needsOptions ? entry.args : args;

@@ -9,7 +9,7 @@ import { COURSE, listLaterParts, locateNodeFolder } from "./next-step.ts";
 export interface Route {
   /** Undefined if no part is left to solve. */
   readonly next: Part | undefined;
-  /** The first open part without limits, if `next` has limits. */
+  /** If `next` has performance limits, the first unsolved part that has none. */
   readonly afterLimits: Part | undefined;
 }
 
@@ -61,8 +61,9 @@ export function listSolvedParts(
 }
 
 /**
- * Lists the parent folder and the siblings made from the same template, because users name the first folder
- * freely. Another template means a course in another language.
+ * Lists the parent folder, and the sibling folders made from the same template. Siblings are matched by
+ * template because users can give the first folder any name. A different template means a separate course, in
+ * another language.
  */
 function listTemplateNeighbours(program: string): readonly string[] {
   const { folder } = identifyProgram(program);

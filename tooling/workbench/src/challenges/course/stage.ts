@@ -22,7 +22,7 @@ export interface Stage {
   readonly solved: readonly Part[];
   /** The absolute path of the file to edit. Null if the program is built from sources that we do not know. */
   readonly sourceFile: string | null;
-  /** Whether the round has passed, and no later part is open. */
+  /** Whether the round has passed, and all later parts are solved. */
   readonly isAtEnd: boolean;
   /** Null until the round has passed, and at the end. */
   readonly nextStep: Step | null;

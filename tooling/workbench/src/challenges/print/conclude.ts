@@ -45,9 +45,9 @@ import { buildHintCommand, namePart, offerTask, renderGoal } from "./render-task
 const COMMAND_INDENT = 2;
 
 /**
- * Returns the last lines after parts that have all passed. The very last is the next command.
+ * Returns the closing lines after all parts have passed, ending with the next command to run.
  *
- * @param isOnlyPart - whether one part ran alone. The results of several leave no room for the next task.
+ * @param isOnlyPart - whether only one part ran. Only then is there room to show the next task.
  */
 export function concludePass(
   { program, attempts }: TestedProgram,
@@ -189,7 +189,10 @@ export function renderAgain(seed: number, { argv, programArgs, output }: Context
   return labelCommand("Again", buildRepeatCommand(argv, programArgs, seed, getCliName()), output);
 }
 
-/** After a run of our solutions, points to a program in this folder that runs only if the user names its part. */
+/**
+ * After our solutions ran, tells the user about an untested program of their own in this folder, and how to
+ * test it.
+ */
 export function describeBypassedProgram(parts: readonly Part[], context: Context): string | null {
   if (isInWorkspace(context.directory)) return null;
   const folder = new Folder(context);

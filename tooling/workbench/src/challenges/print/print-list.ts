@@ -47,8 +47,8 @@ export async function printList(
   const { elsewhere } = progress;
   const [first, ...others] = parts;
   const isOneTask = first !== undefined && first.limit !== null && others.length === 0 && !options.solutions;
-  // For a single task, hide another challenge's node, so that we suggest creating a new one. A table still
-  // shows what would run.
+  // When showing a single task, ignore a node that was written for another challenge, so that we suggest
+  // creating a new one. With several parts, the table shows whichever program would run.
   const borrowedIds = isOneTask ? listBorrowedIds(choices ?? new Map(), progress.statuses) : [];
   const table = choices && withoutPrograms(choices, borrowedIds);
   const statuses = new Map([...progress.statuses].filter(([id]) => !borrowedIds.includes(id)));
@@ -84,8 +84,8 @@ export async function printList(
 }
 
 /**
- * Lists the parts that would run another challenge's template node, only because a template is the default
- * for any named part.
+ * Lists the parts whose program is a `glomers new` node for a different challenge. That happens because such
+ * a node is the fallback for any part that the user names.
  */
 function listBorrowedIds(table: ProgramTable, statuses: Progress["statuses"]): readonly string[] {
   const ids: string[] = [];

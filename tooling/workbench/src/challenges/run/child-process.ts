@@ -2,8 +2,8 @@
  * Runs a challenge in a child process. Challenges that run in parallel need one each: in a shared process,
  * they would wait for each other's checkers and garbage collections, which would inflate their latencies.
  *
- * The child is the hidden command `glomers part`. It sends its progress as notes. Two notes are questions, which
- * the parent answers with a further task.
+ * The child runs the hidden command `glomers part`, and sends its progress as `Note` messages. A note may
+ * also be a `Question`, which the parent answers through `sendTask`.
  */
 
 import { fork } from "node:child_process";

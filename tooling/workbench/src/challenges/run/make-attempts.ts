@@ -18,7 +18,10 @@ export interface Repeat<A extends Attempt> {
   readonly failed: A;
 }
 
-/** After an interruption, the attempt that counts may be incomplete. */
+/**
+ * Retries until the rules request no further attempt. After an interruption, the attempt that counts may be
+ * incomplete.
+ */
 export async function makeAttempts<A extends Attempt>(
   first: A,
   repeat: (request: Repeat<A>) => Promise<A>,

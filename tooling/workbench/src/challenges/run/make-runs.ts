@@ -144,8 +144,8 @@ export async function makeRuns(
 }
 
 /**
- * False for server modules, which may leave state in their worker, so all their runs must use the same worker
- * in order.
+ * Whether the official test may run in parallel with the extra tests. Not for server modules: they may leave
+ * state in their worker, so all their runs must use the same worker, in order.
  */
 function maySimulateAhead(subject: TestSubject): boolean {
   const isIndependent = subject.kind === "guest" && !subject.runtime.mayShareState;

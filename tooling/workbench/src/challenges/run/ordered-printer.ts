@@ -13,7 +13,7 @@ interface OpenPart {
 
 export class OrderedPrinter {
   readonly #print: (text: string) => void;
-  /** Begins with the first part that has not ended. */
+  /** The queue of parts, starting with the first that has not ended. */
   readonly #parts: OpenPart[] = [];
 
   constructor(print: (text: string) => void) {

@@ -1,4 +1,7 @@
-/** Makes a program ready for its parts, and remembers one that the user has named. */
+/**
+ * Builds and loads a program before it is tested. If the user named it on the command line, also remembers it
+ * for later commands.
+ */
 import { needsRealTime } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import { showBuild } from "../../program/build-program.ts";

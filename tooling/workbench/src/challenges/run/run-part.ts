@@ -40,7 +40,8 @@ export async function runPart(
   }
 
   const verdict = decide(part, listEvidence(runs));
-  // A program that has passed in virtual time is a node, even if its process does not start.
+  // If an auto-detected program does not start, we may have picked the wrong one. That cannot explain a
+  // failed process run, because the same program has already passed in virtual time.
   const mayBeWrongGuess = task.isGuess && verdict.run !== "process";
   const falseStart = mayBeWrongGuess ? detectFalseStart(getShownRun(verdict, runs).run.outcome) : null;
   onProgress({ decision: { verdict, falseStart }, text: "writing the report…" });

@@ -1,4 +1,7 @@
-/** Runs the parts of programs that are built, and that share a clock: in this process, or each in a child. */
+/**
+ * Runs the parts of a batch of built programs that use the same clock. Parts run in this process, or each in
+ * a child process.
+ */
 
 import { availableParallelism } from "node:os";
 import { relative } from "node:path";
@@ -18,7 +21,10 @@ import { StatusBoard } from "./status-board.ts";
 /** In real time, nodes mostly wait, so a core can serve more than one challenge. */
 const JOBS_PER_CORE = 1.5;
 
-/** The main thread judges every simulated run, which is a third of the work, so further workers would wait for it. */
+/**
+ * More workers would only wait for the main thread, which judges every simulated run. Judging is a third of
+ * the work.
+ */
 const MAX_WORKERS = 4;
 
 interface PartJob {
@@ -46,14 +52,18 @@ export async function runParts(
   // Do not store the solutions' passes in virtual time. They run often, and writing would be a third of the
   // work.
   const storesPassingRuns = isOwn || isRealTime;
-  // A child would warm up the JIT compiler for each part, whereas a worker thread stays warm from one solution to the next.
+  // Simulate the solutions in shared worker threads, which stay warm. A child process per part would have to
+  // warm up the JIT compiler each time.
   const sharesWorkers = !isOwn && !isRealTime && options.jobs === null;
   const jobs = options.jobs ?? chooseJobs(isRealTime, sharesWorkers);
   const usesChildren = jobs > 1 && parts.length > 1 && !sharesWorkers;
   const defersFailures = isOwn && !options.verbose;
   const failureOrder = new FailureOrder(options.failedIds);
 
-  /** Only the brief report shows a shrunk run, and a user's programs get that report only for their first failure. */
+  /**
+   * Shrinks only if the result will be shown. That takes a brief report, which a user's programs get only for
+   * their first failure.
+   */
   async function isWorthShrinking(id: string): Promise<boolean> {
     if (isRealTime || options.verbose || context.results?.isJson === true) return false;
     return !isOwn || failureOrder.isFirst(id);
@@ -62,7 +72,8 @@ export async function runParts(
   const scheduling = {
     jobs,
     isRealTime,
-    // A part in virtual time may move to real time, where only `--jobs 1` limits it to one cluster.
+    // Test `--jobs` itself, because `jobs` may default to 1 in virtual time. A part that moves to real time
+    // should still overlap its runs.
     mayOverlapRuns: options.jobs !== 1,
     isSlow: storesPassingRuns,
     defersFailures,
@@ -78,8 +89,8 @@ export async function runParts(
     const task = { ...describeTask(part, program, options, context), overlapsWith, storesPassingRuns };
     const recordOutcome = failureOrder.start(id);
     function waitUntilAlone(): Promise<void> {
-      // Release later parts that await this outcome. This part is about to wait for them, which would
-      // deadlock.
+      // Unblock later parts that are waiting for this part's outcome. This part is about to wait for them, so
+      // they would otherwise deadlock.
       recordOutcome(false);
       return slot.waitUntilAlone();
     }

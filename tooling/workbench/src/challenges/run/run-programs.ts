@@ -160,7 +160,10 @@ function tabulateProgram(
   return { ...assignment, results, attempts, falseStart };
 }
 
-/** Returns null if the program is known to be a node: from the folder, or because it has started in some part. */
+/**
+ * Returns how the program failed to start as a node. Returns null if it is known to be a node, because its
+ * files show that, or because it started in some part.
+ */
 function findFalseStart(
   program: BuiltProgram,
   results: readonly PartSummary[],

@@ -157,7 +157,10 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
   const printNow = (text: string): void => output.print(text);
   const orderedPrinter = keepsOrder ? new OrderedPrinter(printNow) : null;
 
-  /** A part that must be alone gives its job back, and queues for all of them behind the parts that have not started. */
+  /**
+   * Runs a part once enough job slots are free. If the part later needs to run alone, it releases its slots,
+   * and queues for all of them behind the parts that have not started.
+   */
   async function schedule(task: Task, jobCount: number, overlapsWith: Overlap): Promise<void> {
     const printer = orderedPrinter?.addPart();
     let lease = freeJobs.acquire(jobCount);

@@ -16,7 +16,10 @@ export interface PartTask {
   readonly isVirtualOnly: boolean;
   readonly overlapsWith: Overlap;
   readonly store: string;
-  /** Whether a run that passes gets a folder in the store, with its page. Writing is a third of the work in virtual time. */
+  /**
+   * Whether passing runs are stored, with their HTML reports. In virtual time, storing is a third of the
+   * work.
+   */
   readonly storesPassingRuns: boolean;
   readonly presentation: Presentation;
 }

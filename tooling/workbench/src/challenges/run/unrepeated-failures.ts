@@ -18,9 +18,9 @@ interface EarlierFailure extends Failure {
    * at fault.
    */
   readonly isUnsettled?: boolean;
-  /** An old file that the repeat did not see, as the user would write it. */
+  /** The display path of a leftover file that was hidden from the retry. */
   readonly file?: string | undefined;
-  /** Stores the attempt unless that is done, and returns its folder as the user would write it. */
+  /** Stores the attempt if necessary, and returns the display path of its folder. */
   readonly keep: () => string | null;
 }
 

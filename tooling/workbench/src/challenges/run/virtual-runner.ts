@@ -104,7 +104,8 @@ async function runControl(
   }
   const calmTest = withoutFaultsOrPreemption(run);
   if (control === "other seed") return checkForCrash(vary(calmTest, { seed: chooseOtherSeed(run) }), signal);
-  // With the baseline, messages keep their latencies and clients their order, so the control cannot pass by luck.
+  // Replay the original message latencies and client order, so that the control cannot pass through a luckier
+  // schedule.
   const { events } = run.outcome;
   const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
   return checkForCrash(calmTest, signal, { baseline });

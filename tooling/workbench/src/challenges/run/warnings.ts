@@ -33,8 +33,7 @@ export function listWarnings(official: CompletedRun, extraTests: readonly Execut
 }
 
 /**
- * Renders the code listing for an exception warning. It is the listing that a plain script would have got by
- * crashing there.
+ * Renders the code listing for an exception warning, as if the node had crashed at that exception.
  *
  * @param runs - in the order of their warnings
  */
@@ -53,7 +52,10 @@ export async function listException(
   return undefined;
 }
 
-/** Timeouts during a network fault are expected, and their listing would push the warnings off the screen. */
+/**
+ * Whether to show the code behind an exception warning. Skips timeouts during a network fault, which are
+ * expected, and whose listing would push the warnings off the screen.
+ */
 function needsListing(finding: Finding): boolean {
   return showsException(finding) && getTraits(finding).isDueToFault !== true;
 }

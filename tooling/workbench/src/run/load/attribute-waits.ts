@@ -14,7 +14,7 @@ export interface Observation {
   readonly durationMs: number;
   /** The processor time of our process. */
   readonly ranMs: number;
-  /** The longest and the total lateness of a timer, without the time for which we were at work. */
+  /** The longest and the total lateness of our probe timer, excluding this process's own CPU time. */
   readonly longestLatenessMs: number;
   readonly totalLatenessMs: number;
 }
@@ -74,8 +74,8 @@ export class WaitLedger {
       const awakeMs = Math.min(durationMs, times.ranMs + waitedMs);
       loads.push({ node, waitedMs: waitedMs * foreignShare, awakeMs });
     }
-    // Discount only our own share of the run-queue wait. During the rest of a stall, the process or the whole
-    // machine was suspended.
+    // Subtract the part of the stall that we and the nodes caused by competing for a CPU. Any time beyond the
+    // run-queue wait counts in full, because the process or the whole machine was suspended.
     const stallMs = longestLatenessMs - Math.min(longestLatenessMs, ownThread.waitedMs) * (1 - foreignShare);
     return buildSample(durationMs, stallMs, Math.max(stallMs, ownThread.waitedMs * foreignShare), loads);
   }
@@ -88,7 +88,8 @@ export class WaitLedger {
       seenMs += added.ranMs;
       waitedMs += added.waitedMs;
     }
-    // A process's time is rounded down to ticks, so it is compared in total, and not sample by sample.
+    // Compare running totals rather than single samples, because the kernel rounds a process's CPU time down
+    // to ticks.
     const coveredMs = (this.#coveredMs.get(leader) ?? 0) + seenMs;
     const unseenMs = Math.max(0, tree.ranMs - coveredMs);
     this.#coveredMs.set(leader, coveredMs + unseenMs);

@@ -171,7 +171,10 @@ function parseAllowedProcessors(status: string): ReadonlySet<string> {
   return names;
 }
 
-/** A quota may be set on any ancestor of our cgroup. In a container, only the last of these files may exist. */
+/**
+ * Lists the `cpu.stat` files of our cgroup and its ancestors, any of which may have a quota. In a container,
+ * the root's file may be the only one.
+ */
 function listQuotaFiles(memberships: string, mount: string): readonly string[] {
   const files: string[] = [];
   for (const [, controllers = "", path = ""] of memberships.matchAll(/^\d+:([^:]*):(\/.*)$/gm)) {
