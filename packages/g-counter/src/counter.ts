@@ -90,7 +90,7 @@ export function createCounter(node: Node, maxStaleMs: number): Counter {
 
   /** Resolves to a recent time such that later reads of seq-kv include every add acknowledged before it. */
   async function readBarrier(): Promise<number> {
-    // A recent add will do. After one older than half the bound, the totals would expire too soon to cache.
+    // Reuse an add newer than `maxStaleMs / 2`. With an older one, the cached totals would expire too soon.
     const hasRecentWrite = lastWriteStartedAt > runtime.now() - maxStaleMs / 2;
     // `kv.sync()` would be a barrier too. Adding 0 also loads this node's own total after a restart, and
     // shares a write with the adds that are waiting.

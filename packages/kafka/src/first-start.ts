@@ -24,7 +24,7 @@ export async function registerStart(node: Node): Promise<boolean> {
     return await markers.createIfAbsent(key, node.runtime.random(), { distinct: true });
   } catch (error) {
     if (!isRpcError(error)) throw error;
-    // Another marker was found after a timeout. The read fails if the error had any other cause.
+    // Check that the call timed out and then found another marker. Otherwise, this read fails too.
     await markers.read(key);
     return false;
   }

@@ -13,7 +13,7 @@ import { SharedLog } from "./shared-log.ts";
 type Command =
   readonly [type: "send", key: string, msg: Json] | readonly [type: "commit", key: string, offset: number];
 
-/** A poll may end early, so it can be served from the cache. It includes all sends that are older than this. */
+/** Polls may omit recent sends, so they use the cache. A poll includes every send older than this. */
 const MAX_POLL_STALENESS_MS = 50;
 
 export class LinKvLogs implements Logs {

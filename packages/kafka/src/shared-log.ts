@@ -102,7 +102,7 @@ export class SharedLog<Command extends Json, Result> {
           this.#helpPeers();
         } else if (this.#pending.size > 0) {
           this.#announce();
-          // The winner's message has usually brought the slot by now.
+          // Read the lost slot from the store only if the winner's message has not delivered it yet.
           if (this.#slots.length === index) await this.#catchUpOrPause();
         }
       }

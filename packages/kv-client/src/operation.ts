@@ -16,11 +16,11 @@ const DEFAULT_DEADLINE_MS = 4_000;
 const DEFAULT_ATTEMPT_MS = 1_000;
 const MAX_BACKOFF_IN_ATTEMPTS = 4;
 
-/** The ceiling of a timeout, unless backoff goes higher. Maelstrom's clients wait no longer than this. */
+/** The longest timeout, unless backoff raises it further. Maelstrom's clients wait no longer than this. */
 const MAX_ATTEMPT_MS = 5_000;
 
 /**
- * A late reply is accepted for this many of the longest timeouts after its request. The limit keeps an
+ * How long a request stays open for a late reply, as a multiple of the longest timeout. The limit keeps an
  * operation without a deadline from accumulating pending requests.
  */
 const LATE_REPLY_WINDOW_IN_TIMEOUTS = 4;

@@ -40,7 +40,10 @@ interface CasMode {
   readonly canRecover?: boolean;
 }
 
-/** The nodes that were warned of a missing `await`. A program may create a new client for each request. */
+/**
+ * Nodes already warned about a missing `await`. Tracked per node, since a program may create a client per
+ * request.
+ */
 const warnedNodes = new WeakSet<Node>();
 
 /** One node's connection to one key-value service, whose values the caller declares to be of type `Value`. */

@@ -57,7 +57,10 @@ export async function update<Value extends Json>(
   }
 }
 
-/** Between compare-and-sets, even a timeout is definite: all of them so far have failed with a conflict. */
+/**
+ * Rethrows an indefinite error as a definite one. That is safe between compare-and-sets, because every
+ * earlier one failed with a conflict.
+ */
 function rethrowAsDefinite(error: unknown): never {
   throw isIndefinite(error) ? RpcError.abort(`nothing was changed: ${error.message}`) : error;
 }

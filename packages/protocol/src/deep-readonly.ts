@@ -15,5 +15,8 @@ type ReadonlyList<T extends readonly unknown[], TupleDepth extends readonly 0[]>
     ? T
     : { readonly [Index in keyof T]: DeepReadonly<T[Index], [...TupleDepth, 0]> };
 
-/** The compiler expands tuples eagerly, and would never finish `type List = [number, List] | null`. */
+/**
+ * Limits recursion. The compiler expands tuples eagerly, and would never finish
+ * `type List = [number, List] | null`.
+ */
 type MaxTupleDepth = 8;

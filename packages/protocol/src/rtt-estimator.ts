@@ -18,7 +18,10 @@ const RTT_GAIN = 1 / 8;
 const DEVIATION_GAIN = 1 / 4;
 const DEVIATIONS_OF_MARGIN = 4;
 
-/** With constant latency the deviation decays to zero, and replies would arrive just as they time out. */
+/**
+ * The smallest safety margin. With constant latency the deviation decays to zero, so replies would otherwise
+ * arrive just as they time out.
+ */
 const MIN_MARGIN_IN_RTTS = 1 / 4;
 
 /** The lowest ceiling that RFC 6298 allows. */

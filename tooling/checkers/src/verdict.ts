@@ -15,11 +15,13 @@ export interface Verdict<Analysis = unknown> {
   readonly result: DatumRecord;
   /** The anomalies that the checker found, with their witness operations. Null if the checker only counts. */
   readonly analysis: Analysis;
-  /** The verdict that was not selected. If this is absent, its validity is the same. */
+  /**
+   * Maelstrom's verdict if this one is the default, and vice versa. If absent, both have the same validity.
+   */
   readonly other?: Pick<Verdict, "valid" | "result">;
 }
 
-/** One value for each of the two kinds of verdict. */
+/** One value for our verdict, which follows the model's definition, and one for Maelstrom's. */
 export interface BothVerdicts<T> {
   readonly definition: T;
   readonly maelstrom: T;

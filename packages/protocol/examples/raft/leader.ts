@@ -42,7 +42,7 @@ function appendBatch(node: Node, state: State, leadership: Leadership): void {
   const firstIndex = state.lastIndex + 1;
   state.writeEntries(firstIndex, leadership.batch.splice(0));
   for (const [peer, progress] of leadership.followers) {
-    // A follower that is down or far behind would only be sent the same old entries again.
+    // Skip a follower that is down or far behind, since it would only get the same old entries again.
     const reachesBatch = progress.nextIndex + MAX_ENTRIES_PER_REQUEST > firstIndex;
     if (reachesBatch) void replicate(node, state, leadership, peer, progress);
   }
@@ -71,7 +71,7 @@ async function replicate(
     progress.matchIndex = confirmedIndex;
     progress.nextIndex = confirmedIndex + 1;
     advanceCommitIndex(node, state, leadership);
-    // At one request per heartbeat, a follower might never catch up.
+    // Send more at once. At one request per heartbeat, a follower might never catch up.
     const wasFull = request.entries.length === MAX_ENTRIES_PER_REQUEST;
     if (wasFull) await replicate(node, state, leadership, peer, progress);
   } else if (progress.matchIndex < reply.retryIndex && reply.retryIndex < progress.nextIndex) {

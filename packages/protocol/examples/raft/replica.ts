@@ -12,7 +12,7 @@ import type { Storage } from "./state.ts";
 /** Maelstrom's least patient clients, those of lin-kv, give up after a second. */
 const COMMIT_TIMEOUT_MS = 900;
 
-/** A command is this, as JSON. A client sends one request at a time, with rising serial numbers. */
+/** The JSON content of a command. A client sends one request at a time, with rising serial numbers. */
 interface Request<Input = unknown> {
   readonly client: string;
   readonly serial: number;

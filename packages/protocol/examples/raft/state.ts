@@ -36,7 +36,7 @@ export type Role =
  * Indexes start at 1. Invariant: commitIndex <= lastIndex.
  */
 export class State {
-  /** Each candidacy and leadership is a new object, by which a task can tell whether its own has ended. */
+  /** Each role is a new object, so an async task can compare by identity to see if its role has ended. */
   role: Role = { name: "follower", leader: null };
   #currentTerm = 0;
   #votedFor: string | null = null;

@@ -25,7 +25,10 @@ import { isBehind, joinVersions, type VersionVector } from "./version-vector.ts"
 
 const MAX_ENTRIES_PER_DELTA = 5_000;
 
-/** The log is compacted when it has doubled, which keeps the cost per entry constant, but no sooner than this. */
+/**
+ * The minimum number of new entries between compactions. Beyond that, the log is compacted whenever it has
+ * doubled, which keeps the cost per entry constant.
+ */
 const MIN_ENTRIES_PER_COMPACTION = 10_000;
 
 /** The replicated state that the entries build up, such as a set or a map of registers. */

@@ -67,7 +67,10 @@ export class ReplicatedLog<T extends Json> {
 
 const RECOVERY_TIME_LIMIT_MS = 1_000;
 
-/** Users of `fullMesh` wait for `countAcks`, which ignores early entries, so giving up early gains nothing. */
+/**
+ * A longer limit for `fullMesh`. Its callers wait for `countAcks`, which ignores entries appended before
+ * recovery, so giving up early gains nothing.
+ */
 const FULL_MESH_RECOVERY_TIME_LIMIT_MS = 3_000;
 
 /** `useOffsets` without `isFirstStart`: recovery has a time limit, and an append is never refused. */

@@ -70,17 +70,18 @@ type Gossip<T> = Omit<Header, "known"> & Packet<T>;
 const DEFAULT_BATCH_DELAY_IN_ROUNDS = 1 / 8;
 
 /**
- * The log starts by itself after `init`, but must give Maelstrom time to launch the other nodes. Maelstrom
- * stops reading from a node that sends to a node or service that it has not launched yet. And if nodes joined
- * one by one, the hub would tell all others of each.
+ * Delays the log's automatic start after `init`, so that Maelstrom can launch the other nodes. Maelstrom
+ * stops reading from a node that sends to a node or service that it has not launched yet. Also, if nodes
+ * joined one by one, the hub would announce each of them to all the others.
  */
 const START_DELAY_PER_NODE_MS = 100;
 
 const MICROSECONDS_PER_MS = 1_000;
 
 /**
- * With `batchDelayMs`, a busy hub sends each peer one message per batch delay. A partition can have several hubs
- * at a time, so a substitute for the first node sends half as often. Without it, the rounds limit the messages.
+ * Chooses how long hubs collect entries. With `batchDelayMs`, a busy hub sends each peer one message per
+ * delay. A partition can create several hubs, so a substitute for the first node sends half as often. Without
+ * `batchDelayMs`, the rounds already limit the messages, so all hubs use the same delay.
  */
 function chooseBatchDelays({ intervalMs, batchDelayMs }: GossipLogOptions): BatchDelays {
   if (batchDelayMs !== undefined) return { firstNodeMs: batchDelayMs, substituteMs: 2 * batchDelayMs };
@@ -245,9 +246,9 @@ export class GossipLog<T extends Json> {
     const isNewHub = this.#failover.recordReceived(senderId);
     if (sender.hasMissedLatest(gossip.ack, now)) sender.link.suspectLoss("old ack");
     if (sender.link.showsSingleLoss(gossip.seq)) this.#losses.recordMissing(senderId, gossip.seq - 1, now);
-    // With `batchDelayMs`, a late packet is not a loss: followers send far more often than the hub, so their
-    // reordering says nothing about the way back. In rounds, ours are reordered too, and redundancy avoids
-    // resyncs.
+    // With `batchDelayMs`, stop counting a packet as lost if it arrives late. Followers then send far more
+    // often than the hub, so reordering in one direction says nothing about the other. Without the option,
+    // keep counting it: our own packets are reordered too, and sending them redundantly avoids resyncs.
     if (this.#options.batchDelayMs !== undefined) this.#losses.recordArrived(senderId, gossip.seq, now);
 
     const isNewest = sender.link.isNewest(gossip.seq);
@@ -260,8 +261,8 @@ export class GossipLog<T extends Json> {
     // multiply.
     if (!isNewest) return;
 
-    // An ack normally travels with the next flush, but not if entries or their clients are held up, or the peer
-    // may time out. No client waits for the ack of a push without entries.
+    // An ack normally waits for the next flush. Send it now if waiting would delay entries or clients, or if
+    // the peer may time out. In eager mode, only a push with entries has a client waiting for the ack.
     const awaitsAck = gossip.wantsAnswer && sender.isOwedAck;
     const isUrgent = mayHaveRestarted || (this.#options.eager === true && gossip.entries !== undefined);
     if (sender.link.isReplyDue || (awaitsAck && isUrgent)) {
@@ -290,8 +291,9 @@ export class GossipLog<T extends Json> {
   }
 
   /**
-   * Whether a peer may take us for its hub, and give up before our next flush. It would then take over, hear
-   * from us, follow us again, and so on. In a partial partition, a peer may follow us although we are no hub.
+   * Whether a peer may be following us as its hub, and time out before our next flush. It would then take
+   * over, hear from us, follow us again, and so on. In a partial partition, a peer may follow us although we
+   * are not a hub.
    */
   #mayTimeOutOnUs(peer: Peer): boolean {
     if (!this.#failover.mayBeHubOf(peer.id)) return false;
@@ -303,8 +305,8 @@ export class GossipLog<T extends Json> {
   // Failover
 
   /**
-   * Whether news from another peer is a reason to try our hub at once. That peer may have given up on it, and
-   * in a quiet cluster we would only find out a round later.
+   * Whether to contact our hub at once when another peer sends us new entries. That peer may have found the
+   * hub unreachable, which in a quiet cluster we would only notice a round later.
    */
   #isHubInDoubt(now: number): boolean {
     if (this.pushesToAll()) return false;
@@ -333,8 +335,8 @@ export class GossipLog<T extends Json> {
       // have what the hub had. Sending the whole log to everyone could keep nodes so busy that they miss
       // their own timeouts and become hubs too.
       peer.presumeVersion(formerHub.presumedVersion);
-      // Most new hubs are about to hear of a better one. So they ask for no acknowledgements, and send batches
-      // only to the peers that follow them. The former hub answers if we have suspected it falsely.
+      // Most new hubs soon step down for a higher-ranked one. So request no acks, and send batches only to
+      // peers that follow us. Only the former hub is asked for an ack, in case it is still reachable.
       peer.presumeUnreachable();
       this.#sendDelta(peer, { wantsAck: peer === formerHub }, now);
       peer.deferProbe(now);

@@ -98,9 +98,9 @@ export class Link {
   }
 
   /**
-   * Whether entries are held up, in either direction, until our next packet: one that asks for a resync or for
-   * the rest of a truncated delta, or that serves such a request. A rewound packet starts at the vector that
-   * its receiver has just reported, so it is usable, and the exchange ends.
+   * Whether we should send a packet now, because entries in either direction are waiting for it. That packet
+   * requests or delivers a resync or the rest of a truncated delta. The exchange terminates, because a
+   * rewound packet starts at the vector that its receiver has just reported, and is therefore usable.
    */
   get isReplyDue(): boolean {
     return this.#isReplyDue;
@@ -122,8 +122,9 @@ export class Link {
   }
 
   /**
-   * Rewinds the first, second, fourth, eighth… time that a sign appears, until the peer acknowledges a packet.
-   * At other times, the next packet is full, but has only new entries. If the peer lacks older ones, it resyncs.
+   * Records a suspected loss, and rewinds with exponential backoff: on the first, second, fourth, eighth…
+   * occurrence of `sign` since the last new ack. At other times, the next packet is full, but contains only
+   * new entries. If the peer lacks older ones, it requests a resync.
    *
    * Each sign has its own count. So the first old ack after a partition rewinds, however many timeouts there were.
    */
@@ -231,7 +232,7 @@ export class Link {
 
   #recordRead({ seq, ack, resync, upTo }: Packet<unknown>, version: VersionVector): void {
     const hasRestarted = isBehind(version, this.#receivedVersion);
-    // One loss makes several packets unusable. The first request has rewound, so the others are ignored.
+    // One loss can cause several resync requests. Ignore those for packets sent before our latest rewind.
     const needsResync = resync !== undefined && resync >= this.#rewindSeq && resync <= this.latestSeq;
     if (hasRestarted || needsResync) this.rewind();
 

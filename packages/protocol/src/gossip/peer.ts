@@ -108,15 +108,16 @@ export class Peer {
   }
 
   recordReceived({ known: version, wantsAnswer: wantsAck, sentAt, echo }: Header, now: number): void {
-    // A vector with nothing new may have been overtaken, and must not take back an acknowledgement. Any other
-    // replaces the old one whole. After a restart it covers less, but it names a new writer.
+    // Ignore a vector with nothing new, which may have arrived out of order and would undo an ack. Any other
+    // vector replaces the old one. That includes a restarted peer's smaller vector, because it names a new
+    // writer.
     if (isBehind(this.#reportedVersion, version)) this.#reportedVersion = version;
     this.#presumedVersion = this.#reportedVersion;
     this.#lastReceivedAt = now;
     this.#unackedSince = undefined;
     if (wantsAck) this.#isOwedAck = true;
     this.#timestampToEcho = sentAt;
-    // An echo that was meant for our previous incarnation is mostly in the future, and then ignored.
+    // An echo from before our restart usually gives a negative sample, which the estimator ignores.
     if (echo !== undefined) this.rtt.addSample(now - echo);
   }
 

@@ -7,8 +7,8 @@
  */
 
 /**
- * For this long after it has seen a loss, a node sends redundant packets on all links. A value is late if any
- * node misses it, so a hub cannot wait for each link to lose a packet of its own.
+ * After seeing a loss on any link, a node sends redundant packets on all links for this long. A value is late
+ * if any node misses it, so a hub cannot wait until each link has lost a packet.
  */
 const LOSSY_FOR_MS = 2_000;
 

@@ -75,8 +75,8 @@ type PayloadMistakes<Request, Actual, Reserved extends string> =
   NonJsonFields<Actual, Request> | ReservedFieldMistake<Request, Actual, RequiredKeys<Actual> & Reserved>;
 
 /**
- * Makes a reserved field an excess property, which is an error only where an object literal spells it out. Any
- * other value may lack the field that its type declares, as does a received payload that a handler forwards.
+ * Omits a reserved field from the expected type, so that only an object literal with that field fails to
+ * compile. Other values pass, because they may lack the field at run time, as a forwarded payload does.
  */
 type ReservedFieldMistake<Request, Actual, Field extends string> = [Field] extends [never]
   ? never

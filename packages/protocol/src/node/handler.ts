@@ -32,7 +32,10 @@ export type HandlerResult<Reply> =
   // biome-ignore lint/suspicious/noConfusingVoidType: a handler without `return` has the type void.
   Record<never, never> extends Reply ? Reply | ReplyWithType<Reply> | IncidentalResult | void : Reply;
 
-/** Keeps the reply's fields readable. An index signature is left out, because it could forbid `type`. */
+/**
+ * A reply with its `type` field. Its named fields stay accessible, but an index signature is dropped, because
+ * it could forbid `type`.
+ */
 type ReplyWithType<Reply> = TypeField & {
   [Key in keyof Reply as "type" extends Key ? never : Key]: Reply[Key];
 };

@@ -36,10 +36,10 @@ export function buildRequestBody(
 }
 
 /**
- * A `type` in the handler's result is kept, and validated later with the rest of the reply.
+ * Builds a reply's body from a handler's result. A `type` in the result is kept, and validated later.
  *
- * `({ element }) => list.push(element)` returns a number without meaning to. Such a result is ignored if the
- * reply's schema shows that no payload is needed.
+ * If the reply's schema needs no payload, a result that is not an object is ignored. This allows one-line
+ * handlers such as `({ element }) => list.push(element)`, which return a number by accident.
  * @throws {TypeError} if the result is neither an object nor undefined, and the reply may need a payload.
  */
 export function buildReplyBody(

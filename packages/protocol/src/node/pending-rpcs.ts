@@ -61,8 +61,8 @@ const CLOSE_EXPLANATIONS: Record<CloseReason, string> = {
 };
 
 /**
- * A node that keeps resending into a partition has 100,000 of these. So an entry holds plain data, and no closure
- * that would keep the request's payload and options alive.
+ * An RPC awaiting its reply. A node that keeps resending into a partition can have 100,000 of these, so an
+ * entry holds no closure that would keep the request's payload and options in memory.
  */
 interface PendingRpc {
   readonly definition: Definition<object, object>;

@@ -25,9 +25,7 @@ export class QueueingBound {
   readonly #answeredClients = new Set<string>();
   #minRttMs: number | undefined;
 
-  /**
-   * Records the arrival of any message, and returns for how long before it the queue may have been blocked.
-   */
+  /** Records a message's arrival, and returns how long the message may have been blocked in the queue. */
   recordArrival(src: string, now: number): number {
     const gapMs = now - this.#lastArrivalAt;
     this.#lastArrivalAt = now;

@@ -86,7 +86,8 @@ export function collectQuorum<Reply>(
       settleIfDecided();
     }
 
-    // Pass on all options, which a subclass's `rpc` may need. Inheriting them keeps `rpc` from warning again.
+    // Pass on all options, which a subclass's `rpc` may need. Put them on the prototype, because `rpc` checks
+    // own keys and would warn about them again.
     const rpcOptions = {
       __proto__: options,
       ...(timeoutMs !== undefined && { timeoutMs }),

@@ -10,8 +10,8 @@ import type { Violation } from "../violation.ts";
 export type NumberCheck = (body: unknown, readJson?: () => string) => Violation | null;
 
 /**
- * The start of a string, or a number. A pattern for a whole string would repeat a group, and the engine's
- * stack would grow with each escape.
+ * Matches a number or an opening quote. `findEndOfString` then skips the string, because matching a whole
+ * string with many escapes could overflow the regex engine's stack.
  */
 const TOKEN = /"|-?\d[\d.eE+-]*/g;
 
@@ -34,12 +34,18 @@ function isUnsafe(value: number): boolean {
   return Math.abs(value) > Number.MAX_SAFE_INTEGER;
 }
 
-/** Without the sender's text, a number that JavaScript writes with an exponent counts as a float. */
+/**
+ * Guesses whether a number was rounded, when the sender's text is unavailable. A number that JavaScript
+ * prints with an exponent is assumed to be a float.
+ */
 function mayBeRoundedInteger(value: number): boolean {
   return isUnsafe(value) && !String(value).includes("e");
 }
 
-/** Scans the text, because `JSON.parse` shows a reviver the source of a number only from Node 21 on. */
+/**
+ * Collects the large numbers that parsing has rounded. It scans the text, because `JSON.parse` exposes a
+ * number's source only from Node 21 on.
+ */
 function collectRoundedNumbers(json: string): ReadonlySet<number> {
   const rounded = new Set<number>();
   const tokens = new RegExp(TOKEN);

@@ -142,7 +142,7 @@ async function main<O extends Options>(
   redirectConsole();
   const { node, ended } = serveStreams(
     (node) => {
-      // These bypass the log level, which must not hide that a misspelt value was ignored.
+      // Bypass the log level, so that the user always learns that a misspelt value was ignored.
       for (const warning of warnings) node.runtime.log("warn", warning);
       // `serveStreams` needs the result to detect an async setup.
       return setup(node, values);

@@ -24,8 +24,9 @@ export function appendHint(problem: string, missing: readonly string[]): string 
 }
 
 /**
- * Adds the hint to the message of a timeout, or of an error that names a missing service. Any other error may be
- * unrelated, or be the one that a test of an outage expects. The `text` stays the node's own.
+ * Adds the hint to a timeout, or to an error that names a missing service. Other errors are returned
+ * unchanged, because they may be unrelated, or expected by an outage test. Only `message` changes, not
+ * `text`.
  */
 export function explainError(error: RpcError, missing: readonly string[]): RpcError {
   const isTimeout = error.codeName === "timeout";

@@ -14,7 +14,7 @@ import type { World } from "./world.ts";
 
 type AnyDefinition = Definition<object, object>;
 
-/** The rule for the option `node`, which is one letter away from `nodes`. The node checks its contents. */
+/** Catches `node: 3` written for `nodes: 3`. The `Node` constructor validates the object's contents. */
 export const NODE_OPTIONS_RULE: OptionRule = {
   expected: "an object, such as { logLevel }",
   accepts: (value) => typeof value === "object",
@@ -115,8 +115,8 @@ export class TestNode {
     this.node.receiveWithJson(message, this.runtime.now(), () => JSON.stringify(message));
   }
 
-  // A function that replaces or wraps this method gets its parameters from all overloads together. That works
-  // only if they have the same type parameters, and if none declares a third parameter that is required.
+  // Give all overloads the same type parameters, and no required third parameter. Otherwise TypeScript cannot
+  // infer the parameters of a function that replaces or wraps this method.
   /** Takes the arguments that a wrapper such as `(...args) => node.request(...args)` passes on. */
   request<_Request extends object, _Reply extends object, _Actual = unknown>(
     src: string,
@@ -137,7 +137,8 @@ export class TestNode {
    */
   request<Request extends object, Reply extends object, Actual extends AnyPayload = unknown>(
     src: string,
-    // A mapped type counts as an `AnyBody`, so a function that takes only bodies can still replace this method.
+    // `Readonly` makes this assignable to `AnyBody`, so a function that takes only bodies can still replace
+    // this method.
     definition: Readonly<Definition<Request, Reply>>,
     ...rest: [payload: CheckedPayload<Uninferred<Request>, Actual, ReservedFields<ReservedInSend>>]
   ): Promise<Reply>;
@@ -176,7 +177,8 @@ export class TestNode {
 
   async #requestBody(src: string, body: AnyBody): Promise<AnyBody> {
     const msgId = body.msg_id ?? ++this.#lastMsgId;
-    // Only the node that gets the request can reply to it, so keep its records across a restart.
+    // Capture these arrays now, because a restart replaces them, and only the current node instance can
+    // reply.
     const { sent, logged } = this;
     const sentBefore = sent.length;
     const findReply = (): AnyBody | undefined =>

@@ -44,7 +44,7 @@ export interface CounterAnalysis {
   readonly indeterminate: readonly Operation[];
   /** Non-final reads whose value is not the sum of any subset of the adds. */
   readonly impossible: readonly BoundedRead[];
-  /** Reads that miss acknowledged adds. Empty unless Jepsen's stale-read check applies. */
+  /** Reads that miss acknowledged adds. Empty unless `findStaleReads` ran (see `forbidsStaleReads`). */
   readonly stale: readonly BoundedRead[];
   /**
    * Whether the caller requested the stale-read check. It also runs on bare histories with no final reads.

@@ -5,7 +5,8 @@
  *   not fail.
  * - Convergence: for a final read, that subset includes every add that was acknowledged before it began.
  *
- * A total does not tell which adds it counts, so each read may count an add of unknown outcome or not.
+ * A total does not reveal which adds it includes, so each read may include or omit any add of unknown
+ * outcome.
  */
 import { type Call, countBefore, getOrAdd, type Operation } from "@gossip-glomers/history";
 import type { Validity } from "../verdict.ts";
@@ -14,8 +15,8 @@ import { addToSums, isPossibleSum, type Sums, startSums } from "./sums.ts";
 import { deltaOfCall, isInteger, totalOf } from "./values.ts";
 
 /**
- * Maelstrom's small deltas never come near this limit. Deltas such as 1, 10, 100, … from another client would
- * double the number of ranges with each indeterminate add.
+ * Limits the ranges of possible sums for a final read. Maelstrom's small deltas never come near it, but
+ * deltas such as 1, 10, 100, … would double the number of ranges with each indeterminate add.
  */
 const MAX_FINAL_RANGES = 10_000;
 
@@ -118,8 +119,9 @@ export function findImpossibleReads(
 }
 
 /**
- * Jepsen's `counter` checker, for histories without final reads. It allows no lag: a read counts every add that
- * was acknowledged before it began, and lies within the bounds that the other adds leave.
+ * Finds stale reads like Jepsen's `counter` checker, for histories without final reads. A read must include
+ * every add acknowledged before it began, and may include any other add invoked before it completed. Only the
+ * resulting minimum and maximum are checked.
  */
 export function findStaleReads(adds: readonly PossibleAdd[], reads: readonly CounterRead[]): BoundedRead[] {
   const sumInvokedBefore = indexPrefixSums(adds, ({ invokedAt }) => invokedAt);

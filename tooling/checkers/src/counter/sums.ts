@@ -9,7 +9,9 @@ import type { Validity } from "../verdict.ts";
 import { addOptionalDelta, type IntegerRange, includes } from "./ranges.ts";
 
 export interface Sums extends IntegerRange {
-  /** Possible sums. Others between the bounds are possible too, unless `isComplete`. */
+  /**
+   * The sums known to be possible. Unless `isComplete`, other values between the bounds may be possible too.
+   */
   readonly ranges: readonly IntegerRange[];
   readonly isComplete: boolean;
 }

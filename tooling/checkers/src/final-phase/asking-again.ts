@@ -33,7 +33,7 @@ export function isAskedAgain({ f, final }: Pick<Operation, "f" | "final">): bool
   return f === ASK_AGAIN && final === true;
 }
 
-/** Returns the part of a run before any node was asked again, or undefined if none was. */
+/** Returns the part of a run before the first `ask-again` retry, or undefined if there was no retry. */
 export function selectPartBeforeAskingAgain(run: Run): OfficialPart | undefined {
   const first = run.history.find(isAskedAgain);
   if (first === undefined) return undefined;

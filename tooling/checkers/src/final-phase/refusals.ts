@@ -8,7 +8,7 @@ import { readErrorName } from "../run/error-name.ts";
 import { isAskedAgain } from "./asking-again.ts";
 
 export interface RefusalRules {
-  /** For each type of request, the names of the errors that count as a success when a node is asked again. */
+  /** For each request type, the names of the errors that count as a successful reply to a retry. */
   readonly expectedErrors?: { readonly [type: string]: readonly string[] };
 }
 
@@ -37,7 +37,10 @@ export function isServed({ invocation, completion }: CompletedCall, rules: Refus
   return expected.some((name) => name === readErrorName(completion));
 }
 
-/** Returns each node's attempts for the first type that no node has served, or nothing if there is no such type. */
+/**
+ * Finds the first request type that every node refused, and returns each node's attempts at it. Returns an
+ * empty list if there is none.
+ */
 export function findRefusedType(
   finalCalls: readonly NodeCall[],
   nodes: readonly string[],
@@ -48,7 +51,8 @@ export function findRefusedType(
     if (calls.some((call) => isServed(call, options))) continue;
     const firstRefusal = calls.find(isRefused);
     if (firstRefusal === undefined) continue;
-    // Older releases stopped at a node's first error, so their stored runs never reach this deadline.
+    // Only count refusals that last until this deadline. Runs stored by older releases never reach it,
+    // because they stopped retrying at a node's first error.
     const deadline = firstRefusal.invocation.time + options.patience;
     const refusals: FailedAttempts[] = [];
     for (const [node, attempts] of groupBy(calls, (call) => call.node)) {

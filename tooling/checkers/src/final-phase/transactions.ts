@@ -27,8 +27,8 @@ export function inspectFinalReads(
         (write) => isSameDatum(write.key, key) && write.call.completion.index < invocation.index,
       );
       const latest = due.pop();
-      // Only values of earlier acknowledged writes are outdated. An indeterminate write may have taken effect
-      // last.
+      // The read is stale only if all its values come from earlier acknowledged writes. A value from an
+      // indeterminate write is acceptable, because that write may have taken effect last.
       const isOutdated = (element: Datum) => due.some((write) => isSameDatum(write.value, element));
       if (latest !== undefined && elementsOf(value).every(isOutdated)) {
         const overwritten = due.findLast((write) => isSameDatum(write.value, value))?.call;

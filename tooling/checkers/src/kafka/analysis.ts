@@ -56,7 +56,8 @@ export function analyse(run: Run, operations: readonly Operation[] = run.history
   return { run, history, completed, logOperationAt, identifyKey, orders, ...index, mustHaveCommitted };
 }
 
-// Kept separate from the calling loop for speed: V8 recompiles that long loop partway through each history.
+// A separate function for speed: V8 recompiles the calling loop partway through each history, so that loop
+// should stay small.
 function addToIndex({ writerOf, readersOf, acknowledgedReads }: MessageIndex, operation: LogOperation): void {
   for (const { key, messages } of operation.sends) {
     const writers = getOrAdd(writerOf, key, () => new Map<Identity, LogOperation>());

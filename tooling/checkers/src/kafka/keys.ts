@@ -10,7 +10,10 @@ import { MalformedOperationError } from "../run/malformed-operation.ts";
 
 export type IdentifyKey = (key: Datum) => Identity;
 
-/** @throws {MalformedOperationError} if two sends spell one name differently, such as `7` and `"7"` */
+/**
+ * Collects the keys that sends use, and returns a function that maps any spelling of a key to its identity.
+ * @throws {MalformedOperationError} if two sends spell one key differently, such as `7` and `"7"`
+ */
 export function collectKeys(completions: readonly Operation[]): IdentifyKey {
   const keysByName = new Map<Identity, Identity>();
   function identifyKey(key: Datum): Identity {

@@ -64,8 +64,9 @@ export function lostWriteCases(analysis: LogAnalysis): LogCase[] {
 }
 
 /**
- * A message may have several offsets, and an offset several messages. To avoid false positives, a poll counts
- * as having reached the *first* index of each of its messages, and a message is due at its *last* index.
+ * Finds the lost writes of one key. In a faulty log, a message may have several offsets, and an offset
+ * several messages. To avoid false positives, measure how far polls got by each polled message's *first*
+ * index, and report a message only if they reached its *last* index.
  */
 function lostWritesOfKey(analysis: LogAnalysis, key: Identity, readValues: ReadonlySet<Identity>): LogCase[] {
   const { orders, writerOf, readersOf, mustHaveCommitted } = analysis;

@@ -3,14 +3,17 @@ import { type Entry, isBlindWrite, isEnabled, NIL, NONE } from "./entries.ts";
 import type { Usage } from "./usage-counts.ts";
 
 /**
- * The register's value and the set of linearized operations, which is stored as its complement.
+ * A search state: the register's value, and which operations are linearized. It stores the operations that
+ * remain, rather than those that are done.
  *
  * Invariants: every operation that was invoked before `deadline(configuration)` is counted by `invoked`, and
  * no operation in `pending` is both read-only and enabled.
  */
 export interface Configuration<Op> {
   readonly value: number;
-  /** The number of completed operations that have been invoked. All others are not linearized. */
+  /**
+   * How many entries of `completed` have been invoked at this point. Later entries are not linearized yet.
+   */
   readonly invoked: number;
   /** The invoked operations that must still be linearized, in the order of their completions. */
   readonly pending: readonly Entry<Op>[];
@@ -21,7 +24,10 @@ export interface Configuration<Op> {
   readonly optional: readonly Entry<Op>[];
   /** The indeterminate operations that are linearized. */
   readonly usage: Usage | null;
-  /** The last operation was linearized only for its value, and nothing has observed that value yet. */
+  /**
+   * Whether the last operation was linearized speculatively, so the next must observe its value (rule 4 in
+   * search.ts).
+   */
   readonly needsObserver: boolean;
   /** The operation that was linearized last. */
   readonly last: Entry<Op> | null;
@@ -78,7 +84,7 @@ export function linearize<Op>(
   return advance(completed, { value, invoked: from.invoked, pending, optional, usage, needsObserver, last });
 }
 
-/** Lets the first optional write complete without ever having been visible. */
+/** Discards the first optional write, treating it as overwritten before anyone saw it. */
 export function dropOptionalWrite<Op>(
   completed: readonly Entry<Op>[],
   from: Configuration<Op>,
@@ -86,7 +92,7 @@ export function dropOptionalWrite<Op>(
   return advance(completed, { ...from, optional: from.optional.length > 1 ? from.optional.slice(1) : EMPTY });
 }
 
-/** Moves through the history up to the next deadline, which restores the invariants. */
+/** Adds the operations invoked before the next deadline, which restores the invariants of `Configuration`. */
 function advance<Op>(completed: readonly Entry<Op>[], from: Configuration<Op>): Configuration<Op> {
   const { value, optional, usage, needsObserver } = from;
   let { invoked, pending, last } = from;

@@ -8,7 +8,10 @@ interface Group<Op> {
   readonly entries: readonly Entry<Op>[];
 }
 
-/** All queries refer to the usage that was last passed to `select`. */
+/**
+ * Tracks which indeterminate operations are still unused. Call `select` with a search path's usage before
+ * querying.
+ */
 export class IndeterminatePool<Op> extends UsageCounts {
   readonly #groups: readonly Group<Op>[];
   readonly #groupOf = new Map<Entry<Op>, number>();

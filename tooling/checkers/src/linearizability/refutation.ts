@@ -1,10 +1,10 @@
 /**
  * Finds observations that no order can explain, in O(n log n) and without a search.
  *
- * An operation that found a value needs a write of it that began before the operation completed. It is
- * refuted if there is no such write, or if all of them were surely overwritten: another write began after the
- * last of them had completed, and itself completed before the operation began (compare Gibbons and Korach,
- * "Testing shared memories", 1997).
+ * An operation that observed a value is refuted if no write of that value began before the operation
+ * completed. It is also refuted if the value was certainly overwritten: another write began after all writes
+ * of the value had completed, and completed before the operation began. Compare Gibbons and Korach, "Testing
+ * shared memories", 1997.
  */
 import { countBefore } from "@gossip-glomers/history";
 import { type EncodedHistory, type Entry, NIL, NONE } from "./entries.ts";

@@ -27,14 +27,15 @@ import { type EncodedHistory, type Entry, isBlindWrite, isEnabled, NONE } from "
 import { IndeterminatePool } from "./indeterminate-pool.ts";
 import type { ResumableSearch, SearchStatus } from "./search-runner.ts";
 
-/** Knossos reports ten configurations too. */
+/** How many configurations to keep for the result. Knossos also reports ten. */
 const MAX_FURTHEST_CONFIGURATIONS = 10;
 
-/** A lookup in the cache costs one step for this many comparisons, so that steps remain a measure of time. */
+/** Charge one step per this many cache comparisons, so that the step budget bounds time. */
 const COMPARISONS_PER_STEP = 16;
 
 /**
- * A configuration costs one more step for this many unlinearized operations, so that steps also bound memory.
+ * Charge one extra step per this many unlinearized operations in a configuration, so that the step budget
+ * also bounds memory.
  */
 const OPS_PER_STEP = 8;
 
@@ -68,7 +69,7 @@ interface CacheEntry<Op> {
 
 export class Search<Op> implements ResumableSearch {
   steps = 0;
-  /** Some of the configurations with the latest deadline so far. */
+  /** Some of the configurations that got furthest through the history, measured by their deadline. */
   furthest: Configuration<Op>[] = [];
   #furthestDeadline = Number.NEGATIVE_INFINITY;
 
@@ -176,7 +177,7 @@ export class Search<Op> implements ResumableSearch {
     }
     this.steps += Math.floor(candidates.length / COMPARISONS_PER_STEP);
     const moves = candidates.filter((entry) => {
-      // Rewriting the current value helps only to hide a pending write.
+      // Skip a write of the current value, unless it can make a pending write optional (rule 3).
       if (entry.written === value && !pending.some(isBlindWrite)) return false;
       if (!this.#isObservable(from, entry.written)) return false;
       const isTwin = (other: Entry<Op>): boolean => hasSameEffect(other, entry);

@@ -34,7 +34,10 @@ export interface KafkaAnalysis {
   /** Anomalies that a correct system can also produce. */
   readonly allowed: CasesByType;
   readonly unseen: Unseen | null;
-  /** Why the history cannot show that a message was never polled. Unseen messages then do not count. */
+  /**
+   * Set if the history lacks the polls needed to prove that a message was never seen. `unseen` then does not
+   * affect the verdict.
+   */
   readonly blindSpot: BlindSpot | null;
   readonly unseenAtEnd: readonly LogCase[];
   readonly inventedCommits: readonly InventedCommit[];
@@ -136,9 +139,9 @@ function findBlindSpot(log: LogAnalysis): BlindSpot | null {
 }
 
 /**
- * Recognizes a history.edn of Maelstrom 0.2.3 that came without its history.txt (MAELSTROM.md 10.7): its final
- * polls lack their results, and its final assigns have integers for keys that are strings. In any other history,
- * a poll without a result returned nothing, as in Jepsen.
+ * Detects a Maelstrom 0.2.3 history.edn loaded without its history.txt (MAELSTROM.md 10.7). Its final polls
+ * lack their results, and its final assigns write string keys as integers. In any other history, a poll
+ * without a result counts as empty, as in Jepsen.
  */
 function hasUnrecordedPolls({ history, identifyKey }: LogAnalysis): boolean {
   const lastAssign = history.findLast(({ f }) => f === "assign");

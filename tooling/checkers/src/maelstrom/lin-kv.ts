@@ -73,7 +73,7 @@ export function checkLinearizableByKey(
   );
 }
 
-/** Runs a second search only if the first does not imply its result. */
+/** Computes both our verdict and Maelstrom's, skipping the second search if the first implies its result. */
 function checkBothWays(register: RegisterHistory, options: LinKvOptions): BothVerdicts<RegisterResult> {
   const definition = checkRegister(register, options);
   if (definition.valid === true || !register.ops.some(isIgnoredByKnossos)) {

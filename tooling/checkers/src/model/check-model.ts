@@ -1,9 +1,9 @@
 /**
  * Decides whether a history is linearizable under a model.
  *
- * One invalid key decides the verdict, and it may be much cheaper to refute than the others are to search. So
- * the keys take turns, and the check ends with the round in which a key is refuted. That round is completed,
- * so that the report also names the other keys that are as cheap to refute.
+ * One invalid key decides the verdict, and refuting it may be much cheaper than searching the others. So the
+ * keys are searched round-robin, a few steps at a time. Once a key is refuted, the current round still
+ * finishes, so that the report can name other keys that fail just as quickly.
  */
 import type { Operation } from "@gossip-glomers/history";
 import { SearchRunner, type SearchStatus } from "../linearizability/search-runner.ts";

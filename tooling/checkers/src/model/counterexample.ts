@@ -13,7 +13,7 @@ import { findWitness } from "./witness.ts";
 const UNMERGED_SEARCH_STEPS = 50_000;
 
 export interface Counterexample {
-  /** The verdict's dead end, or the same with a more complete list of states. */
+  /** Where the search got stuck, possibly with more states than the original search listed. */
   readonly deadEnd: DeadEnd;
   /** The operations that contradict each other. See `ModelWitness`. */
   readonly witness: readonly DescribedCall[];
@@ -46,8 +46,9 @@ export function deferCounterexample(
 }
 
 /**
- * `leadsTo` merges the states that lead to no read. Those include the states in which the blocked read fails,
- * which the report should list. So this searches again without the hint. Null if that takes too long.
+ * Repeats the search without the model's `leadsTo` hint, or returns null if that takes too long. The hint
+ * merges all states that no read can observe, including the states that the report should list for the
+ * blocked read.
  */
 function searchWithoutMerging(
   model: AnyModel,

@@ -76,8 +76,8 @@ export function describeDeadEnd(
   const linearization = steps.slice(omittedCount).map(({ entry, state, previous }) => ({
     ...describeEntry(entry),
     stateAfter: machine.describe(state),
-    // The path's states belong to the search's machine, but every machine gives its initial state the same
-    // id.
+    // Compare IDs, because the path's states come from another `StateMachine`. The initial state has the same
+    // ID in every instance.
     hasChangedState: state.id !== (previous?.state ?? machine.initial).id,
   }));
   const placed = new Set(steps.map(({ entry }) => entry));

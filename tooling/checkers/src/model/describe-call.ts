@@ -22,7 +22,8 @@ export function describeCall(
   op: AnyOperation,
   isReadOnly = false,
 ): DescribedCall {
-  // A lone field name is omitted only if `parse` added it. In unparsed objects, keys are part of the data.
+  // Note whether the model's `parse` changed the values. If so, a single field such as `{value: 1}` is only a
+  // wrapper, and prints as `1`. Otherwise its key is part of the data.
   const isParsed = op.input !== recorded.input || op.output !== recorded.output;
   const text = printCall(op.f, op.input, isParsed);
   return { invocation, completion, text, outcome: describeOutcome(recorded, op, isParsed), isReadOnly };

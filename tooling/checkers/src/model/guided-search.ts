@@ -3,8 +3,8 @@
  *
  * Concurrent updates of a queue or a log give a different state in each order, and only a much later reply
  * shows which order was right. Backtracking is exponential in the number of updates in between. But if each
- * update carries a unique value, the replies show the order in which the values came out. This search only
- * tries orders in which the values went in the same way.
+ * update carries a unique value, replies suggest the order: if 1 was dequeued before 2, this search only
+ * tries enqueuing 1 before 2.
  *
  * It is the ordinary search with fewer moves, and the model checks each of them. An order that it finds is
  * therefore a linearization under any model. If it finds none, that proves nothing.

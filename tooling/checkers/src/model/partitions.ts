@@ -11,7 +11,9 @@ import { guard } from "./model-error.ts";
 import type { RecordedCall } from "./recorded-operations.ts";
 import { freezeDeeply, printCanonically } from "./values.ts";
 
-/** A model of any state and operations. Only `parse` creates operations, and only `step` creates states. */
+/**
+ * A model with its type parameters erased. Only `parse` creates operations, and only `step` creates states.
+ */
 export type AnyModel = Model<unknown, AnyOperation>;
 
 /** An operation that observed or may have changed the object. */

@@ -21,7 +21,7 @@ interface Arguments {
   readonly value?: Value;
   readonly from?: Value;
   readonly to?: Value;
-  /** The values that the operations before a witness's window may have left. */
+  /** The possible register values at the start of the search window. See `summarizeBefore`. */
   readonly values?: readonly Value[];
 }
 
@@ -34,7 +34,7 @@ const MISMATCH = "precondition-failed";
  */
 const WINDOW_SIZES_OPS: readonly number[] = [60, 20, 8];
 
-/** The search for the picture gets this many steps, plus `PICTURE_STEPS_PER_OP` for each operation. */
+/** The search for the report's diagram gets this many steps, plus `PICTURE_STEPS_PER_OP` per operation. */
 const PICTURE_STEPS = 100_000;
 const PICTURE_STEPS_PER_OP = 10;
 

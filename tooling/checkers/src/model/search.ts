@@ -34,20 +34,21 @@ import { printCanonically } from "./values.ts";
 const INDETERMINATE_PENALTY = 16;
 
 /**
- * Updates that do not commute, such as appends, give a different state in each order. Backtracking would try
- * all orders of the latest updates before it returns to a read that an earlier choice made illegal. So the
- * search prefers sets of linearized operations that it has seldom visited: each doubling of the visits lowers
- * the priority this much.
+ * How much the priority drops each time the visits to one set of linearized operations double. Updates that
+ * do not commute, such as appends, give a different state in each order. Without this penalty, the search
+ * would try every order of the latest updates before undoing the earlier choice that made a read illegal.
  */
 const REVISIT_PENALTY = 8;
 
-/** A few orders of one set are normal, so the penalty begins after this many doublings. */
+/**
+ * Visiting a set in a few different orders is normal, so `REVISIT_PENALTY` starts after this many doublings.
+ */
 const FREE_DOUBLINGS = 2;
 
-/** A lookup in the cache costs one step for this many comparisons, so that steps remain a measure of time. */
+/** Charge one step per this many cache comparisons, so that the step budget bounds time. */
 const COMPARISONS_PER_STEP = 16;
 
-/** A configuration costs one more step for this many pending operations, so that steps also bound memory. */
+/** Charge one extra step per this many pending operations, so that the step budget also bounds memory. */
 const OPS_PER_STEP = 8;
 
 /** The search keeps this many of the furthest configurations, each with a different state. */
@@ -68,7 +69,8 @@ export interface Path {
 }
 
 /**
- * The object's state and the set of linearized operations, which is stored as its complement.
+ * A search state: the object's state, and which operations are linearized. It stores the operations that
+ * remain, rather than those that are done.
  *
  * Invariants: `invoked` counts the completed operations that were invoked before `pending[0]` completed, and
  * no pending operation is both read-only and legal.
@@ -99,7 +101,10 @@ interface Branch {
 type Precedence = (entry: ModelEntry, other: ModelEntry) => boolean;
 
 export class ModelSearch implements ResumableSearch {
-  /** For each state, the longest configuration among those with the latest deadline so far. */
+  /**
+   * The configurations that got furthest through the history. For each state, keeps the one with the most
+   * linearized operations.
+   */
   readonly furthest: Map<InternedState, Configuration> = new Map();
   #hasDroppedStates = false;
   #hasMergedStates = false;
@@ -201,7 +206,8 @@ export class ModelSearch implements ResumableSearch {
     this.#ownSteps++;
     const mustFollow = this.#mustFollow;
     if (mustFollow !== undefined && from.pending.some((other) => mustFollow(entry, other))) return;
-    // An optional operation is left out only at its deadline. Doing that earlier would add no orders.
+    // Try omitting an optional operation only when it is the next to complete. Omitting it earlier finds no
+    // new orders.
     if (entry.isOptional && position === 0) {
       this.#visit(from.state, from.invoked, from.pending.slice(1), from.usage, from.path);
     }
@@ -354,7 +360,7 @@ export function countLinearized({ invoked, pending }: Configuration): number {
   return invoked - pending.length;
 }
 
-/** The next completion. No operation that is invoked after it can be linearized yet. */
+/** Returns the position of the next completion. Operations invoked after it cannot be linearized yet. */
 function deadline({ pending }: Configuration): number {
   return pending[0]?.completedAt ?? Number.POSITIVE_INFINITY;
 }

@@ -23,7 +23,8 @@ export interface InternedState {
 type AnyTransition = Transition<unknown, unknown>;
 
 /**
- * A state costs one step for this many characters of its fingerprint, so that steps bound time and memory.
+ * Charge one step per this many characters of a state's fingerprint, so that the step budget bounds time and
+ * memory.
  */
 const CHARS_PER_STEP = 32;
 /**

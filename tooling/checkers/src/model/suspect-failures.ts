@@ -1,9 +1,9 @@
 /**
  * Looks for an operation that failed definitely, but may have taken effect.
  *
- * The search assumes that a failed operation changed nothing. If a node breaks that promise, a later and
- * correct reply is blocked, and the witness does not contain the failed operation at all. So this repeats the
- * search with one failed operation at a time treated as indeterminate.
+ * The search assumes that a failed operation changed nothing. If a node applied it anyway, the search blames
+ * a later, correct reply, and the witness omits the failed operation. So this repeats the search, treating
+ * one failed operation at a time as indeterminate.
  */
 import { SearchRunner } from "../linearizability/search-runner.ts";
 import { type DescribedCall, describeCall } from "./describe-call.ts";

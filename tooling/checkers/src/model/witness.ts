@@ -2,8 +2,8 @@
  * Finds the few operations that make a history unlinearizable.
  *
  * Simply deleting operations is unsound for an arbitrary model: without its write, a correct read looks
- * wrong. So the other operations become optional instead. The search may linearize each of them or leave it
- * out, which only adds orders. If there still is none, the witness is contradictory whichever of the others
+ * wrong. So operations outside the witness become optional instead: the search may linearize or omit each
+ * one. If it still finds no valid order, the witness is contradictory regardless of which other operations
  * took effect.
  */
 import { SearchRunner } from "../linearizability/search-runner.ts";
@@ -25,8 +25,8 @@ export interface ModelWitness {
   /** In the order of their invocations. Making any one of them optional would allow an order. */
   readonly entries: readonly ModelEntry[];
   /**
-   * The contradiction also rests on up to this many earlier operations. It is 0 unless making them optional
-   * gives too many states, as it does for a queue or a log.
+   * How many earlier operations the witness assumes to have happened as recorded. It is 0 unless making them
+   * optional creates too many states, as for a queue or a log.
    */
   readonly assumedCount: number;
 }
@@ -41,8 +41,8 @@ export function findWitness(
   const newestFirst = relevant
     .filter(({ completedAt }) => completedAt < blocked.completedAt)
     .sort((a, b) => b.completedAt - a.completedAt);
-  // The first attempt may drop any earlier operation. If its searches are too large, the second takes all but
-  // the latest as given.
+  // First try making every earlier operation optional. If that exceeds the budget, try only the last
+  // `WINDOW_OPS`, and keep the rest required.
   const candidateCounts = new Set([newestFirst.length, Math.min(WINDOW_OPS, newestFirst.length)]);
   for (const count of candidateCounts) {
     const assumed = newestFirst.slice(count);
@@ -106,8 +106,9 @@ function createTrial(
 }
 
 /**
- * Returns a minimal contradictory subset that prefers early candidates, or null if a trial is undecided. Each
- * round finds the shortest contradictory prefix, whose last element is then needed.
+ * Returns a minimal contradictory subset, preferring early candidates, or null if a trial is undecided. Each
+ * iteration finds the shortest contradictory prefix and keeps its last element, which the contradiction must
+ * need.
  */
 function minimize(candidates: readonly ModelEntry[], runTrial: Trial): readonly ModelEntry[] | null {
   const needed: ModelEntry[] = [];
@@ -117,7 +118,8 @@ function minimize(candidates: readonly ModelEntry[], runTrial: Trial): readonly 
     // candidates, they are not.
     let shortest = 0;
     while (shortest < longest) {
-      // Most witnesses are recent, so double the length at first, and bisect once that is the smaller step.
+      // Use exponential search, because a short prefix is usually enough: double the length, but never go
+      // past the midpoint of the remaining range.
       const length = Math.min(2 * shortest, Math.floor((shortest + longest) / 2));
       const result = runTrial([...needed, ...candidates.slice(0, length)]);
       if (result === null) return null;

@@ -46,7 +46,8 @@ export interface QueueAnalysis {
 }
 
 /**
- * A history without `:drain` is taken to end with an empty queue, as in Jepsen.
+ * Checks the given delivery guarantees. Like Jepsen, assumes that a history without `:drain` ends with an
+ * empty queue.
  *
  * @throws {MalformedOperationError} if a drain's value is not a list
  */

@@ -27,8 +27,9 @@ export interface JudgeOptions extends CheckOptions {
   /** The value of `--availability`. */
   readonly availability: RequiredAvailability;
   /**
-   * The run was not made by glomers. Node faults are then only warnings under both kinds of verdict:
-   * Maelstrom has already stopped reading the faulty node, and the history shows the consequences.
+   * Whether the run was recorded outside glomers. Node faults are then only warnings, in both our verdict and
+   * Maelstrom's, because Maelstrom already stopped reading the faulty node and the history shows the
+   * consequences.
    */
   readonly isForeignRun?: boolean;
   /** Whether a failed operation got a regular answer, such as "already locked". That counts as success. */
@@ -53,7 +54,7 @@ export interface RunVerdict {
   readonly parts: ReadonlyMap<string, PartVerdict>;
   /** Protocol violations. They count towards `valid`, but results.edn has no part for them. */
   readonly nodeFaults: PartVerdict;
-  /** The run's validity under both kinds of verdict if they differ, and otherwise null. */
+  /** Our verdict and Maelstrom's if they differ, and otherwise null. */
   readonly disagreement: BothVerdicts<Validity> | null;
   /**
    * Returns the size of the server-to-server messages that `net` counts, or null if there is only a history.
@@ -117,8 +118,8 @@ function judgeStats(run: Run, options: JudgeOptions): PartVerdict {
   const isAcceptable = (op: Operation): boolean => isAnswer?.(op) === true || isExcused?.(op) === true;
   const check = (counts: (op: Operation) => boolean): PartVerdict => {
     const stats = runChecker(() => checkStats(run, counts));
-    // In Maelstrom's workloads, every function should succeed. A bare history makes no such promise, so only
-    // warn.
+    // In Maelstrom's workloads, every operation type should succeed at least once. A standalone history makes
+    // no such promise, so only warn.
     return isBareHistory ? { ...stats, valid: true } : stats;
   };
   const maelstrom = check(isAcceptable);
@@ -127,9 +128,7 @@ function judgeStats(run: Run, options: JudgeOptions): PartVerdict {
   return selectVerdict({ definition, maelstrom }, maelstromCompat);
 }
 
-/**
- * Returns the run's verdict of the kind that was not selected, for comparison with a stored one of that kind.
- */
+/** Returns Maelstrom's verdict if ours was selected, and vice versa, for comparison with a stored result. */
 export function otherVerdict(verdict: RunVerdict): RunVerdict {
   const parts = new Map<string, PartVerdict>();
   for (const [name, part] of verdict.parts) {
@@ -163,7 +162,7 @@ function runChecker(check: () => PartVerdict): PartVerdict {
 const VALID_LAST: ReadonlySet<string> = new Set(["perf", "net"]);
 
 /**
- * Returns the content of results.edn as Maelstrom would write it, plus `:verdicts` if the two kinds differ.
+ * Returns results.edn as Maelstrom would write it, plus `:verdicts` if our verdict differs from Maelstrom's.
  */
 export function resultsDatum({ valid, parts, disagreement }: RunVerdict): DatumRecord {
   const entries = [...parts].map(([name, verdict]) => [name, partDatum(name, verdict)]);

@@ -22,7 +22,7 @@ export interface UnexpectedValue {
   readonly add: Call | undefined;
 }
 
-/** The witness of an element that a final read lacks. */
+/** The operations that show an element to be missing from a final read. */
 export interface Absence {
   readonly add: Call;
   /** The first completion that shows the element to be in the set. */
@@ -45,7 +45,7 @@ export interface Convergence {
 
 /** The adds and reads of one element. A script may add it several times. */
 interface Element {
-  /** The first add that did not fail, or else the last that did. */
+  /** The first add that did not fail, or the last add if all failed. */
   add: Call;
   /** The index of the latest completion of an add. Infinity if one has none. */
   lastAddEnd: number;

@@ -39,8 +39,8 @@ export interface SetAnalysis {
   readonly outcomes: readonly ElementOutcome[];
   readonly convergence: Convergence;
   /**
-   * Elements that were missing from a read despite being known when it began, but are not missing from any
-   * final read.
+   * Elements that a read missed although they were already acknowledged or read, but that no final read is
+   * missing.
    */
   readonly stale: readonly ElementTimeline[];
   /** Whether `stale` decides the verdict, as with Jepsen's `:linearizable? true`. */
@@ -133,7 +133,7 @@ function buildResult(outcomes: readonly ElementOutcome[]): DatumRecord {
     "attempt-count": outcomes.length,
     "lost-latencies": latencyQuantiles(lost),
     "never-read": elementList(neverRead),
-    // Jepsen's test for duplicates looks for a count below one, so it never finds any.
+    // Always empty, as in Jepsen, whose duplicate check looks for a count below one and so never matches.
     duplicated: {},
   };
 }

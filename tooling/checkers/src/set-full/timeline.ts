@@ -79,7 +79,8 @@ function markElementsPresent(trackers: ElementMap<ElementTracker>, read: SetRead
 /** Returns null unless the call is a successful read. */
 function parseRead({ invocation, completion }: Call): SetRead | null {
   if (invocation.f !== "read" || completion?.type !== "ok") return null;
-  // `[0 nil]` reads the set of key 0. Treating it as the only set would report other keys' elements as lost.
+  // Reject reads by key, such as `[0 nil]`. Treating all keys as one set would report other keys' elements as
+  // lost.
   if (isVector(invocation.value) && invocation.value.length === 2 && invocation.value[1] === null) {
     throw new MalformedOperationError(
       invocation,

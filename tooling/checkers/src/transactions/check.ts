@@ -144,7 +144,9 @@ function withUncheckedModels(verdict: TransactionVerdict, models: readonly strin
   return { ...verdict, analysis: { ...analysis, uncheckedModels: uncheckedModels(models) } };
 }
 
-/** Returns undefined if every reply answers its whole request. */
+/**
+ * Returns an invalid verdict if a reply changed or omitted a step of its request, and otherwise undefined.
+ */
 function judgeAlteredReplies(task: Task, found: ElleAnalysis): TransactionVerdict | undefined {
   const altered = task.transactions.find((transaction) => findAlteredStep(transaction) !== undefined);
   if (altered === undefined) return undefined;

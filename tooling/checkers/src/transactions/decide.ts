@@ -1,4 +1,7 @@
-/** Decides consistency models by their definitions, through the guarantees that bound them (models.ts). */
+/**
+ * Decides whether a history satisfies consistency models, by checking each model's necessary and sufficient
+ * guarantees (models.ts).
+ */
 import type { SearchBudget } from "../search-budget.ts";
 import { checkGuarantee, type IsolationResult, type Undecided } from "./isolation/check.ts";
 import { type Guarantee, implies, isAtLeast } from "./isolation/guarantee.ts";
@@ -23,7 +26,8 @@ export interface UndecidedModel {
 }
 
 /**
- * The model has no check of its own, and the history violates `strongerModel`, which would have implied it.
+ * The model can only be confirmed through `strongerModel`, which the history violates, so the result is
+ * unknown.
  */
 interface NoCompleteCheck {
   readonly reason: "no-complete-check";
@@ -100,7 +104,10 @@ function decideModel(
   return { model, cause, weakerModel: lower.valid === true ? modelName(weaker) : null };
 }
 
-/** A guarantee that the model implies, and that is worth checking after the sufficient one did not decide. */
+/**
+ * Picks a weaker guarantee to check when the first check was inconclusive. Violating it also violates the
+ * model.
+ */
 function weakerGuarantee(
   { necessary, sufficient }: ModelBounds,
   cause: UndecidedModel["cause"],

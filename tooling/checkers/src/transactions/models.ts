@@ -55,8 +55,8 @@ const MODELS: ReadonlyMap<string, ModelBounds> = new Map([
   ["strong-session-serializable", exactly("serializable", "process")],
   ["PL-SS", exactly("serializable", "realtime")],
 
-  // These differ from PL-3 only in what a history of single-key reads and writes does not show: predicates,
-  // replicas, and the order of the writes inside the store.
+  // Treat these as serializable. They differ from it only in predicates, replicas and the store's internal
+  // write order, none of which a history of single-key reads and writes shows.
   ["PL-2.99", exactly("serializable")],
   ["1SR", exactly("serializable")],
   ["view-serializable", exactly("serializable")],
@@ -70,7 +70,8 @@ const MODELS: ReadonlyMap<string, ModelBounds> = new Map([
   ["PL-2L", between("read-committed", "snapshot-isolation")],
   ["PL-MSR", between("read-committed", "snapshot-isolation")],
   ["update-atomic", between("read-atomic", "snapshot-isolation")],
-  // The first three prohibit G-single, and a read that misses a write in its causal past is such a cycle.
+  // The next three imply causal consistency: they prohibit G-single, and a read that misses a causally
+  // earlier write forms a G-single cycle.
   ["PL-2+", between("causal", "snapshot-isolation")],
   ["PL-FCV", between("causal", "snapshot-isolation")],
   ["PL-3U", between("causal", "serializable")],

@@ -102,7 +102,7 @@ export function findAlteredStep({ status, steps, requestedSteps }: Transaction):
 function answersStep(returned: MicroOperation, requested: MicroOperation): boolean {
   // Compare keys as strings, because "1" in place of 1 is reported separately, as `mixed-keys`.
   if (returned.kind !== requested.kind || String(returned.key) !== String(requested.key)) return false;
-  // A reply fills in the values that the request leaves open.
+  // A null in the request is a placeholder, which the reply may fill with any value.
   return requested.value === null || isSameDatum(returned.value, requested.value);
 }
 

@@ -33,12 +33,13 @@ export type ViolationName =
 export function anomalyName(violation: Violation): ViolationName {
   if (violation.kind !== "cycle") return violation.kind;
   const { cycle } = violation;
-  // Adya's names say which models a cycle violates. An inferred edge holds only under the model that was
-  // checked, so a cycle with one cannot have such a name.
+  // Use Adya's names only for cycles without inferred edges. Those names imply which models are violated, but
+  // an inferred edge holds only under the model that was checked.
   const isInferred = cycle.some((dependency) => "otherwise" in dependency);
   if (!isInferred) return classifyCycle(cycle.map(({ type }) => RELATIONS[type]));
   if (!cycle.every(hasEvidentOrder)) return "inferred-cycle";
-  // No rotation is needed: witness.ts begins an inferred cycle with the edge that closes it, and prefers rw.
+  // The patterns below can assume that rw comes first: witness.ts starts an inferred cycle with its closing
+  // edge, and prefers an rw edge for that.
   const types = cycle.map(({ type }) => type).join(" ");
   if (types === "rw process" || types === "rw realtime") return "stale-read";
   return types === "rw wr" ? "fractured-read" : "inferred-cycle";

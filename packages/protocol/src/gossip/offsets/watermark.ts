@@ -22,8 +22,8 @@ import { getNodeId, type VersionVector } from "../version-vector.ts";
 export function computeWatermark(version: VersionVector, nodeIds: readonly string[]): number {
   const promises = new Map<string, number>();
   for (const [writer, timestamp] of Object.entries(version)) {
-    // Use the highest promise of a node's incarnations: each promises only once it has its predecessors'
-    // entries.
+    // A restarted node has one writer ID per start. Use the highest of their timestamps, because a new writer
+    // advances only after it has recovered the entries of the earlier ones.
     const nodeId = getNodeId(writer);
     promises.set(nodeId, Math.max(timestamp, promises.get(nodeId) ?? 0));
   }

@@ -78,7 +78,8 @@ export function cycleExistsRecord(
   { kind, model, relations, isExtendedByRw }: CycleProof,
   operations: readonly Operation[],
 ): DatumRecord {
-  // Elle lists each data dependency with its variant for predicates, which Maelstrom's workloads do not have.
+  // Add the predicate variant of each dependency (`wwp` for `ww`), as Elle does, although Maelstrom's
+  // workloads have no predicates.
   const dataNames = relationNames(relations & DATA).flatMap((name) => [name, `${name}p`]);
   const names = [...dataNames, ...relationNames(relations & ~DATA)];
   const union = ["union", ...names].map(keyword);

@@ -26,8 +26,8 @@ export function createVersion(key: Datum, value: Datum): Version {
 }
 
 /**
- * Appends to `list`, and returns the list to use from now on. An empty array reserves room for 17 elements on
- * its first push, and most lists here never get a second, so an empty one is replaced by a literal.
+ * Appends to `list`, and returns the list to use from now on. To save memory, an empty list is replaced with
+ * a literal: the first `push` would reserve 17 slots, and most of these lists hold one element.
  */
 export function appendCompactly<T>(list: T[], element: T): T[] {
   if (list.length === 0) return [element];

@@ -9,7 +9,10 @@ import { type Identity, identityOf } from "../../datum/identity.ts";
 import type { ReadsFrom } from "../isolation/reads-from.ts";
 import { isWrite, type MicroOperation, readsOfKey, type Transaction } from "../transaction.ts";
 
-/** @param readsFrom of a history that satisfies the requested model */
+/**
+ * Whether Elle might fail to pass this valid history.
+ * @param readsFrom from a history that satisfies the requested model
+ */
 export function mayHitQuirk(readsFrom: ReadsFrom): boolean {
   const { transactions } = readsFrom.history;
   const { keys } = readsFrom.index;

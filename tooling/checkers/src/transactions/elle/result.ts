@@ -39,7 +39,7 @@ export function judgeLikeMaelstrom(
   return { valid: remaining.size === 0, result: resultMap(remaining, anomalies), reported };
 }
 
-/** Maelstrom's wrapper of the register checker leaves two empty fields behind. */
+/** The result for a valid history. For registers it has two empty fields, as in Maelstrom. */
 export function resultWithoutAnomalies({ write }: Workload): DatumRecord {
   return write === "append" ? {} : { "anomaly-types": new EdnList([]), anomalies: null };
 }

@@ -49,9 +49,12 @@ export class Key {
   readonly initial: InitialVersion = { kind: "initial", key: this, readers: null, successor: null };
   /** All writes, committed or not, in the order of their ids. */
   readonly writes: Write[] = [];
-  /** For each value, the first readable write, or an aborted write if none is readable. */
+  /** For each value, the first write that a read may legally return, or an aborted write if there is none. */
   readonly writeByValue: Map<Identity, Write> = new Map();
-  /** For each value with several readable writes, all of those writes. Null if no value repeats. */
+  /**
+   * For each value that a read could get from several writes, all those writes. Null if there is no such
+   * value.
+   */
   repeatedWrites: Map<Identity, Write[]> | null = null;
   /** For a list, the committed appends that reads returned, in their order. */
   readonly observedAppends: Write[] = [];

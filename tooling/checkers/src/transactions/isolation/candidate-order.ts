@@ -34,9 +34,9 @@ export interface VersionConstraint {
 export type Refutation = CycleRefutation | CaseRefutation;
 
 /**
- * A proof that `earlier` does not precede `later`: if it did, there would be an edge from the end of `path`
- * back to its start. The two fields name the refuted order, so as the `reason` of a `VersionConstraint` it
- * has them the other way round.
+ * A proof that `earlier` cannot precede `later`: that order would add an edge from the end of `path` to its
+ * start, closing a cycle. The two fields name the impossible order, so they are swapped relative to the
+ * `VersionConstraint` that this proof justifies.
  */
 export interface CycleRefutation {
   readonly kind: "cycle";
@@ -45,11 +45,17 @@ export interface CycleRefutation {
   /** The read of `earlier` at which that edge begins, if it is an rw edge. Null if it is the ww edge. */
   readonly read: Read | null;
   readonly path: Path<VersionConstraint>;
-  /** Whether the path is one of visibility, and so has no ww or rw edges. */
+  /**
+   * Whether the path shows that a write is visible to a reader (saturation.ts). If so, it has no ww or rw
+   * edges.
+   */
   readonly isVisibility: boolean;
 }
 
-/** Both orders of some pair of versions are impossible. The initial version has only one order. */
+/**
+ * A proof by cases that both orders of two versions are impossible. The initial version always comes first,
+ * so it has only one case.
+ */
 export interface CaseRefutation {
   readonly kind: "cases";
   readonly cases: readonly Refutation[];
@@ -66,8 +72,8 @@ export class CandidateOrder {
   /** By the id of a key, the final writes of committed transactions in the order of their commits. */
   readonly #versions: readonly Write[][];
   /**
-   * By the id of a write, its index in `#versions`. Any other write has no rank and would read as rank 0, so
-   * it must not be passed as a version. The `?? 0` after a lookup only satisfies the type checker.
+   * For each write ID, the write's index in `#versions`. Never look up a write that is not in `#versions`,
+   * which would appear to have rank 0. The `?? 0` after a lookup only satisfies the type checker.
    */
   readonly #ranks: Int32Array;
   /** The worklist of `sweep`: a stack of versions to visit or to visit again. It may have duplicates. */

@@ -1,10 +1,11 @@
 /**
  * The dependencies that hold in every execution of a history, as a graph whose cycles violate the guarantee.
  *
- * Each isolation level forbids cycles of other dependencies (Adya 1999): read uncommitted of ww, read
- * committed of ww and wr, serializability of ww, wr and rw. Snapshot isolation allows a cycle if two rw edges
- * in it are adjacent (Cerone and Gotsman 2016). To express that, a transaction is two nodes there, its start
- * and its commit. An rw edge leads from a start to a commit, and every other edge from a commit to a start.
+ * Each isolation level forbids cycles made of certain edge types (Adya 1999): ww for read uncommitted, ww and
+ * wr for read committed, and ww, wr and rw for serializability. Snapshot isolation allows a cycle with two
+ * adjacent rw edges (Cerone and Gotsman 2016). To express that, it splits each transaction into a start node
+ * and a commit node. An rw edge leads from a start to a commit, and every other edge from a commit to a
+ * start.
  */
 import type { Transaction } from "../transaction.ts";
 import type { Read, Write } from "./accesses.ts";

@@ -51,7 +51,7 @@ export function precedes(order: ClientOrder, a: Transaction, b: Transaction): bo
   return a.completion.index < invocationIndex(b);
 }
 
-/** A completion without an invocation belongs to a transaction that began before the history did. */
+/** Returns the invocation's position, or -Infinity if the transaction began before the recorded history. */
 export function invocationIndex({ invocation }: Transaction): number {
   return invocation.type === "invoke" ? invocation.index : Number.NEGATIVE_INFINITY;
 }

@@ -132,7 +132,10 @@ export class AncestorSearch<Label = never> {
     this.#next = new Int32Array(graph.nodeCount);
   }
 
-  /** Finds `targets` and their ancestors, as far as they are at `minPosition` or later. Stops at `goal`. */
+  /**
+   * Returns `targets` and their ancestors, skipping nodes before `minPosition`. Stops early on reaching
+   * `goal`.
+   */
   run(targets: readonly number[], minPosition: number, goal: number = NO_NODE): number[] {
     const { offsets, predecessors } = this.#graph;
     const reached: number[] = [];

@@ -109,7 +109,7 @@ export class ReadsFrom {
     if (write === undefined) {
       return value === null ? this.#setSource(read, key.initial) : { kind: "garbage-read", read, value };
     }
-    // A write of nil repeats the initial value.
+    // If nil was written explicitly, a read of nil is ambiguous, because it could also be the initial value.
     const candidates = key.repeatedWrites?.get(identity) ?? (value === null ? [write] : null);
     if (candidates !== null) {
       this.ambiguousRead ??= read;

@@ -29,7 +29,9 @@ interface VisibleWrite {
   readonly path: Path<never>;
 }
 
-/** @returns null if the history satisfies the guarantee of `candidate`, which then is its commit order */
+/**
+ * @returns a refutation, or null if the guarantee holds. In that case, `candidate` is a valid commit order.
+ */
 export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutation | null {
   const { dependencies, graph } = candidate;
   const isCausal = dependencies.guarantee.level === "causal";

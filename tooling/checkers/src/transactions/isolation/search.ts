@@ -14,7 +14,7 @@
 import type { Read, Version, Write } from "./accesses.ts";
 import type { CandidateOrder, CycleRefutation, Refutation, VersionConstraint } from "./candidate-order.ts";
 
-/** A choice that nothing forced. */
+/** An order of two writes that the search chose freely, and may later reverse. */
 interface Guess {
   /** Later guesses have higher numbers. */
   readonly number: number;
@@ -24,13 +24,13 @@ interface Guess {
   readonly consequences: VersionConstraint[];
 }
 
-/** A refutation that holds as long as `guesses` do. */
+/** A refutation that is valid only while all of `guesses` remain in place. */
 interface Nogood {
   readonly refutation: Refutation;
   readonly guesses: readonly Guess[];
 }
 
-/** @returns null if the history satisfies the guarantee of `candidate`, which then is an execution of it */
+/** @returns a refutation, or null if the guarantee holds. In that case, `candidate` is a valid execution. */
 export function searchVersionOrder(candidate: CandidateOrder): Refutation | null {
   const search = new VersionOrderSearch(candidate);
   const pruned = candidate.sweep((version) => search.repair(version, false));
@@ -39,7 +39,7 @@ export function searchVersionOrder(candidate: CandidateOrder): Refutation | null
 }
 
 class VersionOrderSearch {
-  /** Whether `repair` has left a contradiction because it was not allowed to guess. */
+  /** Whether `repair` skipped a pair of versions because ordering them required a guess. */
   hasOpenChoices = false;
   readonly #candidate: CandidateOrder;
   /** The guesses that each constraint in the graph rests on. Constraints that are certain have no entry. */

@@ -57,7 +57,8 @@ export function witnessOfRefutation(
   // case becomes its justification.
   const main = cases.find(({ read }) => read !== null) ?? cases[0];
   const opposite = cases.find((part) => part !== main) ?? null;
-  // A search that backtracked has nested cases. `otherwise` holds only one cycle, so it cannot express those.
+  // Nested cases come from backtracking. They cannot be shown as one cycle, so report `no-version-order`
+  // instead.
   const hasNestedCases = parts.some((part) => part.kind === "cases" && part !== root);
   if (main === undefined || hasNestedCases) {
     return { kind: "no-version-order", keys: builder.keys(), transactions: builder.transactions() };
@@ -109,7 +110,7 @@ interface Stop {
 }
 
 /**
- * Every `explain` method also records the transactions and keys that its result mentions. So call
+ * Builds a witness. Its `explain` methods record the transactions and keys that they mention, so call
  * `transactions` and `keys` last.
  */
 class WitnessBuilder {
@@ -155,8 +156,9 @@ class WitnessBuilder {
   }
 
   /**
-   * Explains a path with few dependencies. The client order is transitive, so one dependency can replace a
-   * long stretch of the path. From each transaction, the first of these that exists is taken:
+   * Explains a path with as few dependencies as it can. Client order (process or real-time order) is
+   * transitive, so one dependency can replace a long stretch of the path. From each transaction, take the
+   * first available option:
    *
    * 1. the client order, if it skips a stop;
    * 2. the data dependency to the next stop, which says more than the client order;

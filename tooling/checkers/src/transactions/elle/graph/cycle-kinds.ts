@@ -30,7 +30,8 @@ export interface ClassifiedCycle {
 }
 
 /**
- * A strongly connected component whose mere existence violates a model, even if no search shows its cycle.
+ * A strongly connected component that proves that a prohibited cycle exists, even if no search finds the
+ * cycle.
  */
 export interface CycleProof extends Subgraph {
   /** For example, `PL-1-cycle-exists`. */
@@ -59,7 +60,8 @@ export interface CycleReport {
 }
 
 /**
- * The client order that a cycle may use besides data dependencies, and the suffix that this gives its name.
+ * The variants of each cycle kind: the order edges allowed besides data dependencies, and the suffix of the
+ * variant's name.
  */
 const VARIANTS = [
   { suffix: "", order: 0 },
@@ -176,7 +178,7 @@ function classifyByData(relations: readonly number[]): DataCycleName {
   return hasAdjacentRw ? "G2-item" : "G-nonadjacent-item";
 }
 
-/** Skips a model if a weaker one is already violated. */
+/** Finds a cyclic component for each violated model, skipping a model if a weaker one is already violated. */
 function findProofs(component: Graph): readonly CycleProof[] {
   const proofs: CycleProof[] = [];
   for (const { model, ...edges } of ACYCLIC_SUBGRAPHS) {

@@ -14,8 +14,8 @@ import { RW, WW } from "./relation.ts";
 export type Cycle = readonly number[];
 
 /**
- * The ends of a path that would complete a cycle: either they are equal, or an rw edge leads from `to` to
- * `from`.
+ * The endpoints of a path that would complete a cycle. Either they are the same vertex, or an rw edge leads
+ * from `to` back to `from`.
  */
 interface PathEnds {
   readonly from: number;
@@ -87,8 +87,9 @@ export class CycleSearch {
     relations: number,
     accepts: (cycle: Cycle) => boolean = () => true,
   ): Cycle | null {
-    // A path certainly exists within a component, may exist along the topological order of components, and
-    // cannot exist against it. The first certain candidate is exempt from the budget, so that it always
+    // Filter the candidates by strongly connected component. If both ends are in the same component, a path
+    // certainly exists. Otherwise one is possible only if `from` has the higher component number, because
+    // edges lead to lower numbers. Search the first `certain` candidate without a budget, so that it always
     // yields a cycle.
     const component = stronglyConnected(this.#graph, relations);
     const distance = ({ from, to }: PathEnds): number => (component[from] ?? 0) - (component[to] ?? 0);
@@ -107,7 +108,9 @@ export class CycleSearch {
     return best;
   }
 
-  /** The distinct vertices of a shortest path, if they are fewer than `lengthLimit`. */
+  /**
+   * Returns the vertices of a shortest path, or null if it finds none with fewer than `lengthLimit` vertices.
+   */
   #shortestPath(ends: PathEnds, relations: number, lengthLimit: number, obeysBudget: boolean): Cycle | null {
     const { from, to } = ends;
     const searchNumber = ++this.#pathSearchCount;

@@ -24,7 +24,7 @@ export function relationNames(relations: number): readonly string[] {
 }
 
 /**
- * Relations in the order in which Elle tries them to explain an edge that has several.
+ * The priority order in which Elle picks one relation to label an edge that has several.
  *
  * This decides the kind of a cycle. For registers wr comes first, and every ww edge there is also a wr edge,
  * so write cycles are reported as G1c (MAELSTROM.md 15.4).

@@ -19,7 +19,7 @@ const CYCLE_IMPLICATIONS: Readonly<Record<string, readonly string[]>> = {
   G1c: ["G1"],
   G1: [],
   "G-single-item": ["G-single", "G-nonadjacent-item"],
-  // A cycle with one anti-dependency is also such a cycle in Adya's start-ordered graph, which is G-SIb.
+  // G-single implies G-SIb, because the same cycle appears in Adya's start-ordered graph.
   "G-single": ["G-nonadjacent", "G-SIb"],
   "G-nonadjacent-item": ["G-nonadjacent", "G2-item"],
   "G-nonadjacent": ["G2"],
