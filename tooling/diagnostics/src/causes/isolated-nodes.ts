@@ -14,7 +14,8 @@ export function areNodesIsolated(run: Run): boolean {
   for (const message of run.messages.values()) {
     if (!isClient(senderOf(message)) && !isClient(message.dest)) return false;
     if (!run.isReconstructed || !isClient(message.src)) continue;
-    // Maelstrom's clients each talk to one node, so a node has forwarded this request in the client's name.
+    // A Maelstrom client talks to only one node. A second destination means that a node forwarded the request
+    // with the client as its `src`.
     if (getOrAdd(nodeByClient, message.src, () => message.dest) !== message.dest) return false;
   }
   return true;

@@ -98,7 +98,8 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
               isFinal,
             })
           : phrase("write-possibly-lost", { ...ends, ...loss, ...message, isOnlyAttempt });
-      // A shrunk run has too few messages to prove which of them carry a write, so both count as one cause.
+      // Give certain and possible losses the same signature, because a shrunk run has too few messages to
+      // prove which ones carry the write.
       return addBlockedThreads(run, senderOf(carrier), { facts: [fact], cited, signature: "write-lost" });
     }
   }

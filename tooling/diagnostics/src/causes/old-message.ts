@@ -37,8 +37,8 @@ export function explainOldMessage(run: Run, stale: Operation): Cause | undefined
   const start = journal.arrivalPosition(handling.request);
   const repliedAt = journal.timeAt(end);
   const inputs = journal.deliveriesBetween(node, start, end).filter(({ message }) => isBetweenNodes(message));
-  // Consider all inputs just before the reply. Delayed messages arrive in bursts, so the last may not be the
-  // awaited one.
+  // Consider every message that arrived just before the reply. Delayed messages arrive in bursts, so the node
+  // may not have been waiting for the last one.
   const lastInputs = inputs.filter(
     (input) => input === inputs.at(-1) || repliedAt - journal.timeAt(input.position) <= REACTION_NS,
   );

@@ -14,8 +14,9 @@ import { phrase } from "../wording/phrase.ts";
 type Crash = ReturnType<typeof listCrashes>[number];
 
 /**
- * Returns undefined unless `node` was killed between a confirmed write and a reply that lacks it. A node may get the
- * write back from its peers after a kill. So one of several kills is blamed only if it left no peer running.
+ * Blames a kill of `node` between a confirmed write and a reply that lacks it, or returns undefined if there
+ * was none. A restarted node may recover the write from its peers, so if there were several kills, one is
+ * singled out only if the whole cluster was down.
  */
 export function explainRestart(
   run: Run,

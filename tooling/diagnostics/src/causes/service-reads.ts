@@ -51,8 +51,8 @@ export function explainStaleInput(run: Run, operation: Operation, key?: string):
 }
 
 /**
- * Notes that the node changed no key since the missed update. seq-kv must only show a node the updates that
- * precede its own last change.
+ * Notes that the node changed no key since the missed update. That permits the stale read: seq-kv only
+ * guarantees that a node sees the updates that precede its own last change.
  */
 function describeLackOfChange(run: Run, { node, service, previousUpdate, reply }: ServiceCall): Phrase[] {
   const since = previousUpdate?.reply.id ?? 0;

@@ -68,7 +68,8 @@ export function explainBlockedHandler(
   if (oldest === undefined) return null;
   const { request, age } = oldest;
   const { holder } = fault;
-  // Override the age, which belongs to the oldest handler at this line. That handler may have replied.
+  // Use the age of the oldest unanswered request. The reported age is that of the oldest handler at this
+  // line, which may already have replied.
   const wait = { ...fault.wait, age };
   // A handler that waits for a mutex is in effect waiting for the same thing as the mutex's holder.
   const rootWait = holder === null ? wait : holder.wait;
@@ -95,7 +96,8 @@ export function explainBlockedHandler(
     lines.push(holder.lock.source);
     if (holder.wait !== null) lines.push(holder.wait.source);
   } else if (wait.on === "mutex") {
-    // The holder is unknown, as in Rust. In a deadlock, it is one of the others that wait for a lock.
+    // The holder is unknown, as in Rust. Cite the other threads that wait for a lock, because in a deadlock
+    // one of them is the holder.
     const others = listWaits(run, node).filter((other) => other !== fault && other.wait.on === "mutex");
     facts.push(...others.slice(0, 1).map((other) => describeWaiters(node, other)));
     lines.push(...others.map((other) => other.wait.source));

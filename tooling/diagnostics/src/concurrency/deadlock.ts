@@ -103,7 +103,10 @@ function isInGo({ waiter }: LockWait): boolean {
   return waiter.unit === undefined;
 }
 
-/** Shows the calls that hold the mutexes. In a leak, that call is the cause. */
+/**
+ * Returns a step for each lock call that holds a mutex. If the mutex was leaked, that step is marked as
+ * wrong.
+ */
 function listLockSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock): readonly Step[] {
   // A queued writer blocks a reader without holding the mutex, so it appears only among the waits.
   const holders = waits.filter(({ isQueued }) => !isQueued).map(({ blocker }) => blocker);
@@ -114,7 +117,10 @@ function listLockSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock
   });
 }
 
-/** Shows the calls that wait. In a cycle, the cause is the one that closed it, which the hooks list first. */
+/**
+ * Returns a step for each blocked lock call. The call that closed a cycle is marked as wrong. The hooks list
+ * that call first.
+ */
 function listWaitSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock): readonly Step[] {
   const steps = waits.map(({ waiter }, index) => {
     const step = createThreadStep(

@@ -21,7 +21,10 @@ export function formatExpression(expression: string): string {
   return firstWords(expression, MAX_EXPRESSION_WORDS);
 }
 
-/** Quotes each distinct line once. A listing of executed lines replaces the first `listedCount` of them. */
+/**
+ * Quotes each distinct line once. The first `listedCount` quotes are marked, so that a report with a code
+ * listing can omit them.
+ */
 export function quoteLines(
   lines: readonly SourceLine[],
   listedCount: number = lines.length,

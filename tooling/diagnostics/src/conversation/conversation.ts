@@ -43,11 +43,11 @@ export interface ConversationRow {
   /** The messages that the network delivered twice. */
   readonly repeated: number;
   /**
-   * The delivered requests, except those whose receiver had exited. Zero if the nodes may use custom
-   * acknowledgements, which the model cannot match.
+   * The number of delivered requests that expect a reply, except those whose receiver had exited. Zero if the
+   * nodes may use custom acknowledgements, which cannot be matched to requests.
    */
   readonly awaited: number;
-  /** The messages to which a reply other than an error was sent, whether or not that arrived. */
+  /** The number of messages that got a non-error reply, even if the reply was lost. */
   readonly answered: number;
   /** The requests that got no reply, although the receiver had time to send one. */
   readonly ignored: number;

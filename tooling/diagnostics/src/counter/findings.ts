@@ -39,7 +39,10 @@ import { explainReplicatedCounter } from "./replicated-counter.ts";
 import { explainStoredCounter, isCounterInService } from "./stored-counter.ts";
 import { warnOfCounter } from "./warnings.ts";
 
-/** Adds of unknown outcome widen the acceptable range, so a finding links to the first few of them. */
+/**
+ * The number of indeterminate adds that a finding links to. They matter because they widen the range of
+ * acceptable totals.
+ */
 const MAX_INDETERMINATE_ADDS = 8;
 
 /** Limits the headline's length, because a faulty node may return any value. */
@@ -54,7 +57,8 @@ export function explainCounter(run: Run, analysis: CounterAnalysis): readonly Fi
     (reads) => buildWrongTotalCase(run, analysis, reads) ?? [],
   );
   const findings = buildFindings(run, "wrong-total", "error", cases);
-  // Also report the earlier reads if adds are merely missing, since that cannot explain an impossible read.
+  // If missing adds can explain every wrong final read, report the earlier reads too. An impossible read
+  // among them would be a separate bug.
   const areAddsOnlyMissing = wrong.every(({ read }) => mayBePartialSum(run, totalOf(read)));
   return areAddsOnlyMissing ? [...findings, ...explainEarlierReads(run, analysis)] : findings;
 }
@@ -123,8 +127,8 @@ function describeWrongRead(operation: Operation): WitnessOperation {
 }
 
 /**
- * Picks the one add that the story shows: the last that was acknowledged even though its handler's last
- * message to the reader or a service was lost or refused.
+ * Picks an example add for the story: the latest one that was acknowledged despite a failed message. The
+ * message must be the handler's last to the reading node or to a service.
  */
 function findFailedAdd(run: Run, read: Operation): readonly WitnessOperation[] {
   const reader = run.operationEvents.get(read.index)?.node;

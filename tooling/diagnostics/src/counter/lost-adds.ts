@@ -1,8 +1,8 @@
 /**
  * Finds an add that never reached the node whose total lacks it.
  *
- * Sums repeat, so no add can be recognised in a message. There are two other ways to say which messages carry
- * it, and causes/lost-write.ts says what became of them:
+ * Deltas are not unique, so an add cannot be recognised in a message by its value. Instead, two rules decide
+ * which messages carry it, and causes/lost-write.ts describes what happened to them:
  *
  * - If the numbers that a node sent in some field add up to its own adds, it sends each delta once. An add is
  *   then in the next such message.
@@ -65,7 +65,8 @@ function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly 
 /** Finds an add from which no chain of messages leads to the read, whatever those messages contain. */
 export function explainUnreachedAdd(run: Run, read: WrongRead): Cause | undefined {
   for (const node of listCounterNodes(run)) {
-    // A chain of messages that starts after a node's last add starts after its earlier adds, too.
+    // Check only each node's last add. Any chain of messages that could carry it could carry the earlier adds
+    // too.
     const add = node === read.node ? undefined : findLastAdd(run, node, read.handlerReplyPosition);
     if (add === undefined) continue;
     const carriers = { messages: listCausalSuccessors(run, add), isCertain: false, isComplete: true };

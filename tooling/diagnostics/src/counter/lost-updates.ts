@@ -45,8 +45,8 @@ export function explainLostUpdate(run: Run): Cause | undefined {
 }
 
 /**
- * Lists the writes with a lasting effect: a later add built on the number, or it remained until the end.
- * Other writes may be harmless, because a node may continue from the overwritten number.
+ * Lists the writes whose number a later add built on, or that remained until the end. Other writes may be
+ * harmless, because a node that had read the overwritten number can continue from it.
  */
 function listLastingWrites(
   run: Run,
@@ -75,7 +75,10 @@ function changesRead(update: ServiceCall): boolean {
   return getStoredNumber(update) !== getStoredNumber(update.lastRead);
 }
 
-/** Explains a node overwriting its own update. Mentions any restart in between, which rules out a race. */
+/**
+ * Explains how a node overwrote its own update. If the node restarted between the two writes, says so,
+ * because they then did not race.
+ */
 function explainOwnOverwrite(run: Run, write: ServiceCall): Cause | undefined {
   const overwrite = explainOverwrite(write);
   const restart = explainRestart(run, write.node, write.previousUpdate?.request.at ?? 0, write.request.at);
@@ -126,8 +129,8 @@ function losesOwnUpdate(run: Run, write: ServiceCall): boolean {
 }
 
 /**
- * Whether the write is the node's last read plus the delta of an open add, although the key has changed
- * since.
+ * Whether the node computed the write by adding a pending add's delta to its last read, although the key has
+ * changed since that read.
  */
 function addsToOutdatedRead(run: Run, write: ServiceCall): boolean {
   const { previousUpdate, lastRead } = write;

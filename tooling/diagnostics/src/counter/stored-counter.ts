@@ -17,8 +17,8 @@ import { explainUnstoredAdds } from "./unstored-adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
 /**
- * Whether the nodes store numbers in a service, or talk to nothing but a service. Any call would be too weak
- * a test: nodes that gossip may use a service for something else, such as electing a leader.
+ * Whether the nodes store numbers in a service, or call a service and never each other. A service call alone
+ * is not enough, because nodes that gossip may use a service for something else, such as leader election.
  */
 export function isCounterInService(run: Run): boolean {
   if (listCounterUpdates(run).length > 0) return true;

@@ -14,8 +14,9 @@ export function isNoOpCas({ type, from, value }: ServiceCall): boolean {
 }
 
 /**
- * Lists the writes and cas requests with integers, failed ones included, in the order of execution. A key
- * that no node reads is not part of the total: it may only serve to refresh seq-kv.
+ * Lists the writes and cas requests with integer values, including failed ones, in execution order. Skips
+ * keys that no node reads: they are not part of the total, and may be written only to force fresh reads from
+ * seq-kv.
  */
 export const listCounterUpdates: (run: Run) => readonly ServiceCall[] = perRun((run) => {
   const calls = listServiceCalls(run).filter(({ value }) => Number.isInteger(value));

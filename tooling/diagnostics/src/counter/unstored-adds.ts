@@ -128,8 +128,11 @@ function listChanges(run: Run, node: string): readonly Change[] {
 }
 
 /**
- * Returns the number that an update replaces, or 0 for a cas that creates its key and so ignores `from`. A
- * create-only cas uses a fractional `from`, which matches no total.
+ * Returns the number that an update replaces. That is 0 for a cas that creates its key, because `from` is
+ * then ignored.
+ *
+ * A failed cas counts as an attempt to create the key if `from` is a fraction. Nodes send a fraction so that
+ * no existing total can match.
  */
 function findReplacedNumber(call: ServiceCall): number {
   if (call.type !== "cas") return getStoredNumber(call.previousUpdate);
@@ -147,7 +150,10 @@ function isFailedCas({ call }: Change): boolean {
   return call.type === "cas" && !call.isOk;
 }
 
-/** Finds the last failed cas that was not made up for: the next successful update, if any, added less. */
+/**
+ * Finds the last failed cas that the node did not retry: either no successful update followed, or the next
+ * one added less.
+ */
 function findAbandonedCas(changes: readonly Change[]): ServiceCall | undefined {
   let nextAppliedDelta = 0;
   for (const change of changes.toReversed()) {

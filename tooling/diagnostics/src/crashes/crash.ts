@@ -49,8 +49,8 @@ const MAX_STDOUT_LINES = 3;
 /** If stderr has no error that can be parsed, its last lines are the best evidence. */
 const MAX_QUOTED_STDERR_LINES = 5;
 
-// A headline must fit in two lines. The variant that quotes the last line also names the exit status, so it
-// has less room.
+// Word limits that keep a headline within two lines. A headline that quotes the last stderr line also names
+// the exit status, so it has less room.
 const MAX_ERROR_WORDS = 11;
 const MAX_LAST_LINE_WORDS = 9;
 
@@ -99,7 +99,8 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const { facts, lines } = describeFrame(node, error);
   const messages = call === undefined ? listFatalExchange(run, fatal) : [call, ...listReply(run, call, at)];
   const circumstances = call === undefined ? describeInput(run, node, evidence) : [describeCall(call, frame)];
-  // Record no visit for a failed call, because a later handler may have run the frame's line since.
+  // If an RPC failed, do not link the step to the last execution of the frame's line. That execution may
+  // belong to a later handler than the one that sent the RPC.
   const visit = frame !== null && call === undefined && { file: frame.file, line: frame.line, node, by: at };
   const exitStep: Step = {
     role: "killed",
@@ -155,8 +156,8 @@ function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendE
 }
 
 /**
- * Finds the request that a message answers. Without a `msg_id`, uses the sender's preceding input, if that
- * came from the receiver.
+ * Finds the request that `message` answers. If no `msg_id` links them, falls back to the last message that
+ * the sender received, provided that it came from `message.dest`.
  */
 function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
   if (isClient(message.src)) return undefined;
@@ -171,8 +172,8 @@ function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {
 }
 
 /**
- * Returns the stderr around the exit. Prefers the logs, because a thread dump can push the error out of the
- * tail that the fault keeps.
+ * Returns the stderr lines just before the exit. `exit.stderr` contains only the last lines, and a thread
+ * dump can push the error out of those, so the full logs are preferred.
  */
 function readCrashOutput(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): readonly string[] {
   const logs = readStderr(run, node);

@@ -20,8 +20,8 @@ import type { LoggedError } from "../logs/stack-trace.ts";
 const ROUNDING_NS: Nanoseconds = 10;
 
 /**
- * Finds the request whose error reply arrived just as the node raised an error with the same text. Several
- * matches, as when all peers refuse a request, count only if one line sent them all.
+ * Finds the request whose error reply arrived just as the node raised an error with the same text. If several
+ * match, as when all peers refuse a request, they must all come from the same source line.
  */
 export function findRefusedCall(
   run: Run,
@@ -43,7 +43,10 @@ export function findRefusedCall(
   return pickFromOneLine(calls);
 }
 
-/** Returns the request that was sent by the call which set the timer, if it had no reply when the node exited. */
+/**
+ * Finds the RPC whose timeout timer crashed the node: the request sent by the code that set the timer, if it
+ * was still unanswered at the exit.
+ */
 export function findTimedOutCall(
   run: Run,
   node: string,

@@ -51,7 +51,10 @@ const REJECTION =
 /** The lookahead lets matches overlap, so that an apostrophe cannot hide the quote after it. */
 const QUOTED_TEXT = /(["'`])(?=([^"'`]+)\1)/g;
 
-/** In real time, messages go on arriving while a runtime prepares its stack trace. */
+/**
+ * How far back to look for the fatal message. In real time, more messages arrive while the runtime prepares
+ * its stack trace.
+ */
 const UNWINDING_NS: Nanoseconds = 5e7;
 
 export function findFatalMessage(run: Run, node: string, lastWords: LastWords): FatalMessage | null {
@@ -74,7 +77,8 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   const [error = ""] = lastWords.lines;
   const lastAnswered = received.findLastIndex((message) => journal.mayBeAnswered(message));
   const unhandled = received.slice(lastAnswered + 1);
-  // Without the time of the exit, only the first of several such messages has certainly reached the process.
+  // If the exit time is unknown, take the first match instead of the last. Later messages may have arrived
+  // after the crash.
   const quotedMessage = findByQuotedType(run.hasUntimedExits ? unhandled : unhandled.toReversed(), error);
   if (quotedMessage !== undefined) return blame(quotedMessage, error);
   if (run.hasUntimedExits) {

@@ -50,7 +50,7 @@ function isTokenOf(token: string, scalar: string): boolean {
   return token === scalar || /^[a-z]{2,}[-_:/]?(\d+)$/i.exec(token)?.[1] === scalar;
 }
 
-/** The numbers inside an element that should have been a number: 5 for `"5"`, and 1 and 2 for `[1, 2]`. */
+/** Lists the numbers inside a malformed element: 5 for `"5"`, or 1 and 2 for `[1, 2]`. */
 export function listEmbeddedNumbers(element: Datum): readonly number[] {
   if (typeof element === "string") return [Number(element)];
   if (typeof element !== "object") return [];

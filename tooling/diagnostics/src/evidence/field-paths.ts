@@ -169,7 +169,10 @@ export class FieldPaths {
       this.#visitValue(tuple[index] ?? null, this.#childPath(path, index), keys, visit);
   }
 
-  /** The possible keys in the request that a message answers. Their paths have a root of their own. */
+  /**
+   * Lists the possible keys in the request that `reply` answers. Their paths use a separate root from the
+   * reply's own fields.
+   */
   #findRequestKeys(reply: SendEvent, replyType: string): readonly PossibleKey[] {
     const request = this.#isKeyed ? this.#findRequest(reply)?.body : undefined;
     if (!isExactRecord(request)) return NO_KEYS;

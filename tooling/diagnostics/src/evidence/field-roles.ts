@@ -44,7 +44,11 @@ export interface FieldRoles {
   readonly hasHiddenCarriers: boolean;
 }
 
-/** 2^-10 is about 1 in 1,000. */
+/**
+ * If the accepted paths explain every value, treat the other fields of their message types as unrelated, even
+ * if stage 1 did not refute them. For example, a tree height between 1 and 4 may always equal a known value
+ * by luck.
+ */
 const MIN_EVIDENCE_BITS = 10;
 
 /** Decides whether a node learns a value from an input: a client's write, a service's reply or a message. */

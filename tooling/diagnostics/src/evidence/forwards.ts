@@ -50,7 +50,9 @@ interface Exchange {
 /** A follower may forward to a former leader, which forwards again. Longer chains are more likely chance. */
 const MAX_HOPS = 3;
 
-/** Following a request is slow, so counting stops once the votes on a node reach this sum, for or against. */
+/**
+ * Tracing a request is slow, so stop counting a node's votes once their sum reaches plus or minus this value.
+ */
 const DECISIVE_VOTE_SUM = 100;
 
 /** A backup's reply may contain the result by chance, so one reply without it cancels five with it. */

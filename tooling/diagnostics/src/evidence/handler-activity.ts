@@ -16,8 +16,8 @@ import type { Handling } from "./handling.ts";
 import { listServiceCalls, type ServiceCall } from "./service-calls.ts";
 
 /**
- * The messages to peers and services that a node sent between a request and its next input. Unless a timer
- * fired, they belong to that request.
+ * Lists the messages that a node sent to peers and services after receiving `request` and before receiving
+ * anything else. Unless a timer fired, they were sent for that request.
  */
 export function listReactions(run: Run, request: SendEvent): readonly SendEvent[] {
   return listSentBeforeNextInput(run, request).filter(({ dest }) => !isClient(dest));

@@ -55,8 +55,8 @@ export function nameHandler(run: Run, operation: Operation): string {
 }
 
 /**
- * Whether another node may have replied in the handler's name, which Maelstrom does not record. That requires
- * a message that identifies the client.
+ * Whether another node may have sent the reply with the handler as its `src`. Maelstrom does not record the
+ * real sender, so this checks whether a message told another node who the client is.
  */
 export function mayHaveUnknownReplier(
   run: Run,

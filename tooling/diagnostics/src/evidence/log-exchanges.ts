@@ -38,7 +38,10 @@ export interface Exchange {
   readonly request: SendEvent;
   /** Undefined if there was no reply, or an error. The request may have taken effect anyway. */
   reply?: SendEvent;
-  /** From the request for a poll or a commit, and from the reply for a send or a listing. Null if absent. */
+  /**
+   * For a poll or commit, the requested offset. For a send or `list_committed_offsets`, the returned offset.
+   * Null if absent.
+   */
   offset: number | null;
   /** The `[offset, value]` pairs that a poll returned. A faulty node may return any JSON instead. */
   pairs: readonly ExactJson[];
@@ -97,8 +100,8 @@ export function readOffset(pair: ExactJson | undefined): number | undefined {
 }
 
 /**
- * Whether the poll should include the record: the same node had already acknowledged it, at or after the
- * requested offset.
+ * Whether the poll should return the sent record: the polled node had already acknowledged the send, and the
+ * record's offset is at least the requested one.
  */
 export function isDueAtSameNode(send: AcknowledgedExchange, poll: AcknowledgedExchange): boolean {
   if (send.offset === null || send.node !== poll.node) return false;
@@ -157,7 +160,10 @@ function readObject(message: SendEvent, field: string): ExactRecord {
   return isExactRecord(value) ? value : {};
 }
 
-/** Whether a listing shows a lower offset than a commit. No offset at all counts as lower than any. */
+/**
+ * Whether `list_committed_offsets` returned a lower offset than the commit. A missing offset counts as lower
+ * than any other.
+ */
 export function listsLessThan(listing: Exchange, commit: Exchange): boolean {
   const listedOffset = listing.offset ?? BEFORE_FIRST_OFFSET;
   return listedOffset < (commit.offset ?? 0);

@@ -66,8 +66,8 @@ export function listLastExchanges(run: Run, calls: readonly SendEvent[]): readon
 }
 
 /**
- * Maps each of a node's calls to the request that it can be traced to. Unlike `traceCalls`, this stops at the reply to
- * the request: on a busy node, a timer's call often follows a request that is already answered.
+ * Maps each call that a node sent to the request that triggered it. Unlike `traceCalls`, this ignores calls
+ * sent after the request was answered, because on a busy node those often come from a timer.
  */
 export function attributeCalls(run: Run, node: string): ReadonlyMap<SendEvent, SendEvent> {
   const journal = Journal.of(run);
@@ -104,8 +104,9 @@ export function identifyCall(call: SendEvent): string {
  * Finds a call that the node was still repeating for a request in the second half of the client's wait,
  * preferring a refused call.
  *
- * Retries after a sleep cannot be traced, so this counts the copies that other requests cannot account for.
- * An answered request may make any number of calls, and a hanging request as many as this one.
+ * A retry that follows a sleep cannot be traced to its request. So this counts similar calls, and checks
+ * whether other requests could have made them all. It assumes that an answered request may make any number of
+ * calls, and that each hanging request makes as many as this one.
  */
 export function findRepeatedCall(
   run: Run,

@@ -160,8 +160,8 @@ export function namesKey(clientKey: Datum, serviceKey: string): boolean {
 }
 
 /**
- * Whether a service's key may hold a client's key. Only a name with exactly one number, and a different one,
- * is ruled out. Any other name may hold all keys, or a version of any key.
+ * Whether a service key may store a client's key. For client key 9, `log-8` is ruled out, because its only
+ * number differs. A name with no number or several may store all keys, or a version of any key.
  */
 export function mayStoreKey(serviceKey: string, clientKey: Datum): boolean {
   return namesKey(clientKey, serviceKey) || !/^\D*\d+\D*$/.test(serviceKey);

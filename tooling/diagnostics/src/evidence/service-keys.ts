@@ -23,7 +23,10 @@ import {
 } from "@gossip-glomers/history";
 import { mayStoreKey } from "./service-calls.ts";
 
-/** With fewer updates, an offset may equal a key every time by chance. */
+/**
+ * The minimum number of updates needed to infer the key's position in a template. With fewer, another number
+ * in the name, such as an offset, could match a client's key every time by chance.
+ */
 const MIN_UPDATES = 3;
 
 /** Below 1, because a slow update may be sent after its client has moved on to another key. */

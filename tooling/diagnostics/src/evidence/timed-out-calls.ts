@@ -1,4 +1,7 @@
-/** Finds the calls behind an RPC timeout. Its error has no stack, and names only the request's type and receiver. */
+/**
+ * Finds the RPCs that a logged timeout may refer to. The error has no stack trace, and names only the
+ * request's type and receiver.
+ */
 import {
   findDisturbance,
   findOutcome,
@@ -11,7 +14,10 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 
-/** Returns the first call that a logged timeout may refer to, if one line sent all such calls. */
+/**
+ * Returns the first RPC that a logged timeout may refer to, provided that all candidates were sent from the
+ * same source line.
+ */
 export function findUnreturnedCall(run: Run, log: LogEvent): SendEvent | undefined {
   return pickFromOneLine(listUnreturnedCalls(run, log));
 }

@@ -52,10 +52,13 @@ export type Fate =
       readonly isFinal: boolean;
     }
   | { readonly kind: "late"; readonly carrier: SendEvent }
-  /** At the origin, the carrier is the write's own request. */
+  /**
+   * The write reached the reading node before the read. If that node executed the write itself, `carrier` is
+   * the write request.
+   */
   | { readonly kind: "received"; readonly carrier: SendEvent };
 
-/** Returns undefined if the trace does not prove any fate. */
+/** Determines why the read missed the write. Returns undefined if the trace is inconclusive. */
 export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fate | undefined {
   const { request, carriers } = write;
   const journal = Journal.of(run);
@@ -94,8 +97,8 @@ export function isUnreadable({ messages, isComplete }: Carriers): boolean {
 }
 
 /**
- * Lists the possible carriers. An encoded or compressed write is most likely in the messages that its origin
- * sent on receiving it.
+ * Lists the messages that may carry the write. If payloads are encoded or compressed, the best guess is
+ * whatever the node sent right after it received the write.
  */
 function listCandidates(run: Run, { request, carriers }: TrackedWrite): readonly SendEvent[] {
   const messages = isUnreadable(carriers) ? listReactions(run, request) : carriers.messages;

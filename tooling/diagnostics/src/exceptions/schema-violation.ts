@@ -94,7 +94,8 @@ function isExtraField(shape: ReplyShape, field: string): boolean {
 }
 
 /**
- * Returns null if the reply is valid. A validator reports only its first violation, so this looks further.
+ * Returns the reply's main violation plus any extra field, or null if the reply is valid. The validator alone
+ * reports only the first violation.
  */
 function checkReply(expected: ExpectedReply, type: string, reply: SendEvent): InvalidReply | null {
   const invalid = findFirstViolation(expected, type, reply);

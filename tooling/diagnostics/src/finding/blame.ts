@@ -7,7 +7,8 @@ import type { Story, StoryStep } from "./story.ts";
 
 /** Whether the root cause of a story is an act of the network or the nemesis, and not of a node's code. */
 export function blamesFault(run: Run, { steps }: Story): boolean {
-  // Retries that stopped also count, because that failure still needs a lost message.
+  // A node that stopped retrying after a loss also counts, because the failure could not happen without the
+  // lost message.
   const followsLoss =
     steps.some(({ precedesSilence }) => precedesSilence) && steps.some(({ role }) => role === "lost");
   return followsLoss || steps.some((step) => step.isGuilty === true && showsFault(run, step));

@@ -11,13 +11,19 @@ import type { SendEvent, SourceLocation } from "@gossip-glomers/history";
 import type { Advice, Phrase } from "../wording/phrase.ts";
 import type { Step } from "./story.ts";
 
-/** The fields of a cause that are copied into a case. The others only select steps. */
+/**
+ * The fields of a `Cause` that are passed to `buildCase`. The remaining fields only determine which steps the
+ * diagram shows.
+ */
 interface StatedCause {
   /** In reading order. Their params come from messages, calls and faults of the model. */
   readonly facts: readonly Phrase[];
   /** A fix or rule that follows from the facts. It must not be a question. */
   readonly advice?: Advice | undefined;
-  /** Set if different first facts can state the same cause. */
+  /**
+   * Identifies the cause across runs. Defaults to the first fact's phrase id, so set it if several phrases
+   * can describe the same cause.
+   */
   readonly signature?: string | undefined;
   /** The lines at which an error was raised. */
   readonly lines?: readonly SourceLocation[] | undefined;
@@ -27,11 +33,14 @@ interface StatedCause {
 export interface Cause extends StatedCause {
   /** The messages that show the facts. They become steps, and the last is marked as the root cause. */
   readonly cited?: readonly SendEvent[];
-  /** Whether the last cited message overwrote a value. Its step then says which, because its body does not. */
+  /**
+   * Whether the last cited message overwrote a value. If so, its step names the old value, which the message
+   * body does not show.
+   */
   readonly endsInOverwrite?: boolean | undefined;
   /** Whether the mistake is inside a node, so that no message is the root cause. */
   readonly isInternal?: boolean;
-  /** Whether the last cited message is marked for what its receiver then failed to do. */
+  /** Whether the last cited message is highlighted because its receiver failed to act afterwards. */
   readonly endsInSilence?: boolean;
 }
 

@@ -21,8 +21,7 @@ export interface Finding {
   /** If a model rejects the history, the longest order that it accepts. It belongs to the first case. */
   readonly linearization?: Linearization;
   /**
-   * If a model or invariant rejects the history, distinguishes the first case from other bugs that it could
-   * detect.
+   * Identifies how the first case violates a model or invariant, so that different bugs can be told apart.
    */
   readonly symptom?: Symptom;
   /** The time of the first case, if it has one. */

@@ -11,7 +11,7 @@ import type { NodeFault } from "@gossip-glomers/history";
 
 export type FindingKind = CheckerKind | OwnKind;
 
-/** An anomaly or a fault that a checker or a host has named keeps that name. */
+/** Kinds that reuse the name which a checker or host gave to the anomaly or fault. */
 type CheckerKind =
   | Exclude<NodeFault["fault"], "repeated">
   | ElleAnomalyName

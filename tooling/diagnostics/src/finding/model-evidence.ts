@@ -26,7 +26,9 @@ export type Linearization = {
   readonly rows: readonly (OperationRow | FaultRow)[];
   /** The blocked operation's result, less abbreviated than in its row. */
   readonly blockedResult: string;
-  /** The states that the blocked operation could have met, and the results that the model allows there. */
+  /**
+   * The states in which the blocked operation could have run, each with the results that the model allows.
+   */
   readonly states: readonly { readonly state: string; readonly allowed: readonly string[] }[];
   readonly hasMoreStates: boolean;
 };

@@ -127,9 +127,15 @@ export type StoryStep = {
    * node, it is the first wrong reply. A story has at most one.
    */
   readonly isGuilty?: boolean;
-  /** Set on a guilty step whose message is the last related one that its receiver handled before a silence. */
+  /**
+   * Set on the root-cause step if its message is the last relevant one that the receiver handled before going
+   * silent.
+   */
   readonly precedesSilence?: boolean;
-  /** Set if the message is shown only because it arrived between a read with a lost value and one without. */
+  /**
+   * Set if the message is shown only because it may have erased the lost value: it arrived after a read that
+   * returned the value, and before one that did not.
+   */
   readonly mayHaveErased?: boolean;
 };
 

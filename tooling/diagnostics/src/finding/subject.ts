@@ -11,7 +11,7 @@ export interface FailureSubject {
   readonly value?: string | undefined;
   /** The request whose reply did not come in time. */
   readonly waiting?: ClientRequest | undefined;
-  /** Whether the node of the wrong reply had returned the lost value before. */
+  /** Whether the node that sent the wrong reply had returned the lost value in an earlier read. */
   readonly wasRead?: boolean;
 }
 

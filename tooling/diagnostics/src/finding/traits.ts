@@ -43,8 +43,8 @@ export interface FindingTraits {
    */
   readonly mayBeDueToLoad: boolean;
   /**
-   * Set if faults that make a correct node unavailable can cause the finding: it reports the failed operations
-   * themselves, or what follows when few succeed.
+   * Set if an injected fault can cause this finding by making a correct node unavailable. "failures" reports
+   * the failed operations themselves, and "consequence" a result of too few succeeding.
    */
   readonly unavailability: "failures" | "consequence" | null;
   /** Whether sweeps omit this warning, because correct nodes often get it under faults. */
@@ -93,7 +93,7 @@ const ABOUT_CHECK: FindingTraits = { ...PLAIN, isAboutCheck: true };
 const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTraits } = {
   // A node's process and its output.
   deadlock: { ...CRASH, question: "deadlock" },
-  // A race can cause anything, but the trace does not prove that it did.
+  // A race can cause any later failure, but the trace cannot prove that, so it gets no `reach`.
   "data-race": { ...PLAIN, question: "data-race" },
   "blocked-handler": {
     ...PLAIN,

@@ -63,7 +63,7 @@ export function explainKafka(kafka: KafkaAnalysis): readonly Finding[] {
 function explainFailure(kafka: KafkaAnalysis, hasAnomalies: boolean): readonly Finding[] {
   const { log, failure, blindSpot, isByDefinition } = kafka;
   if (failure === undefined) return [];
-  // "Nothing was checked" would contradict an anomaly, and repeat a blind spot.
+  // Omit "nothing was checked" if it would contradict a reported anomaly, or repeat the blind spot's finding.
   const isSuperseded = isByDefinition && (hasAnomalies || blindSpot !== null);
   return failure.kind === "nothing-polled" && isSuperseded
     ? []
@@ -117,7 +117,10 @@ function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
   return findings.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
 }
 
-/** Joins the cases of related types in order of time, under the first of the types that occurs. */
+/**
+ * Merges the cases of related anomaly types in time order. The group's kind is the first of `types` that
+ * occurred.
+ */
 function groupAnomalies(
   { log: analysis, anomalies }: KafkaAnalysis,
   types: readonly [LogAnomalyName, ...LogAnomalyName[]],

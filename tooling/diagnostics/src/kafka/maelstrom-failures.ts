@@ -54,8 +54,8 @@ export function explainMaelstromFailure(
   // Skip keys that have records, because their missing records get a separate finding.
   if (kind === "only-empty-polls") cases = cases.filter(({ key }) => !analysis.writerOf.has(key));
   const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
-  // Skip the advice if the error makes the run invalid by definition. The note on the differing verdicts
-  // covers it.
+  // Do not mention that Maelstrom's analysis fails if this error already makes the run invalid. The note that
+  // compares our verdict with Maelstrom's says so.
   const isNotedElsewhere = isByDefinition && severity === "error";
   const allAdvice = isNotedElsewhere ? advice : [phrase("advice-maelstrom-analysis-fails"), ...advice];
   return buildFindings(analysis.run, kind, severity, explanations, { advice: allAdvice });

@@ -184,8 +184,8 @@ function explainRecordWithoutPoll(analysis: LogAnalysis, record: DueRecord): Fin
 }
 
 /**
- * Distinguishes a record that was never returned from one returned only to failed polls. A poll operation
- * also commits, and if the commit fails, the history omits the records.
+ * Chooses between "never polled" and "returned only to failed polls". A client polls and commits in one
+ * operation, and if the commit fails, the history omits the polled records, so this checks the trace.
  */
 function describeUnpolled(run: Run, record: DueRecord): HeadlinePhrase {
   const pairs = listAcknowledged(run, "poll", String(record.key)).flatMap((poll) => poll.pairs);
@@ -195,16 +195,16 @@ function describeUnpolled(run: Run, record: DueRecord): HeadlinePhrase {
 }
 
 /**
- * Returns the end of the run, which is when a record counts as missing if no poll is known to have omitted
- * it.
+ * Returns the time at which the run ended. If no poll is known to have omitted a record, it only counts as
+ * missing from then on.
  */
 function findEndTime({ run }: LogAnalysis, { send }: DueRecord): Nanoseconds {
   return run.history.at(-1)?.time ?? send.time;
 }
 
 /**
- * Finds the first poll that went past a record, because its client never asks for that offset again. If there
- * is none, finds the last poll that asked for the record after it was acknowledged.
+ * Finds the first poll that skipped the record and returned a later one, after which that client never
+ * requests the offset again. Falls back to the last poll that requested the record after it was acknowledged.
  */
 function findOmittingPoll({ run, completed }: LogAnalysis, record: DueRecord): Operation | undefined {
   const { offset: dueOffset } = record;

@@ -62,8 +62,7 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
 }
 
 /**
- * Explains the first record at a shared offset whose polled offset differs from the one that its send
- * returned.
+ * Explains the first of `records` that moved: a poll shows it at a different offset than its send returned.
  */
 function explainAnyMovedRecord(
   analysis: LogAnalysis,

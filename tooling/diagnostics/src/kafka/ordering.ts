@@ -116,11 +116,14 @@ export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesBy
 
 function describeGraph(type: LogAnomalyName): HeadlinePhrase {
   if (type === "empty-transaction-graph") return phrase("no-sent-record-polled");
-  // A cycle that needs no order in time consists of transactions that both send and poll.
+  // Plain G1c uses no time-order edges, so its transactions must each both send and poll.
   return type === "G1c" ? phrase("transactions-polled-each-other") : phrase("record-polled-before-send");
 }
 
-/** Finds for each operation a record that it polled from another in the cycle, or else sent to one. */
+/**
+ * Maps each operation in the cycle to a record that it polled from another member. Failing that, uses a
+ * record that it sent and another member polled.
+ */
 function findRecordsOfCycle(
   analysis: LogAnalysis,
   cycle: readonly Operation[],

@@ -31,7 +31,9 @@ import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 /** Fewer records or polls may fit a pattern by chance. */
 const MIN_EXAMPLES = 3;
 
-/** One pair of a poll's reply, whose fields are named for what they should hold. */
+/**
+ * One entry of a poll's reply, read as `[offset, value]`, although a faulty node may have swapped the two.
+ */
 interface PolledPair {
   readonly poll: AcknowledgedExchange;
   readonly offset: number;

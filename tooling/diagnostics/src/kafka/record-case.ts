@@ -15,11 +15,14 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 
 interface RecordAnomaly {
   readonly headline: HeadlinePhrase;
-  /** Its value is null if the anomaly concerns a whole key, and its key too if it concerns the whole run. */
+  /**
+   * `record.value` is null if the anomaly concerns a whole key. `record.key` is null too if it concerns the
+   * whole run.
+   */
   readonly record: RecordFocus;
   /** The operations that contradict each other. The last one reveals the anomaly, and is marked as wrong. */
   readonly operations: readonly Operation[];
-  /** The operations whose steps are about another record. */
+  /** Overrides `record` for the operations whose steps should show a different record. */
   readonly focusOf?: ReadonlyMap<Operation, RecordFocus>;
   readonly cause?: CauseWithFaults | undefined;
   /** The default names the record. */

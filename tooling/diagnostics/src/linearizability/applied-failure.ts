@@ -46,7 +46,10 @@ import {
  */
 const STATE_ERROR_CODES: readonly number[] = [20, 21, 22];
 
-/** The search for an order with a failed update gets this many steps, plus one for each operation. */
+/**
+ * The step budget for testing whether the history is linearizable if a failed update took effect. One more
+ * step is added per operation.
+ */
 const TRIAL_STEPS = 20_000;
 
 /** A request by which the node passed the update on, and the reply to it. */

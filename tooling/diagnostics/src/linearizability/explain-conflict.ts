@@ -87,8 +87,8 @@ export function explainConflict(
 }
 
 /**
- * Looks for a result that the trace proves stale, with a known cause. The operation at which the checker got
- * stuck may be correct, and only reveal an earlier stale result.
+ * Looks for an operation in the conflict whose result is provably stale and has a known cause. All are tried,
+ * because the one at which the checker got stuck may be correct, and merely expose an earlier stale result.
  */
 function findStaleResult(run: Run, conflict: Conflict): (() => FindingCase) | undefined {
   const { history, partners, unlinearizable } = conflict;
@@ -144,7 +144,10 @@ function listUndrawnWriter(
   return suppliers.slice(-1).map(({ end }) => ({ operation: end }));
 }
 
-/** Finds the update whose value the latest earlier operation of the witness wrote or found. */
+/**
+ * Finds the update that the wrong operation should have seen. Takes the last witness operation that completed
+ * before it began, and returns the update that produced that operation's value.
+ */
 function findLastUpdate({ history, partners, unlinearizable }: Conflict): RegisterCall | undefined {
   const precedes = ({ completedAt }: RegisterCall) => completedAt < unlinearizable.invokedAt;
   const updates = history.filter((call) => call !== unlinearizable && mayHaveWritten(call));

@@ -90,7 +90,8 @@ function listSuppliers({ history, unlinearizable }: Conflict): readonly Register
 }
 
 function describeResult(run: Run, call: RegisterCall): RegisterResult {
-  // A forwarder may have changed the reply, so the handler is not named.
+  // Name the node that replied to the client rather than the one that executed the request, because a
+  // forwarder may have changed the reply.
   const node = senderOf(call.reply) ?? nameHandler(run, call.end);
   const outcome = describeOutcome(call);
   const key = formatValue(call.key);

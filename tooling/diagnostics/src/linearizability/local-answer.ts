@@ -71,7 +71,8 @@ function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefin
     ? undefined
     : locateLossOfUpdate(run, missed);
   if (loss === undefined) {
-    // The node may have had the update, so explain only reads. A cas may have compared incorrectly instead.
+    // The update may have reached the node. A wrong cas could then be due to a faulty comparison, so blame
+    // the missing round trip only for reads.
     return missed.stale.f === "read" ? noRoundTrip : undefined;
   }
   const both = joinCauses(noRoundTrip, loss.cause);

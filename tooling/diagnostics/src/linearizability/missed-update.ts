@@ -11,8 +11,8 @@ import { isSameDatum } from "@gossip-glomers/checkers";
 import { mayHaveWritten, type RegisterCall } from "./operations.ts";
 
 /**
- * Returns an update that was confirmed before `call` began, and that came after every update which may have
- * written what `call` found.
+ * Returns an update that `call` must have missed. It was confirmed before `call` began, and follows every
+ * update that could have written the value that `call` saw.
  *
  * @param history all operations on the key
  */

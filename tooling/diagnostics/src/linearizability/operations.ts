@@ -59,7 +59,10 @@ export interface Conflict {
   readonly unlinearizable: RegisterCall;
 }
 
-/** The operations of a run whose values have keys, in the order of their invocations. */
+/**
+ * Lists the run's operations in invocation order. Each operation's value must have the form
+ * `[key, argument]`.
+ */
 export const listRegisterCalls: (run: Run) => readonly RegisterCall[] = perRun((run) => {
   const positions = new Map<number, TracePosition>();
   for (const [position, event] of run.events.entries()) {
@@ -119,7 +122,10 @@ export function summarizeCall(
   };
 }
 
-/** An operation of unknown outcome has no reply to show. */
+/**
+ * Selects what the diagram shows for a call. If the outcome is unknown, there is no reply, so it shows only
+ * the invocation.
+ */
 export function describeCall(
   { outcome, invocation, end }: RegisterCall,
   reply: StepMarks = {},

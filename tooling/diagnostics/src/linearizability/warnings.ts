@@ -120,7 +120,10 @@ function isFailedRead({ f, outcome, end }: RegisterCall, errorName: string): boo
   return f === "read" && outcome === "fail" && readErrorName(end) === errorName;
 }
 
-/** The node that handled the read, unless a forwarder replaced its error by another one. */
+/**
+ * Names the node that produced the read's error: the one that executed the read, or the one that replied to
+ * the client if a forwarder changed the code.
+ */
 function nameErrorSource(run: Run, read: RegisterCall): string {
   const readCode = (reply: SendEvent | undefined) => Number(reply && bodyField(reply, "code"));
   const forwards = read.findHandling()?.forwards ?? [];
@@ -152,7 +155,8 @@ export function warnOfMissingCas(run: Run): readonly Finding[] {
 export function warnOfAppliedFailures(run: Run): readonly Finding[] {
   const cases: (() => FindingCase)[] = [];
   for (const call of listRegisterCalls(run)) {
-    // Skip state errors, which are most failures. Only a read could prove one wrong.
+    // Skip errors that report the register's state (20 to 22). They make up most failures, and only a read
+    // could prove one wrong.
     if (call.outcome !== "fail" || reportsState(call)) continue;
     const failure = findAppliedFailure(run, call);
     if (failure?.isConfirmed && appliesWhatItAccepts(run, failure.answered.request.dest)) {
@@ -163,8 +167,8 @@ export function warnOfAppliedFailures(run: Run): readonly Finding[] {
 }
 
 /**
- * Whether the receiver is a service or executes forwarded requests. A mere acceptor may never apply a
- * proposal.
+ * Whether an update that `receiver` accepted was certainly applied. True for a service, or a node that
+ * executes forwarded requests. A consensus acceptor, by contrast, may never apply a proposal.
  */
 function appliesWhatItAccepts(run: Run, receiver: string): boolean {
   if (isKvService(receiver)) return true;

@@ -1,6 +1,6 @@
 /**
- * Parses a node's stderr into entries: one per exception, including its stack trace, and one per other line.
- * All log analysis uses entries, so a stack trace line is never mistaken for a separate error.
+ * Parses a node's stderr into entries. An exception with its stack trace is one entry, and every other line
+ * is its own. All log analysis uses entries, so a stack trace line is never mistaken for a separate error.
  */
 import {
   type ClientRequest,
@@ -51,7 +51,10 @@ export function saysSomething(entry: LogEntry): boolean {
 
 export const listEntriesByNode: (run: Run) => ReadonlyMap<string, readonly LogEntry[]> = perRun((run) => {
   const linesByNode = new Map<string, LogEntry[]>();
-  /** How many lines of the latest structured exception remain to be skipped. A host logs them all at once. */
+  /**
+   * The number of lines left to skip. When the host reports an exception in `thrown`, the rest of its text
+   * follows immediately as plain log events.
+   */
   let skippedCount = 0;
   for (const [position, event] of run.events.entries()) {
     if (event.kind !== "log") continue;

@@ -154,8 +154,8 @@ function rankError({ error, isEcho }: CountedError): number {
 }
 
 /**
- * Returns the service error text that the error repeats. An error with a frame never counts, because it was
- * thrown and may have ended its handler.
+ * If the logged error only repeats a service's error reply, returns that reply's text. An error with a stack
+ * frame never counts, because it was thrown and may have ended its handler.
  */
 function findEchoedText(run: Run, error: LoggedError): string | undefined {
   if (error.frame !== null || isProgrammingError(error)) return undefined;
@@ -164,8 +164,8 @@ function findEchoedText(run: Run, error: LoggedError): string | undefined {
 }
 
 /**
- * Lists the services' error texts, each cut before its first string or collection, because loggers escape
- * those differently.
+ * Lists the texts of the services' error replies. Each is cut at the first `"`, `[` or `{`, because loggers
+ * escape strings and collections in different ways.
  */
 const listServiceErrorTexts = perRun((run: Run): readonly string[] => {
   const texts = new Set<string>();
@@ -188,8 +188,8 @@ function readError({ line, exception }: LogEntry): LoggedError | null {
 }
 
 /**
- * Returns a key for grouping errors: those raised on the same line or, without a frame, differing only in
- * numbers.
+ * Returns a key for grouping errors. Errors share a key if they were raised on the same line, or if they have
+ * no frame and differ only in numbers.
  */
 export function identifyError({ frame, message, signature }: LoggedError): string {
   if (signature !== undefined) return signature;

@@ -13,7 +13,7 @@ import { listScalars, mayCarry } from "../evidence/carriers.ts";
 import { REACTION_NS } from "../evidence/handler-exchanges.ts";
 import { mentions } from "../evidence/message-body.ts";
 
-/** A carrier that the network delivered more than once. */
+/** A message that forwarded a call, and that the network delivered more than once. */
 export interface DuplicatedCarrier {
   readonly call: DescribedCall;
   readonly message: SendEvent;
@@ -30,10 +30,12 @@ export function endTime({ invocation, completion }: DescribedCall): Nanoseconds 
 }
 
 /**
- * Finds an update that may have been executed twice, because the network duplicated the message that passed
- * it on. A history does not record the second execution, so the update need not be among `calls`, which
- * contradict each other. The best suspect has an argument that the wrong reply should not have contained. The
- * next best has the same arguments as one of `calls`.
+ * Finds an update that may have been executed twice, because the network duplicated the message that
+ * forwarded it. The history does not record a second execution, so the update need not be one of the
+ * contradicting `calls`.
+ *
+ * Prefers an update whose argument appears unexpectedly in the wrong reply, then one with the same arguments
+ * as any of `calls`.
  */
 export function findDuplicatedUpdate(
   run: Run,

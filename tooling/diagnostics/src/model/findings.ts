@@ -35,7 +35,7 @@ import { identifyViolation, identifyWrongCall } from "./symptom.ts";
 const MAX_ALTERNATIVES = 3;
 const MAX_QUOTED_STATES = 4;
 
-/** A key whose search ended before the end of its history. */
+/** A key for which the linearization search got stuck before the end of the history. */
 interface StuckKey extends KeyResult {
   readonly deadEnd: DeadEnd;
 }
@@ -113,7 +113,8 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const { deadEnd, witness, assumedCount } = counterexample;
   const { blocked, states, linearization } = deadEnd;
   const lastUpdate = linearization.findLast(({ hasChangedState }) => hasChangedState);
-  // Add the update that set the state, which a witness that assumes earlier operations may omit.
+  // If the witness is just the blocked call and relies on earlier operations, also show the update that set
+  // the state.
   const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
   const refused = deadEnd.refused.at(-1);
   const contradictory = needsUpdate ? [lastUpdate, blocked] : witness;
@@ -132,7 +133,8 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const kill = findKill(run, calls);
   const facts = [...(kill?.facts ?? []), ...describeDuplicate(duplicate)];
   const cited = duplicate === null ? [] : [duplicate.message];
-  // A failed update may fit by coincidence, so a fault that hit the calls themselves takes precedence.
+  // Blame a failed update only if no kill or duplicate was found, because it may explain the result by
+  // coincidence.
   const failure = facts.length > 0 ? null : findSuspectFailure(run, counterexample);
   let because = joinPhrases(describeState(deadEnd, lastUpdate), facts, describeWitness(counterexample));
   if (failure !== null)
@@ -214,7 +216,10 @@ function quoteStates({ states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbr
   return quotes.map((quote) => ({ ...quote, repeats: "linearization" }));
 }
 
-/** Returns the latest suspect whose request reached its node. Any other cannot have taken effect. */
+/**
+ * Returns the latest failed update that could explain the result. Skips those whose request never reached a
+ * node, since they cannot have taken effect.
+ */
 function findSuspectFailure(run: Run, { suspectFailures }: Counterexample): DescribedCall | null {
   const suspect = suspectFailures.find(({ invocation }) => {
     const { request } = exchangeOf(run, invocation.index);

@@ -43,7 +43,7 @@ const MAX_ADDRESS_WORDS = 3;
 const MAX_JSON_ERROR_WORDS = 24;
 const MAX_ENVELOPE_ERROR_WORDS = 12;
 
-/** The details of the result quote the node's output. */
+/** Explains one node fault, and quotes the node's output in `details`. */
 export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
   const { node, at, fault } = event;
   switch (fault.fault) {

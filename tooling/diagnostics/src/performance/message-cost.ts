@@ -38,7 +38,10 @@ const MIN_LISTED_TYPE_SHARE = 0.1;
 /** Early retries are reported if they make up this share of the requests. */
 const MIN_EARLY_RETRY_SHARE = 0.1;
 
-/** Requests may exceed the minimum without batching by this share before they count as redundant. */
+/**
+ * How far the request count may exceed the unbatched minimum, as a fraction, before forwarding is reported as
+ * redundant.
+ */
 const TOLERATED_EXCESS_SHARE = 0.1;
 
 /**
@@ -55,9 +58,10 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
     .filter(isBetweenNodes)
     .filter((message) => isExactRecord(message.body) && !Journal.of(run).isReply(message));
 
-  // Empty requests belong to no value, so a cost per value would mislead. The threshold is a share of all
-  // messages, like the limit, but the sentence reports a share of requests, because replies are never counted
-  // as empty.
+  // Report empty requests on their own: they carry no value, so a cost per value would mislead.
+  //
+  // The threshold is relative to all messages, because the challenge's limit counts them all. The reported
+  // total covers only requests, because replies are never counted as empty.
   const emptyCount = requests.filter(({ body }) => isEmptyRequest(body)).length;
   if (emptyCount >= messages.length * MIN_EMPTY_SHARE) {
     return [

@@ -25,8 +25,8 @@ export interface SampleValue {
 const TYPICAL_QUANTILES = { from: 0.45, to: 0.55 };
 
 /**
- * The typical value is the one written closest to this time: late enough to overlap with other traffic, but
- * early enough that the rerun that finds its source lines is short.
+ * Among values with near-median latency, prefer the one written closest to this time. Other traffic is
+ * flowing by then, and rerunning up to that point to record source lines is still quick.
  */
 const TYPICAL_START_NS: Nanoseconds = 1e9;
 

@@ -86,8 +86,8 @@ function describeCall(call: SendEvent) {
 }
 
 /**
- * Whether the node stopped working on the request after `input`: each later message could be a reaction to a
- * separate later input.
+ * Whether the node seems to have stopped working on the request after `input`. That is assumed if every
+ * message that it sent afterwards can be paired with a separate, newer input.
  */
 function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boolean {
   const journal = Journal.of(run);
@@ -153,8 +153,8 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
 }
 
 /**
- * Explains a node that stopped answering altogether, by finding an earlier call that never returned. Looks at
- * the handler of the input just before the first unanswered request.
+ * Explains a node that did nothing for `request` and answered nothing afterwards. Blames an RPC that never
+ * returned, sent by the handler of the last message before the first unanswered request.
  */
 export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const journal = Journal.of(run);

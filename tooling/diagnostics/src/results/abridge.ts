@@ -1,6 +1,6 @@
 /**
- * Shortens findings for the one-screen report, which covers the user's node and has no room for Maelstrom's
- * behaviour.
+ * Shortens findings for the short terminal report, which focuses on the user's node and has no room to
+ * explain Maelstrom's behaviour.
  */
 import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

@@ -13,7 +13,10 @@ export interface RequirementViolation {
   readonly because: string;
   /** The id of a client's request whose reply is wrong, or missing. */
   readonly request?: number | undefined;
-  /** The ids of further messages. If `request` is set, the last one is the root cause. */
+  /**
+   * The ids of other messages to show. If `request` is set, the last of these messages is marked as the root
+   * cause.
+   */
   readonly messages: readonly number[];
 }
 

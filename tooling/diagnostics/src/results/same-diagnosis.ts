@@ -7,17 +7,23 @@
 import type { Finding } from "../finding/finding.ts";
 import { getTraits } from "../finding/traits.ts";
 
-/** Compares causes, or symptoms if the original has no known cause. The candidate may then reveal one. */
+/**
+ * Whether both findings have the same cause. If the original's cause is unknown, compares symptoms instead,
+ * even if the candidate names a cause.
+ */
 export function hasSameDiagnosis(original: Finding, candidate: Finding): boolean {
   const hasSameKind = original.kind === candidate.kind;
   if (original.signature !== undefined) return hasSameKind && original.signature === candidate.signature;
-  // If a small run's only value is missing, the finding's kind changes to "nothing was read". Accept that
-  // too.
+  // In a shrunk run, the missing value may be the only value, so the finding's kind becomes "nothing was
+  // read". Treat that as the same kind.
   const isNothingRead = getTraits(candidate).absence === "read";
   return (hasSameKind || isNothingRead) && identifySymptom(original) === identifySymptom(candidate);
 }
 
-/** Includes `symptom`, because a model uses the same headlines for all bugs. */
+/**
+ * Returns a key for comparing symptoms. The headline id alone is not enough, because model findings use the
+ * same headlines for all bugs.
+ */
 function identifySymptom({ story, symptom }: Finding): string {
   return JSON.stringify([story.phrases.headline.id, symptom]);
 }

@@ -70,8 +70,8 @@ export function describeRestart(run: Run, node: string): readonly Phrase[] {
 }
 
 /**
- * Prefers a refused request to an unanswered one, because an error ends the setup before other nodes may have
- * replied.
+ * Finds the request that failed the setup. Prefers one that got an error, because an error ends the setup at
+ * once, and other nodes may not have had time to reply.
  */
 function findFailedRequest(run: Run): SendEvent | undefined {
   const journal = Journal.of(run);

@@ -25,8 +25,8 @@ const MAX_EXPLAINED_VALUES = 100;
 export function explainSet(run: Run, analysis: SetAnalysis, isCutShort: boolean): readonly Finding[] {
   const { history, outcomes, convergence } = analysis;
   const lost = outcomes.filter(({ outcome }) => outcome === "lost");
-  // Maelstrom checks only the read that began last, whichever node answers it. These values are missing
-  // elsewhere.
+  // Maelstrom checks only the read that began last, at whichever node. These values pass that check, but are
+  // missing from another node's final read.
   const stale = outcomes.filter(
     ({ outcome, timeline }) => outcome !== "lost" && convergence.missing.has(identityOf(timeline.element)),
   );

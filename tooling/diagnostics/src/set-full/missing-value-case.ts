@@ -42,7 +42,8 @@ export function createMissingValueExplainer(
 function findReadsWithout(reads: NodeReads, timeline: ElementTimeline): readonly SetRead[] {
   const lastReads = reads.findLastReadsWithout(timeline);
   if (lastReads.length > 0 || timeline.lastAbsent === null) return lastReads;
-  // The read that lacks the element may have completed before a concurrent one at its node.
+  // No node's last read lacks the element, so use the read that the checker found. It may have completed
+  // before a concurrent read at the same node.
   return [timeline.lastAbsent];
 }
 
@@ -119,7 +120,8 @@ function showsAllArrivals(missing: MissingValue, steps: readonly Step[]): boolea
 }
 
 /**
- * Whether only the spread's messages can have brought the value to these nodes. False if a service is used.
+ * Whether the value could reach these nodes only through `spread.messages`. False if the nodes use a service,
+ * which could also pass it on.
  */
 function areAllCarriersKnown({ flow, spread }: MissingValue, nodes: readonly string[]): boolean {
   return listServiceCalls(flow.run).length === 0 && spread.listsAllCarriersTo(nodes);

@@ -37,8 +37,9 @@ export function listSetOperations(
 }
 
 /**
- * Chooses the reads to show besides `cause.read`, at the node that the cause is about. A read with the value
- * proves that the node later forgot it, or that an unacknowledged add took effect.
+ * Chooses which reads to show in addition to `cause.read`, preferring the node that the cause involves. A
+ * read that contains the value is shown to prove that the node later forgot it, or that an unacknowledged add
+ * took effect.
  */
 export function chooseReads(
   missing: MissingValue,

@@ -36,8 +36,8 @@ export function explainUnexpectedValues(
 
   const findings: Finding[] = [];
   for (const kind of KINDS) {
-    // Skip these if the node invents numbers. Clients count upwards, so some invented numbers are added
-    // later.
+    // If the node invents numbers, do not also report "read before sent". Clients add increasing numbers, so
+    // some invented ones are later added by coincidence.
     if (kind === "read-before-sent" && inventsNumbers) continue;
     const cases = unexpected
       .filter((found) => found.kind === kind)

@@ -19,10 +19,10 @@ import {
 import { findInvocation } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 
-/** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */
+/** Error codes that a working store also returns: key missing, key exists and precondition failed. */
 const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);
 
-/** No lost message explains `not-supported` or `malformed-request`. */
+/** `not-supported` and `malformed-request`: errors that a lost message cannot cause. */
 const REJECTION_CODES: ReadonlySet<unknown> = new Set([10, 12]);
 
 export function hasResultCode(reply: SendEvent): boolean {

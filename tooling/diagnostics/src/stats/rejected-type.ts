@@ -26,7 +26,10 @@ import { quoteExcerpt } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasRejectionCode, hasResultCode } from "./expected-failures.ts";
 
-/** Fewer errors, or a smaller share of a type's requests, can be chance. */
+/**
+ * The minimum number and share of a type's requests that must get the same error. Fewer could be a
+ * coincidence.
+ */
 const MIN_ERRORS = 3;
 const MIN_ERROR_SHARE = 0.9;
 

@@ -42,7 +42,7 @@ export function sortSteps<S extends StepFields>(run: Run, steps: readonly S[]): 
   return steps.toSorted((a, b) => compareMoments(run, a, b));
 }
 
-/** The place of a step in its run. */
+/** The fields that determine when a step happened. */
 export type Moment = Pick<Step, "at" | "message" | "operation" | "position">;
 
 /** Compares by time. Without latency many steps share a time, so the order of the trace breaks ties. */
@@ -111,8 +111,8 @@ export function classifyOutcome(run: Run, message: SendEvent): StepOutcome | und
 }
 
 /**
- * Appends to the step of a message that it was repeated or held back, and how old it was when it arrived.
- * Returns undefined if it was neither.
+ * If the network duplicated or delayed the step's message, adds a clause that says so and gives the message's
+ * age on arrival. Otherwise returns undefined.
  */
 function annotateAge<S extends Step>(run: Run, step: S): S | undefined {
   const message = findStepMessage(run, step);

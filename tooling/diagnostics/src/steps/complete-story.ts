@@ -90,8 +90,8 @@ function warnOfUnprovenReplier(run: Run, steps: readonly Step[]): readonly Phras
 }
 
 /**
- * Quotes the last request with an unusual outcome that the node received or, failing that, sent before its
- * wrong reply.
+ * Quotes the last refused or ignored request that the node received before its wrong reply. Falls back to one
+ * that the node sent.
  */
 function quoteOddRequest(run: Run, ownSteps: readonly Step[], key: string | undefined): readonly Step[] {
   const wrong = ownSteps.find(({ isWrong }) => isWrong);

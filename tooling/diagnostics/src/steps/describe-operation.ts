@@ -18,7 +18,7 @@ import { describeLogRequest } from "./describe-log-request.ts";
 /** The default of --max-txn-length. The steps of a longer transaction would not fit a line. */
 const MAX_SHOWN_MICRO_OPS = 4;
 
-/** Leaves room on the line for the rest of the step. */
+/** Limits an error's text, to leave room on the line for the rest of the step. */
 const MAX_ERROR_WORDS = 12;
 
 /**

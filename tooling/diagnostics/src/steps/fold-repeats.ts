@@ -34,7 +34,10 @@ export interface Foldable {
 export interface Fold {
   readonly first: Foldable;
   readonly repeats: readonly Foldable[];
-  /** How many non-read inputs have had their own step so far. */
+  /**
+   * The number of non-read inputs drawn up to this point. Messages with different content fold only within
+   * one epoch.
+   */
   readonly epoch: number;
 }
 
@@ -42,12 +45,13 @@ export interface Fold {
 interface Stretch {
   readonly folds: readonly Fold[];
   /**
-   * Whether exactly one field drifts while the payload stays the same, so that the last message adds nothing.
+   * Whether the messages differ only in one drifting field, such as a round number, and share a nonempty
+   * payload. The last message then needs no step of its own.
    */
   readonly isSteady: boolean;
 }
 
-/** The step limits per stretch to try, in order of preference. */
+/** Candidates for the maximum number of steps per stretch, tried in order until the run fits. */
 const STEP_LIMITS = [Number.POSITIVE_INFINITY, 3, 2, 1];
 
 /**
@@ -114,8 +118,8 @@ function foldStretches(
 ): readonly Fold[] {
   const replacements = new Map<Fold, Fold | null>();
   for (const { folds: stretch, isSteady } of stretches) {
-    // A steady stretch folds into one step. In any other, the last value keeps its step, and the step before it counts
-    // all values that are hidden.
+    // Fold a steady stretch into one step. Otherwise keep the last message as its own step, and count the
+    // hidden messages in the step before it.
     const [kept, ...hidden] =
       Number.isFinite(limit) && isSteady ? stretch : stretch.slice(Math.max(limit - 2, 0), -1);
     if (kept === undefined) continue;

@@ -59,7 +59,7 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
   const wrong = steps.find(({ isWrong }) => isWrong);
   // Add nothing to a story about goroutines, because the trace does not say which goroutine sent a message.
   if (wrong?.visit !== undefined) return { failures: [], others: [] };
-  // A story about a silence already includes the relevant calls.
+  // Add nothing if the story explains why a node went silent, because it already shows the relevant calls.
   if (steps.some(({ precedesSilence }) => precedesSilence)) return { failures: [], others: [] };
   const operations = listOperations(run, wrong === undefined ? steps : [wrong, ...steps]);
   const handlers = operations.map((operation) => ({
@@ -159,7 +159,10 @@ function listEntries(run: Run, handlers: readonly Handler[], steps: readonly Ste
   return new Set(calls.filter(({ dest }) => isService(dest)).map((request) => nameEntry({ request })));
 }
 
-/** Orders the exchanges that did not fail: the write itself, calls about the story's entries, errors, the rest. */
+/**
+ * Ranks the exchanges that did not fail. The call that stores the write comes first, then calls on the
+ * service keys in `entries`, then replies that contain an error, then the rest.
+ */
 function rankExchanges(
   { operation, exchanges }: Handler,
   steps: readonly Step[],

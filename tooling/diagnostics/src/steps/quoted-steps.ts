@@ -124,7 +124,10 @@ function repeatsStoredValue(run: Run, request: SendEvent): boolean {
   return write?.previousUpdate !== undefined && isSameDatum(write.value, write.previousUpdate.value);
 }
 
-/** False for a cas that creates its key: its `from` was never stored. */
+/**
+ * Whether the request is a cas on an existing value. False for a cas that creates its key, because its `from`
+ * was never stored.
+ */
 function expectsExistingValue(run: Run, request: SendEvent): boolean {
   if (bodyField(request, "type") !== "cas") return false;
   if (bodyField(request, "create_if_not_exists") !== true) return true;

@@ -117,7 +117,8 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   const replier = node ?? `process ${completion.process}`;
   // A history without a trace has no replies at all, so a missing reply alone does not show silence.
   const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
-  // Maelstrom's exception may prove that there was a reply, even if no event links it to the operation.
+  // The exception in a Maelstrom history may show that the client rejected a reply, even if no event links
+  // that reply to the operation.
   const hasRejectedReply = () => {
     const failure = classifyFailure(run, completion);
     return failure === "malformed-reply" || failure === "error-reply";
@@ -156,7 +157,8 @@ function describeSilence(node: string, followUp: SendEvent | undefined, isLate: 
 function isAcknowledgement(run: Run, completion: Operation): boolean {
   const { f, type, value } = completion;
   if (type !== "ok" || f === "read" || value === null) return false;
-  // Exclude transactions with reads. Reading nothing leaves the value unchanged, but is still a result.
+  // Exclude transactions that contain reads. If every read returns null, the completion equals the
+  // invocation, but those nulls are still results.
   if (isVector(value) && value.some((microOp) => isVector(microOp) && toName(microOp[0]) === "r"))
     return false;
   return isSameDatum(findInvocation(run, completion).value, value);

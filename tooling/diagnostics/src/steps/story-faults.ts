@@ -92,8 +92,8 @@ export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly
 }
 
 /**
- * Notes the invocation time of a partition that dropped messages before its step. It is drawn at its
- * completion, but Maelstrom may drop messages from the invocation on.
+ * Notes when a partition began, if it dropped messages earlier than its step suggests. The step is drawn when
+ * the nemesis operation completes, but Maelstrom may drop messages as soon as it is invoked.
  */
 export function annotateEarlyCuts(run: Run, steps: readonly Step[]): readonly Step[] {
   if (!run.isReconstructed) return steps;
@@ -150,8 +150,8 @@ function drawEndAmong(run: Run, fault: Fault, relevant: readonly Fault[]): reado
 }
 
 /**
- * Whether the fault affects any of the nodes during the span. A `straggle` fault does while its delayed
- * messages arrive.
+ * Whether the fault affects any of the nodes during the span. A `straggle` fault affects a node for as long
+ * as the delayed messages are arriving there.
  */
 function touchesNodes(fault: Fault, nodes: ReadonlySet<string | undefined>, span: Span): boolean {
   const overlaps = (delay: Nanoseconds): boolean =>

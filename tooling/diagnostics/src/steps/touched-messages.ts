@@ -33,8 +33,8 @@ export function isScripted({ kind, startedBy }: Fault): boolean {
 }
 
 /**
- * Draws an example message for each of a few link faults that the story does not show yet, preferring the
- * last that arrived.
+ * Draws one affected message for each of a few link faults that the story does not show yet. Prefers the last
+ * message that had arrived by the story's end.
  */
 export function drawTouchedMessages(
   run: Run,
@@ -80,7 +80,8 @@ export function quoteTouchedMessages(
   span: Span,
 ): readonly Phrase[] {
   const undrawn = listUndrawn(run, faults, steps, span);
-  // If the story blames a lost message, do not count the other losses.
+  // If the story already blames a lost message, do not count the other losses. It is obvious that a partition
+  // drops more than one.
   const isFollowedByWait = steps.some(
     (step) => step.precedesSilence || step.phrase.id === "step-answers-late",
   );
@@ -102,8 +103,8 @@ export function quoteTouchedMessages(
 }
 
 /**
- * Lists the messages that a fault affected. A random fault may be unrelated to the failure, so it counts only
- * for stragglers that arrive during the story.
+ * Lists the messages that a fault affected. A random (unscripted) fault may be unrelated to the failure, so
+ * only messages that it delayed, and that arrived during the story, are listed.
  */
 function listCandidates(run: Run, fault: Fault, span: Span): readonly SendEvent[] {
   const isFromScript = isScripted(fault);

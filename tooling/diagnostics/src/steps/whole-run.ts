@@ -42,7 +42,10 @@ import { quotedStep, repeatsRequest } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
 import { cite, messageStep, replyStep, requestStep } from "./steps.ts";
 
-/** A full report has room for the several elections that a replicated system takes to fail. */
+/**
+ * The step limits. The full report's is higher, because a replicated system may go through several elections
+ * before it fails.
+ */
 const MAX_STEPS_BY_VIEW = { screen: 24, "full-report": 64 };
 
 export type StoryView = keyof typeof MAX_STEPS_BY_VIEW;
@@ -110,8 +113,8 @@ export function isUnexplained(finding: Finding): boolean {
 }
 
 /**
- * Returns the steps that show the symptom. Removes their `gives` and `takes` marks, because the added
- * messages have none.
+ * Returns the story's steps that show the symptom, so that they keep their wording and marks in the expanded
+ * diagram. Only `gives` and `takes` are removed, because the added messages do not track who has the value.
  */
 function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[] {
   const steps: Step[] = [];
@@ -180,7 +183,8 @@ function listOperations(
         ...joinRequestAndReply(run, event, steps).map((step) => toOperationFoldable(run, event, step)),
       );
   }
-  // Sort first, because simultaneous operations complete in any order, and a step counts only later repeats.
+  // Sort before folding. Simultaneous operations may complete in any order, and a step can only absorb the
+  // repeats that follow it.
   events.sort((a, b) => compareMoments(run, a.draw(), b.draw()));
   // An operation may make further calls, such as the commit after a poll.
   // Calls before the first operation are the setup.
@@ -195,8 +199,8 @@ function listOperations(
 }
 
 /**
- * Whether this is a read at another node that sends nothing before the failure. Final reads go to all nodes
- * at once, and are useless to show without their replies.
+ * Whether this read goes to another node, which sends nothing before the failure. These reads are omitted:
+ * final reads go to all nodes at once, and a request without its reply tells the user nothing.
  */
 function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean {
   const { request, reply } = exchangeOf(run, op.index);
@@ -211,7 +215,10 @@ function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean 
   return sent.every((message) => isSentAfter(run, message, end));
 }
 
-/** Only reads may fold. If a write did, its messages would seem to belong to the earlier write. */
+/**
+ * Makes an operation's step foldable if it is a read. If a write were folded into an earlier one, the
+ * messages that it causes would seem to belong to that earlier write.
+ */
 function toOperationFoldable(run: Run, { op, node, client }: OperationEvent, step: Step): Foldable {
   const { request, reply } = exchangeOf(run, op.index);
   if (!isReadOnly(op) || request === undefined) return toUnfoldable(step);

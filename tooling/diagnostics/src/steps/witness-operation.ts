@@ -7,7 +7,7 @@ export interface WitnessOperation {
   /** The completion, or the invocation if there is no reply to show. */
   readonly operation: Operation;
   readonly focus?: Focus;
-  /** Null omits the request's step, if the reply's makes it redundant. */
+  /** Marks for the request's step. Pass null to omit that step when the reply's step makes it redundant. */
   readonly request?: StepMarks | null;
   readonly reply?: StepMarks;
 }

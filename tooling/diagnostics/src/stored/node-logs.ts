@@ -28,7 +28,10 @@ export function describeErrorsInLogs(nodeLogs: StoredRun["nodeLogs"], finding?: 
   return listErrors(nodeLogs, finding).map(({ sentence }) => sentence);
 }
 
-/** Names a node's last exception, unless `describeErrorsInLogs` starts with it. The node survived all earlier ones. */
+/**
+ * Describes a node's last exception, the only one that could have been fatal. Empty if `describeErrorsInLogs`
+ * already lists it first.
+ */
 export function describeLastError(node: string, log: readonly string[]): readonly Phrase[] {
   const nodeLogs = new Map([[node, log]]);
   const last = listEntries(toRun(nodeLogs), node).findLast(({ exception }) => exception)?.exception;

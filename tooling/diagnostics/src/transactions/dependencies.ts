@@ -54,7 +54,8 @@ export function collectDataDependencies(mainCycle: Cycle): readonly DataDependen
 }
 
 /**
- * Says why the version at which a ww or rw dependency begins is the older one, if the checker recorded it.
+ * Explains how the checker knows which of a ww or rw dependency's two versions is older. Undefined if it
+ * recorded no reason.
  */
 export function justifyVersionOrder(dependency: DataDependency): Phrase | undefined {
   const { type, fromStep, toStep, source, revealedBy, otherwise } = dependency;

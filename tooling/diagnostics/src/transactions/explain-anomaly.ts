@@ -78,8 +78,8 @@ function classifyWitness(context: TransactionContext, witness: Witness): Anomaly
 }
 
 /**
- * Finds the first altered reply. The checker trusts replies even about writes, so any related anomaly is an
- * artefact.
+ * Finds the first reply that changed or omitted a requested step. The checker trusts what a reply says was
+ * written, so any anomaly involving that transaction is a side effect of the altered reply.
  */
 export function findAlteredReplyAmong(
   context: TransactionContext,

@@ -29,7 +29,10 @@ function explainMiss(context: TransactionContext, anomaly: Anomaly, miss: Miss):
   return explainLostUpdate(run, [missed.read, missed.write], key);
 }
 
-/** If the victim saw a part of a transaction, finds the message from a peer that brought only that part. */
+/**
+ * If the reader saw only some of a transaction's writes, finds the peer message that delivered the seen write
+ * without the missed one.
+ */
 export function findCarrierOfPart(context: TransactionContext, anomaly: Anomaly): SendEvent | undefined {
   const [miss] = anomaly.missedWrites ?? [];
   if (miss?.seenWrite === undefined) return undefined;

@@ -229,7 +229,10 @@ export function describeInternalAnomaly(
   };
 }
 
-/** Finds the other transaction that wrote the newest value of `read` which no earlier step accounts for. */
+/**
+ * Finds the transaction whose write appeared in the middle of `reader`: the writer of the newest value in
+ * `read` that none of the reader's earlier steps read or wrote.
+ */
 function findIntruder(
   context: TransactionContext,
   reader: Transaction,

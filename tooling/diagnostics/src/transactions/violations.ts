@@ -128,8 +128,8 @@ function explainOrder(context: TransactionContext, violation: OrderViolation, mo
 }
 
 /**
- * Explains the cycle unless it is inferred. An inferred cycle is only one of several ways the history fails,
- * so it cannot name the anomaly.
+ * Explains the violation's cycle, or returns undefined if the cycle relies on an inferred write order. Such a
+ * cycle is only one of several ways in which the history could fail, so it does not identify the anomaly.
  */
 function explainCertainCycle(
   context: TransactionContext,

@@ -41,14 +41,14 @@ const MAX_SAMPLED_MESSAGES = 1_000;
 const MAX_SAMPLED_REQUESTS = 50;
 
 /**
- * Several values are examined, because all circulate equally fast and the most frequent at the end may be too
- * recent to have many copies.
+ * How many of the most frequent values to examine. One is not enough: all values circulate equally fast, so
+ * the most frequent at the end of the run may be too new to have many copies.
  */
 const MAX_EXAMINED_VALUES = 5;
 
 /**
- * A copy counts as a reaction if it follows a receipt within this fraction of the mean time between copies. A
- * timer's copies fall into so short a window only now and then.
+ * A node is assumed to react to a received copy if it sends its own within this fraction of the mean interval
+ * between copies. Timer-driven sends rarely fall into so short a window.
  */
 const MAX_REACTION_FRACTION = 0.25;
 
@@ -130,7 +130,10 @@ export function findCirculatingValue(run: Run, sample: readonly SendEvent[]): Se
   return null;
 }
 
-/** Given a message's copies at the end of the run, returns the first on its busiest link if it circulates. */
+/**
+ * Checks whether a message keeps circulating, given its copies at the end of the run. If so, returns the
+ * first copy on the busiest link.
+ */
 function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEvent | null {
   const [candidate] = finalCopies;
   if (candidate === undefined) return null;
@@ -157,10 +160,11 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
 }
 
 /**
- * Whether nodes forward on a timer, judging by the delay of the first forwarded value. If a timer's period is
- * just above the latency, each copy leaves right after another arrives, and looks like a reaction. The first
- * client request is not synchronised with the timer, but later ones may be, because they queue behind the
- * copies.
+ * Whether nodes forward on a timer rather than on receipt. The copies alone cannot show this: if the timer's
+ * period is just above the latency, each copy is sent right after another arrives.
+ *
+ * So this measures how long the first client value waited before it was forwarded. That request is not
+ * synchronised with the timer, but later ones may be, because they queue behind the copies.
  */
 function waitsForTimer(run: Run, maxReactionDelay: Nanoseconds): boolean {
   const journal = Journal.of(run);

@@ -23,7 +23,10 @@ import {
 import { fingerprintMessage } from "../evidence/message-body.ts";
 import { maxBy } from "../performance/max-by.ts";
 
-/** Fewer requests on a link, or fewer copies of the oldest, may look like retries by chance. */
+/**
+ * The minimum number of distinct requests on a link, and of copies of the oldest one. Fewer could look like
+ * retries by chance.
+ */
 const MIN_PILE_SIZE = 5;
 
 /** Jitter lets the delays before the first retries differ by up to this factor. */

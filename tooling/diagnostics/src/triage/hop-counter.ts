@@ -64,8 +64,8 @@ class Batch {
   }
 
   /**
-   * Returns the hop if `request` forwards one of this batch. Returns undefined if not, or if a request of
-   * another type may be its cause.
+   * If `request` forwards a request in this batch, returns its hop. Returns undefined otherwise, or if the
+   * batch mixes request types, so that the cause is ambiguous.
    */
   findNextHop(request: SendEvent): Hop | undefined {
     const previous = this.shortestByType.get(typeOf(request));
@@ -76,7 +76,8 @@ class Batch {
     this.#answeredFields ??= new Set(this.#answered.flatMap(listFields));
     const copied = listFields(request).filter((field) => this.#receivedFields?.has(field));
     if (copied.length === 0) return undefined;
-    // Two nodes that poll each other's locks may each get a poll and a refusal together. A retry adds no hop.
+    // Do not count a possible retry as an extra hop. For example, two nodes that poll each other's locks may
+    // each receive a poll and a refusal in one batch.
     const mayBeRetry = copied.every((field) => this.#answeredFields?.has(field));
     const count = previous.count + 1;
     return { request, count: mayBeRetry ? Math.min(count, this.#fewestAnsweredHops) : count };
@@ -94,7 +95,10 @@ export class HopCounter {
   readonly #nodeCount: number;
   readonly #isResuming: IsResuming;
   readonly #inFlight = new Map<number, { readonly dest: string; readonly input: Input }>();
-  /** The input that each open request's reply will become, keyed by sender and `msg_id`. */
+  /**
+   * The requests that await a reply, keyed by sender and `msg_id`. Each value is the `Input` to record when
+   * the reply arrives.
+   */
   readonly #openRequests = new Map<string, Map<number, Input>>();
   readonly #batchesByNode = new Map<string, Batch>();
   readonly #latestHopByReceiver = new Map<string, Hop>();
@@ -114,7 +118,8 @@ export class HopCounter {
     if (event.kind !== "send") return undefined;
     const hop = this.#noteSend(event);
     if (hop === undefined || hop.count <= this.#nodeCount) return undefined;
-    // Do not report a hop that may carry new client requests, as a circulating token does. That is progress.
+    // Do not report the hop if its sender has received a client request since its last hop. The loop may be
+    // doing useful work, such as passing a token that collects client requests.
     const mayCarryNewInput = hop.request === event && this.#nodesWithClientInput.delete(event.src);
     return mayCarryNewInput ? undefined : hop;
   }
@@ -162,8 +167,8 @@ export class HopCounter {
   }
 
   /**
-   * Returns the hop count of a request with no known cause. Keeps the previous count if an injected
-   * preemption separated the forward from its cause.
+   * Returns the hop count of a request with no known cause, which is normally 1. If the sender has just
+   * resumed from an injected preemption, that pause hid the cause, so the previous count is kept.
    */
   #countWithoutCause(request: SendEvent): number {
     const latest = this.#isResuming(request) ? this.#latestHopByReceiver.get(request.src) : undefined;
@@ -171,7 +176,8 @@ export class HopCounter {
   }
 
   /**
-   * If the handler of a peer's request made the call, treats the service's reply as resuming that request.
+   * Records a service call. If the node made it while handling a peer's request, the service's reply counts
+   * as receiving that request again, so that a later forward continues its hop count.
    */
   #noteServiceCall(call: SendEvent, batch: Batch | undefined): void {
     const [handled] = batch?.shortestByType.values() ?? [];

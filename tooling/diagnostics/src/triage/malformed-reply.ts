@@ -91,7 +91,10 @@ interface InvalidReplyDescription {
   readonly expected: Phrase;
 }
 
-/** Describes a reply that was never sent. Returns null unless it is for a client, whose schemas are known. */
+/**
+ * Describes how a reply violates its schema, even if it was never sent. Returns null if it is valid, or is
+ * not for a client, since only client schemas are known.
+ */
 export function describeInvalidReply(
   run: Run,
   request: SendEvent,

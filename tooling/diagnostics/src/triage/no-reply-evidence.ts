@@ -1,8 +1,9 @@
 /**
  * Finds out what a node did instead of replying to a request, from its stderr and its other messages.
  *
- * Each check tests something that holds always or never within an interval taken from the trace, such as a
- * client's wait. So no node is blamed for being slow, or for a slow machine.
+ * Each check looks only at an interval taken from the trace, such as a client's wait, and tests whether
+ * something happened throughout it or never. So no node is blamed merely for being slow, or for a slow
+ * machine.
  *
  * Each `find…` function returns null if its evidence is absent. no-reply.ts decides their order.
  */
@@ -28,7 +29,10 @@ export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "trait
   readonly facts: readonly Phrase[];
   /** A more specific headline. The missing reply is then stated as a fact instead. */
   readonly headline?: HeadlinePhrase;
-  /** Replaces the default headline if it would be unfair to say that the reply never came. */
+  /**
+   * Replaces the "never replied" headline when that would be unfair, for example because the node was still
+   * working when the run ended.
+   */
   readonly replacesPattern?: HeadlinePhrase;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
@@ -43,8 +47,9 @@ const MAX_WORK_PAUSE_NS: Nanoseconds = 1e9;
  * Recognises a handler that threw: the node logs an error while the client waits. That often takes down only the
  * handler's own thread.
  *
- * Failing that, recognises a main loop that has died after `since`. In Python and on the JVM, the process lives on
- * in its other threads. An earlier error without a frame outside libraries may be an ordinary log line, and does not count.
+ * Failing that, looks for an earlier error, logged after `since`, that may have killed the main loop. In
+ * Python and on the JVM, other threads keep the process alive. An earlier error counts only if it has a frame
+ * outside libraries, since it may otherwise be an ordinary log line.
  */
 export function findError(
   run: Run,

@@ -27,7 +27,7 @@ import { firstWords } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { Evidence } from "./no-reply-evidence.ts";
 
-/** An error that occurs once or twice may come from the start or the end of the run. */
+/** Ignore errors logged fewer times than this, which may be side effects of startup or shutdown. */
 const MIN_OCCURRENCES = 3;
 
 /** Kept small, because a node's later errors often follow from its first. */

@@ -114,8 +114,9 @@ function wasKeyMissing(run: Run, request: SendEvent): boolean {
 }
 
 /**
- * Guesses the intended RPC: the one that shares the most required fields with the body, and whose remaining
- * fields best match the number of unknown ones.
+ * Guesses which RPC the node meant. Each required field that the body has raises an RPC's score. The score is
+ * lowered if the body's unknown fields differ in number from the missing ones, since they are probably
+ * misspellings.
  */
 function findClosestRpc(rpcs: readonly RpcReference[], body: ExactRecord): RpcReference | undefined {
   const score = (rpc: RpcReference): number => {

@@ -56,8 +56,9 @@ export function triage(
  * a definite bug with a known line. All other errors are kept, because the node continued and the failure may
  * be unrelated.
  *
- * There are two special cases. A storm still precedes a reply that the library refused to send, whose bad
- * value may come from anywhere. A timeout under a fault stays a warning, because correct nodes get those too.
+ * There are two special cases. If the exception is about an invalid reply that the library refused to send, a
+ * storm stays first, because it may have produced the bad value. A timeout during a fault stays a warning,
+ * because correct nodes get those too.
  */
 function addExceptions(
   findings: readonly Finding[],
@@ -192,8 +193,8 @@ function isRedundant(finding: Finding, findings: readonly Finding[]): boolean {
 }
 
 /**
- * Drops findings that their cause replaces, and promotes the cause of an error to an error. Works backwards,
- * so that severity propagates along a chain of causes.
+ * Drops findings that are only symptoms of another finding. A warning that caused an error is promoted to an
+ * error. Iterates backwards, so that severity propagates along a chain of causes.
  */
 function dropSymptoms(ordered: readonly Finding[]): readonly Finding[] {
   const kept = new Set(ordered);
@@ -231,7 +232,10 @@ function mayCause(cause: Finding, effect: Finding): boolean {
   return isLateOrMissing && (mayDelay || sharesEvidence(cause, effect));
 }
 
-/** Whether an effect says only that operations failed, and its cause is about the same node or operations. */
+/**
+ * Whether `cause` makes `effect` redundant: `effect` reports only that operations failed, and both concern
+ * the same node or operations.
+ */
 function replaces(cause: Finding, effect: Finding): boolean {
   const { absence } = getTraits(effect);
   if (absence === null || absence === "update") return false;
@@ -243,15 +247,16 @@ function replaces(cause: Finding, effect: Finding): boolean {
 function sharesEvidence(cause: Finding, { operations, messages }: Finding): boolean {
   if (cause.operations.some((index) => operations.includes(index))) return true;
   if (cause.messages.some((id) => messages.includes(id))) return true;
-  // The real Maelstrom does not record which messages carried an operation. If the effect cites no messages
-  // and the cause nothing else, the two cannot be compared, and are assumed to concern the same operation.
+  // Real Maelstrom does not record which messages carried an operation. So if the effect cites no messages
+  // and the cause cites only messages, they cannot be compared. Assume that they concern the same operation.
   const causeCitesOnlyMessages = cause.operations.length === 0 && cause.messages.length > 0;
   return messages.length === 0 && causeCitesOnlyMessages;
 }
 
 /** Whether a finding should come after the anomalies, despite ranking before them. */
 function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Finding[]): boolean {
-  // A race need not have caused the anomaly, and must not hide it. Reports name the race beneath.
+  // Put a data race after the anomalies, which it need not have caused and must not hide. Reports still
+  // mention the race below them.
   if (finding.kind === "data-race") return anomalies.length > 0;
   if (finding.kind === "late-reply") {
     // A late reply cannot have caused an earlier anomaly.
@@ -283,8 +288,8 @@ function violatesSafety(anomaly: Finding): boolean {
 }
 
 /**
- * Whether a fault may have stopped the cluster. If it never worked and was never killed, its first failure is
- * the better explanation.
+ * Whether an injected fault may have stopped the cluster. False if no operation ever succeeded and no node
+ * was killed, because the first failure then explains more.
  */
 function mayHaveDiedOfFault(run: Run): boolean {
   if (listKillsByTest(run).length > 0) return true;

@@ -62,8 +62,8 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.
     if (first === undefined || !requests.some((request) => request.hasTimedOut)) continue;
-    // Skip a silence that starts with the repeated requests. Only the types that hang are repeated, so the
-    // node may still answer others.
+    // Skip a silence that begins only when the final phase retries unanswered requests. Only the request
+    // types that hang are retried, so the node may still answer other types.
     if (first.request.at >= askedAgainAt) continue;
     const isStoppedAtEnd = listStops(run, node).some(({ to }) => to === Number.POSITIVE_INFINITY);
     if (isStoppedAtEnd || isBlockedByNetwork(run, first)) continue;

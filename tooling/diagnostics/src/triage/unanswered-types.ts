@@ -60,8 +60,8 @@ function findOnlyUnansweredType(run: Run, type: string, tally: Tally): HeadlineP
 }
 
 /**
- * Recognises a node that replied to `init` and to nothing else. Echo and unique-ids have no other type for
- * contrast. The node may also be written for another workload.
+ * Recognises a node that replied to `init` and to nothing else. This covers echo and unique-ids, which have
+ * no second request type to compare with, and nodes written for a different workload.
  */
 function findOnlyInitAnswered(run: Run, node: string, type: string): HeadlinePhrase | null {
   const replies = Journal.of(run)

@@ -118,7 +118,7 @@ function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException
   const markedThrow = { events: [{ ...step, isGuilty: true }], messages: exchange };
   if (step.visit !== undefined) return { steps: listWitnessSteps(run, markedThrow) };
 
-  // The stack contains no user code, so use a message to locate the execution.
+  // The stack contains no user code, so locate the failing code through the reply or the failed call instead.
   if (request !== undefined && reply !== undefined) {
     const steps = listWitnessSteps(run, { messages: [request], symptom: reply });
     const lines = reply.source === undefined ? [] : [reply.source];

@@ -1,4 +1,4 @@
-/** Words the reasons for which the network drops a message. */
+/** Describes why the network dropped a message. */
 import type { DropReason } from "@gossip-glomers/history";
 
 /** Says why messages were dropped. Each clause continues a sentence such as "n1 sent value 5 to n0 3 times". */

@@ -1,6 +1,6 @@
 /**
- * Explains why a node's last read lacks a value. Causes are tried backwards, from the read to the client,
- * because a node that drops a value also fails to forward it.
+ * Explains why a node's last read lacks a value. Checks the value's route backwards, from the read to the
+ * client, because a node that drops a value would otherwise be blamed only for not forwarding it.
  */
 import { isClient, type SendEvent, senderOf, typeOf } from "@gossip-glomers/history";
 import { explainLoss } from "../../causes/lost-write.ts";
@@ -46,8 +46,8 @@ function explainForgotten(missing: MissingValue): MissingValueCause | undefined 
 }
 
 /**
- * Lists the inputs between two reads, any of which may have erased the value. Returns none if they do not all
- * fit, since choosing some would be a guess.
+ * Lists the messages that the node received between two reads, any of which may have erased the value.
+ * Returns none if there are too many for the diagram, since showing only some would be a guess.
  */
 function listInputsBetween(
   { flow }: MissingValue,
@@ -91,8 +91,8 @@ function explainLateMessage({ losses }: MissingValue): MissingValueCause | undef
 }
 
 /**
- * Reports that a message containing the value's number arrived. If all nodes ignore their peers, no read
- * proves which messages carry values.
+ * Reports only that a message containing the value's number arrived. This weaker claim is needed when all
+ * nodes ignore their peers, because no read then proves which messages carry values.
  */
 function explainPossibleReceipt(missing: MissingValue): MissingValueCause | undefined {
   const { value, lackingNodes, arrivals } = missing;

@@ -55,8 +55,8 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
 }
 
 /**
- * Whether the message has room for only one value. If the run is too short to prove which fields carry
- * values, checks that the body has no collection.
+ * Whether the message was meant for a single, different value. If the run is too short to prove which fields
+ * carry values, assumes so for a body with one possible value and no list or object.
  */
 function mayBeForOtherValue(flow: ValueFlow, message: SendEvent): boolean {
   if (flow.hasCarrierType(message)) return flow.isForOneValue(message);

@@ -30,8 +30,8 @@ import type { Relation } from "../../wording/phrases/set-full.ts";
 import type { MissingValue } from "../missing-value.ts";
 
 /**
- * `same-receiver` is a reply about another value from the lost message's receiver, which is stronger evidence
- * than one from elsewhere.
+ * How a received message relates to the lost one. `same-receiver` means that the lost message's receiver
+ * replied about another value. That is stronger evidence than the same reply from a third node.
  */
 type InputKind = Relation | "same-receiver";
 
@@ -60,7 +60,8 @@ export function explainStoppedResending(
   const retries = series.find(isLongerRetry);
   if (lost === undefined || retries === undefined) return undefined;
 
-  // Use the longer of two retry intervals, because a periodic timer shortens the first.
+  // Estimate when the next retry was due. Take the longer of two consecutive retry intervals, because a
+  // periodic timer makes the first one short.
   const times = retries.slice(attempts.length - 1, attempts.length + 2).map(({ at }) => at);
   const pause = Math.max(...times.map((at, index) => at - (times[index - 1] ?? at)));
   const inputs = journal
@@ -92,8 +93,8 @@ export function explainStoppedResending(
 }
 
 /**
- * Picks the input most likely to have cancelled the retry. Among inputs of the same kind, the first must have
- * done so.
+ * Picks the received message most likely to have cancelled the retry. If several are of the same kind, picks
+ * the first, since the retry was already cancelled when the others arrived.
  */
 function chooseSuspect(
   { flow, spread }: MissingValue,
@@ -158,8 +159,8 @@ function findHarmlessKinds(flow: ValueFlow, node: string): ReadonlySet<InputKind
 }
 
 /**
- * Groups each link's messages by their first value, which stays the same as a batch grows. Skips messages
- * without values, such as heartbeats.
+ * Groups messages into series of retries, by link and first value. The first value stays the same even if a
+ * retried batch grows. Skips messages without values, such as heartbeats.
  */
 const listSeries = perRun((run): readonly (readonly SendEvent[])[] => {
   const flow = ValueFlow.of(run);

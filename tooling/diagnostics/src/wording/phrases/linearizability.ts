@@ -46,8 +46,8 @@ interface ValueAtNode {
 }
 
 /**
- * The shared headline of all conflict shapes, since the story shows the details. Their other params exist for
- * scripts.
+ * Formats the headline that all kinds of register conflict share. The diagram shows how they differ. The
+ * params that this function ignores exist for users' scripts.
  */
 function describeResult(p: RegisterResult): string {
   const call = `${p.f} of key ${p.key}${p.from === null ? "" : ` from value ${p.from}`}`;

@@ -79,7 +79,10 @@ export const REPLY_WORDING = {
     `${p.node} did not reply${p.isLate ? " in time" : ""}.`,
 
   // Silences
-  /** `request` is null unless all the node's later messages can be attributed to later input. */
+  /**
+   * `request` is the type of the client's request. It is null if the node's later messages may have been sent
+   * for that request.
+   */
   "silent-after-reply": (p: Call & { isRefused: boolean; request: string | null }): string => {
     const silence = p.request === null ? "before its next input" : `more for that ${p.request} request`;
     return `${p.callee} ${p.isRefused ? "returned an error for" : "replied to"} ${p.node}'s ${nameType(p)}, and ${p.node} sent nothing ${silence}.`;

@@ -45,7 +45,7 @@ export const STORED_RUN_WORDING = {
   "advice-setup-reply-type": (p: { type: string }): string =>
     `The test can start only after a reply of the type ${p.type}_ok.`,
 
-  // These do not name Maelstrom, because they also apply to other Jepsen tests.
+  // The next two phrases must not name Maelstrom, because they also apply to other Jepsen tests.
   "maelstrom-crashed": "The test crashed before it reached a verdict.",
   "advice-see-jepsen-log": (p: { text: string }): string =>
     `${p.text}; for details, see the end of jepsen.log.`,
