@@ -1,8 +1,10 @@
 #!/usr/bin/env node
 /**
- * The executable. It imports the program dynamically, for two reasons. An old Node could not parse the program,
- * and must get as far as the check below, so this file has only syntax that Node 12 knows. And Node 22 and newer
- * can cache compiled code, but only of modules that are loaded after the cache is enabled.
+ * The executable. It imports the CLI dynamically, for two reasons:
+ *
+ * - An old Node cannot parse the CLI, but must reach the version check below. So this file uses only Node 12
+ *   syntax.
+ * - The compile cache of Node 22 and newer applies only to modules that load after it is enabled.
  */
 import module from "node:module";
 

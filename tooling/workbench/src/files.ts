@@ -54,7 +54,8 @@ export function prepareOutputFile(flag: string, value: string | null, directory:
 }
 
 /**
- * Lists our files explicitly, because `*` would also ignore a package named `store` that the user adds later.
+ * Lists our files explicitly instead of using `*`, because the user may later put source code in a folder
+ * named `store`.
  */
 const STORE_GITIGNORE = `# Written by glomers, to keep its runs out of Git.
 /.gitignore

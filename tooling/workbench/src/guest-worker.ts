@@ -87,7 +87,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
   if (job.kind === "run") return { run: await stream(config) };
   const run = await simulate(config);
   if (signal.aborted) return { run };
-  // Only sweeps send screening jobs, so this path comes from the command line.
+  // The invariants path comes from the command line, because only `glomers sweep` sends this kind of job.
   const invariants = await loadInvariants(job.options.invariantsFile, directory);
   const outcome = await judge(run, job, context, invariants);
   const passed = summarizePassedRun(outcome, workload);

@@ -46,7 +46,8 @@ const context: Context = {
   readKey: hasKeys ? readKeyInTerminal : undefined,
 };
 
-// A clone's `start` script sets the variable if the user's own Node is too old for the command that we would detect.
+// A clone's `start` script sets `GLOMERS_COMMAND` if the user's own Node is too old to run the detected
+// command.
 setCliName(
   process.env.GLOMERS_COMMAND ?? detectCliName(context.entryPoint, context.directory, process.env.PATH ?? ""),
 );
@@ -62,7 +63,8 @@ process.stdout.once("error", (error) => {
 // exception, which is reported on stderr, which fails again, forever.
 process.stderr.on("error", () => {});
 interruption.listen(process, (text) => output.printError(text));
-// The listeners for `exit` kill the nodes, flush the trace and remove the temporary folders.
+// Exiting here is safe, because `exit` listeners kill the nodes, flush the trace and remove the temporary
+// folders.
 setEndlessLoopHandler((message) => {
   printFatalError(message);
   forceExit(exitCode.badArguments);
@@ -70,7 +72,8 @@ setEndlessLoopHandler((message) => {
 
 let results: ResultReporter | null = null;
 let hasExitCode = false;
-// A workload's file may call process.exit(0). Node would then exit with 0, which means "valid".
+// Report an early exit as a crash. Otherwise a workload file that calls `process.exit(0)` would make the run
+// look valid.
 process.on("exit", () => {
   if (hasExitCode) return;
   printFatalError(

@@ -37,7 +37,7 @@ export function normalizeArguments(program: Command, argv: readonly string[]): r
   }
   // Only a command with subcommands has `help`. In `new help`, it is the name of a folder.
   if (command.commands.length === 0) return argv;
-  // For `help chek`, Commander prints the general help. For `chek` alone, it suggests `check`.
+  // Rewrite `help chek` to `chek`, so that Commander suggests `check` instead of printing the general help.
   const [first, topic] = argv.slice(depth);
   const isUnknownTopic =
     first === "help" && topic !== undefined && findSubcommand(command, topic) === undefined;

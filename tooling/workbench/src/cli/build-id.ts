@@ -1,6 +1,6 @@
 /**
- * Identifies a build of the command line by its content. A version number cannot, because all commits between two
- * releases share one. A commit's hash could, but then no build would ever come from Turborepo's cache.
+ * Identifies a CLI build by a hash of its content. The version is not enough, because all commits between two
+ * releases share it. Embedding the commit hash would make every build miss Turborepo's cache.
  */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";

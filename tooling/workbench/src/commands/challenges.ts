@@ -153,7 +153,8 @@ Exit codes:
   }): ChallengesOptions {
     const selection = selectParts(operands);
     const flags = readProgramFlags(reader, programArgs);
-    // The user's own program gets our unofficial parts, such as 5c+f, only if they are named by their id.
+    // Test the user's program against an unofficial part, such as 5c+f, only if the user named that exact
+    // part.
     const ownIds = selection.ids.filter((id) => operands.includes(id) || isOfficial(id));
     const testArguments = readForwardedArguments("challenges", reader);
     const options = {
@@ -223,7 +224,7 @@ async function createSolutionTable(options: ChallengesOptions, context: Context)
   const named = PARTS.filter(({ id }) => ids.includes(id));
   const parts = virtual ? named : named.map(withoutVirtualTargets);
   const table = await findSolutions(parts, virtual ? "module" : "bin", isExplicit, context);
-  // In virtual time, only a failure creates the store. Check that this will be possible.
+  // In virtual time, the store is created only if a run fails. For now, just check that it can be created.
   const store = resolve(context.directory, options.store);
   prepareStore(virtual ? findNearestExisting(store) : store, options.store);
   return table;

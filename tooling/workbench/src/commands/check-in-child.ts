@@ -76,8 +76,8 @@ export async function checkInChild(
   const { code: status, signal } = end.kind === "died" ? end : { code: end.result, signal: null };
 
   if (interruption.cause !== null) return { kind: "finished", code: interruption.cause.code };
-  // The usual sender of SIGKILL is the kernel's out-of-memory killer. At a ulimit, `malloc` returns null,
-  // which V8 does not always check.
+  // Treat both signals as running out of memory. SIGKILL usually comes from the kernel's out-of-memory
+  // killer. SIGSEGV can occur at a ulimit, because V8 does not always check whether `malloc` returned null.
   const isAtUlimit = signal === "SIGSEGV" && limits.process.source.startsWith("ulimit");
   if (signal === "SIGKILL" || isAtUlimit) return { kind: "out-of-memory", path, limit: limits.process };
   const code = Object.values(exitCode).find((known) => known === status);

@@ -1,4 +1,7 @@
-/** `glomers check-large`: the hidden command by which `glomers check` tries large histories in a child process. */
+/**
+ * `glomers check-large`: a hidden command that `glomers check` runs in a child process to check large
+ * histories.
+ */
 import { defineCommand } from "../cli/command.ts";
 import { checkForParent } from "./check-in-child.ts";
 

@@ -69,7 +69,8 @@ async function runDemo({ output, interruption, directory, version }: Context): P
     output.print(`${title}:\n  ${readTitle(readFileSync(page, "utf8"))}\n  ${url}\n`);
     await openBrowser(page);
   }
-  // The browser may open but show nothing: Ubuntu's Firefox cannot read files outside the home folder.
+  // Always suggest `serve`, because the browser may open but show nothing. For example, Ubuntu's Firefox
+  // cannot read files outside the home folder.
   output.print(`If your browser shows no report, run ${getCliName()} serve.`);
   return exitCode.valid;
 }

@@ -104,7 +104,7 @@ function offerLibraryGuide({ supportFiles }: Language): string {
     : "README.md explains the node's library.";
 }
 
-/** The files of a copied package are listed as their top folder. */
+/** Shortens a path inside `vendor/` or `node_modules/` to just that folder. */
 function abbreviatePath(path: string): string {
   return /^(vendor|node_modules)\//.exec(path)?.[0] ?? path;
 }

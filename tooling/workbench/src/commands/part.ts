@@ -1,4 +1,4 @@
-/** `glomers part`: the hidden command by which `glomers challenges` runs a challenge in a child process. */
+/** `glomers part`: a hidden command that `glomers challenges` uses to run a challenge in a child process. */
 import { runPartForParent } from "../challenges/run/child-process.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";

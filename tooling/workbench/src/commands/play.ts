@@ -65,7 +65,10 @@ const WORKLOAD_BY_KEYWORD: Readonly<Record<string, string>> = {
   txn: "txn-rw-register",
 };
 
-/** A wrong guess costs little, because the page lets the user choose another challenge. */
+/**
+ * Guesses the workload from the program's path. If the guess is wrong, the user can choose another challenge
+ * in the playground.
+ */
 function guessWorkload(path: string | null): string | null {
   const words = path?.toLowerCase().split(/[^a-z]+/) ?? [];
   const keyword = words.findLast((word) => Object.hasOwn(WORKLOAD_BY_KEYWORD, word));

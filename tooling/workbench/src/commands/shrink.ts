@@ -59,7 +59,8 @@ Exit codes:
       options: { ...recorded.options, invariantsFile },
       seed: recorded.seed,
     };
-    // In real time, the same seed can fail differently, so look for the stored diagnosis.
+    // In real time, the same seed can fail in different ways. Read the stored diagnosis, so that we can try
+    // to reproduce that particular failure.
     const diagnosis = subject.kind === "bin" ? readLeadingError(folder, named) : null;
     const found = await reproduceFailure(stored, diagnosis, interruption.signal);
     if (found === null) {

@@ -26,7 +26,10 @@ import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts
 import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";
 import { runSweep, type Shard, type SweepOptions } from "../sweep/sweep.ts";
 
-/** Runs in virtual time are cheap. Runs in real time are few, so each is made more likely to fail. */
+/**
+ * A sweep can afford far fewer runs in real time (`bin`) than in virtual time (`module`), so the real-time
+ * defaults make each run more likely to expose a bug.
+ */
 const DEFAULTS = {
   module: {
     nodeCounts: [1, 2, 3, 5],
@@ -46,7 +49,7 @@ const DEFAULTS = {
   },
 };
 
-/** Random collisions of ids show only among many ids, so this workload also gets a high rate. */
+/** Includes a high rate, because random ids collide only when the nodes generate many of them. */
 const UNIQUE_IDS_RATES = [5, 50, 300];
 
 function describeDefaults(name: keyof typeof DEFAULTS.bin): string {

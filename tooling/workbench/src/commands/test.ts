@@ -146,7 +146,8 @@ async function testSeeds(
     );
   }
   const resolving = resolveProgram(program, null, context);
-  // Add no advice about choosing a program to a build failure, which is an error in the user's code.
+  // If the program has a build step, omit the advice about choosing another program. A failed build is an
+  // error in the user's code.
   const hasBuild = toProcess(program.subject, directory).build !== undefined;
   const built = await (hasBuild ? resolving : resolving.catch(addAdvice));
   const options = { ...given, subject: built.subject };

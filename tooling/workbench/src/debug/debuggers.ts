@@ -184,7 +184,8 @@ async function waitForEnter({ output, signal }: DebugTarget): Promise<void> {
 }
 
 /**
- * A start script runs the node as a child in its process group, so this takes the group's highest process id.
+ * Returns the highest process id in the group that `pid` leads. `pid` itself may be a start script that runs
+ * the node as its child.
  */
 function findNodePid(pid: number): number {
   const processes = ps("-eo", "pid=,pgid=").map((line) => line.trim().split(/\s+/).map(Number));

@@ -42,7 +42,8 @@ export async function writeMinimalInput(
   program: Executable,
   { output, directory, interruption }: Context,
 ): Promise<ExitCode> {
-  // The search tries to reproduce the first finding, but cannot evaluate invariants.
+  // Give up if the first finding is a broken invariant. The search must reproduce that finding, but cannot
+  // evaluate invariants.
   if (checked.findings[0]?.kind === "broken-invariant") {
     output.print(
       `This run broke an invariant, which is not checked again here. Use ${getCliName()} shrink with --invariants instead.`,

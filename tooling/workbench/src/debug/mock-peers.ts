@@ -5,10 +5,10 @@
  * preceded it, so that a reply never overtakes its request. A reply's `in_reply_to` is rewritten to the
  * `msg_id` that the node used this time.
  *
- * A recorded output is matched *exactly* by the replay's output with the same content: the first with the
- * first, the second with the second, and so on. Failing that, it takes a *substitute* with the same topic,
- * such as another reply to the same request. `Output` defines both keys. A substitute is assigned on first
- * use and then stays. `differences` and `pairs` also assign them, so read those only after the replay.
+ * Each recorded output is paired with a replayed output. An *exact* match has the same `contentKey`, and
+ * duplicates are paired in order. If there is no exact match, we use a *substitute* with the same `topicKey`,
+ * such as a different reply to the same request. A substitute is assigned on first use and never changes.
+ * Reading `differences` or `pairs` also assigns substitutes, so read them only after the replay.
  */
 import { type ExactJson, isExactRecord, withField } from "@gossip-glomers/history";
 import type { Input, Output, TranscriptLine } from "./transcript.ts";
@@ -133,7 +133,10 @@ export class MockPeers {
     return this.#sameContent.get(recorded.contentKey)?.[this.#ranks.get(recorded) ?? 0];
   }
 
-  /** Without an exact match, this claims the oldest unmatched output on the same topic. */
+  /**
+   * Returns the replayed output that matches a recorded one. If there is no exact match, assigns the oldest
+   * unmatched output with the same topic as a substitute.
+   */
   #findMatch(recorded: Output): Output | undefined {
     const match = this.#findExact(recorded) ?? this.#substitutes.get(recorded);
     if (match !== undefined) return match;

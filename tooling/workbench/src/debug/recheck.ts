@@ -52,8 +52,8 @@ export async function recheckReplay(
 
   if (isBlamedByInvariant(node, checked)) return exactRepeat;
 
-  // A finding is usable if it blames this node, and if the trace alone shows it. Some findings come only from
-  // Maelstrom's log.
+  // Fall back to comparing outputs unless a finding blames this node and can be derived from the trace alone.
+  // Some findings come only from Maelstrom's log.
   const kind = findFindingFor(node, checked.findings, nodes)?.kind;
   if (kind === undefined || findingsOfKind(kind, checked.run, checked).length === 0) return exactRepeat;
 
@@ -61,8 +61,8 @@ export async function recheckReplay(
   const finding = findFindingFor(node, findingsOfKind(kind, runOfEvents(spliced), checked), nodes);
   if (finding === null) return null;
 
-  // Each transcript begins with an `init`. If their times differ, a restart separates the new mistake from
-  // the part of the run that was replayed, so ignore it.
+  // Ignore the new mistake if it is outside the replayed part of the run. A transcript begins at the node's
+  // `init`, so different start times mean that the node restarted in between.
   const newTarget = findReplayTarget(node, spliced, [finding]);
   if (newTarget.transcript[0]?.at !== replayed[0]?.at) return null;
   return exactRepeat ?? { target: newTarget, headline: finding.story.headline };

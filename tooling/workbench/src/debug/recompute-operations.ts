@@ -86,8 +86,8 @@ function replayConnection(
     nodes: [node],
     async call(definition, payload) {
       const { value: request } = requests.next();
-      // A Kafka client commits what it has polled. If the recorded poll was empty, there is no recorded
-      // commit, so the call is simply acknowledged.
+      // Acknowledge any call that is missing from the recording. For example, a Kafka client commits what it
+      // has polled, so the recording has no commit if the original poll was empty.
       if (request === undefined || readField(request, "type") !== definition.type)
         return parseReply(node, definition, payload, { type: definition.replyType, in_reply_to: 0 });
       const body = replies.get(requestKey(request))?.body;

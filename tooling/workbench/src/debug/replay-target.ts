@@ -28,7 +28,9 @@ export interface ReplayTarget {
    * several, because the trace does not show which of them the program mishandled.
    */
   readonly stopPoints: readonly Input[];
-  /** The output that is wrong in itself. Null if the mistake is an omission, or lies in a combination. */
+  /**
+   * The incorrect output. Null if the mistake is an omission, or if only a combination of outputs is wrong.
+   */
   readonly wrongOutput: Output | null;
 }
 
@@ -48,7 +50,10 @@ export function fullTranscript(
   return all.slice(start, restart ?? all.length);
 }
 
-/** Works for any node. Without a focus, everything since the node's last start is replayed. */
+/**
+ * Returns what to replay for a node. If the finding points to none of the node's lines, the replay covers
+ * everything since the node's last start.
+ */
 export function findReplayTarget(
   node: string,
   events: readonly TraceEvent[],
@@ -65,8 +70,8 @@ export function findReplayTarget(
   const replayed = transcript.slice(start, end + 1);
 
   const inRange = (focus === null ? [] : [focus, ...cited]).filter((at) => start <= at && at <= end);
-  // Prefer cited messages to faults. The last input before an exit may only have been queued, whereas the
-  // finding cites the real cause.
+  // Derive the stop points from cited messages rather than from faults, such as an exit. The last input
+  // before an exit may still have been queued, whereas the finding cites the input that caused it.
   const messages = inRange.filter((at) => transcript[at] !== undefined && !isNodeFault(transcript[at]));
   const evidence = messages.length > 0 ? messages : inRange;
   return {
@@ -126,8 +131,8 @@ function findLastLine(
 }
 
 /**
- * Returns the last replayed line if it is wrong in itself: a wrong reply, or a violation of the protocol. A
- * guilty message need not be. If the network lost it, for example, the mistake is that no retry followed.
+ * Returns the last replayed line if it is a wrong reply or a protocol violation. A message in a guilty step
+ * does not count, because it may be correct: if the network lost it, the mistake is the missing retry.
  */
 function findWrongOutput(replayed: readonly TranscriptLine[], steps: readonly StoryStep[]): Output | null {
   const last = replayed.at(-1);

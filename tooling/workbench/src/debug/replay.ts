@@ -120,8 +120,8 @@ export async function replay(
         advance(next.input.at);
         continue;
       }
-      // The grace period shrinks, so that a node whose outputs all differ does not cost half a second for
-      // each.
+      // Shorten the grace period after each missed output. Otherwise, if all of a node's outputs differ, we
+      // would wait half a second for each.
       const graceMs = hasWritten ? OUTPUT_GRACE_MS / (1 + missedOutputs) : STARTUP_TIMEOUT_MS;
       const remainingMs = isUnderDebugger() ? MAX_TIMER_MS : msUntil(next.for.at) + graceMs;
       if (remainingMs > 0) {

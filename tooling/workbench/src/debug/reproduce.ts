@@ -42,7 +42,8 @@ export async function reproduceMistake(
     return { peers, reproduction };
   };
 
-  // If the program has changed, skip the fast replay, which would leave no time for a fix that retransmits.
+  // If the program has changed since the run, replay at the recorded pace from the start. The user may have
+  // added retransmission, which a fast replay leaves no time for.
   const first = await tryReplay(wasModifiedAfterRun(program.file, checked.directory));
   let tries = 1;
   if (first.reproduction !== null) return { ...first, tries };

@@ -85,7 +85,10 @@ function findProcess(testArguments: readonly string[], directory: string): strin
   return detectLanguage(resolve(directory, file)).process?.findReplayed(file, directory) ?? null;
 }
 
-/** If the source has moved, checks the header for the `preempt` option, which by default only Go runs set. */
+/**
+ * Whether the run tested a Go program. If the source has moved, looks for the `preempt` option in the run's
+ * header, because by default only Go runs set it.
+ */
 function ranGoProgram(checked: CheckedRun, directory: string): boolean {
   const [testArguments] = recordedArguments(checked);
   const path = parseStoredFlag(testArguments, ["--module"], (file) => resolve(directory, file));

@@ -31,13 +31,13 @@ export interface Output {
   /** The message's body, or the text of a line that was not a message. */
   readonly body: ExactJson;
   /**
-   * Equal for outputs that count as the same in two runs: the normalised body and, except for gossip, the
-   * receiver.
+   * Outputs from two runs count as identical if this key is equal. It contains the normalised body and,
+   * except for gossip, the receiver.
    */
   readonly contentKey: string;
   /**
-   * A looser match for outputs whose content has changed: the receiver, and the type or the request replied
-   * to.
+   * A looser key, for matching outputs whose content has changed. It contains the receiver, plus
+   * `in_reply_to` for a reply or the type for any other message.
    */
   readonly topicKey: string;
   /** Empty if the output was not a message. */

@@ -80,7 +80,7 @@ export async function exploreAndReport(
   const limits = { steps, losses, budgetMs: (budgetSeconds - elapsedSeconds()) * 1000 };
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
-  // Reuse the baseline's subject, in case it switched to the fallback.
+  // Reuse the baseline's subject, because that run may have switched to the subject's `fallback`.
   const guest = baseline.subject.kind === "guest" ? baseline.subject : subject;
   const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(guest) };
   const result = await exploreGuests(guest, config, limits, showProgress);

@@ -69,6 +69,7 @@ async function runSchedule<Run>(schedule: Schedule, target: ExploreTarget<Run>):
 }
 
 function hasFailed({ outcome }: FinishedRun, choices: readonly number[]): boolean {
-  // Delayed and lost messages count as faults, which excuse operations that never succeed.
+  // A non-default schedule delays or drops messages. Treat it as a run with faults, in which operations are
+  // allowed never to succeed.
   return failureCause(outcome, choices.length > 0) !== null || hasEndedInStorm(outcome);
 }

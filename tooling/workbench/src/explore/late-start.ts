@@ -8,7 +8,10 @@ import { getScript } from "../shrink/changes.ts";
 /** Long enough for an election with the usual timeouts. */
 const START_DELAY_SECONDS = 2;
 
-/** Returns null unless the run fails because an operation never succeeded, and the operations start early. */
+/**
+ * Suggests starting the operations later, if they start early and the run failed because one of them never
+ * succeeded. Otherwise returns null.
+ */
 export function adviseLateStart({ outcome, options }: CompletedRun): string | null {
   const startsEarly = getScript(options).operations.some(({ at }) => at < seconds(START_DELAY_SECONDS));
   if (!startsEarly || !isNoSuccess(outcome)) return null;

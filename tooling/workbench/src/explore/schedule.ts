@@ -50,7 +50,7 @@ const DROP: Delays = [];
 const CLIENTS = "clients";
 
 export class Schedule implements MessageScheduler, TraceSink {
-  /** The number of choices at each step whose state this run was the first to reach. */
+  /** The steps at which this run reached a new state, each with its number of choices. */
   readonly branches: { readonly step: number; readonly choices: number }[] = [];
   /** Whether the run was ended because it reached a visited state. */
   isPruned = false;

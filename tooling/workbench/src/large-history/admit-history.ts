@@ -14,7 +14,10 @@ import { isPipe, measureHistory } from "./measure-history.ts";
 
 /** A valid history of a single register needs the least memory: 350 to 400 bytes for each operation. */
 const MIN_BYTES_PER_OPERATION = 330;
-/** Twice the memory per byte of text that the worst case needs, which is an invalid history.txt. */
+/**
+ * An upper bound on memory use per byte of history text. The worst case, an invalid history.txt, needs half
+ * of this.
+ */
 const MAX_BYTES_PER_TEXT_BYTE = 100;
 /** Memory reserved for the checker's search, which can use most of this even on a short history. */
 const MAX_SEARCH_BYTES = 1e9;
@@ -43,9 +46,10 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
   const hasKnownLength = !file.endsWith(".gz") && !isPipe(file);
   if (hasKnownLength && folderBytes + statSync(file).size <= safeBytes) return { kind: "fits", chunks: null };
 
-  // A trace is decoded into one string.
+  // A trace is decoded into a single string, so it must fit Node's maximum string length.
   const readableBytes = trace === null ? MAX_FILE_BYTES : constants.MAX_STRING_LENGTH;
-  // Joining the chunks of a pipe or a compressed file holds the text twice.
+  // Allow only half of the free memory, because joining the chunks of a pipe or compressed file needs two
+  // copies of the text.
   const storableBytes = countFreeBytes(limits.process) / 2;
   const countLimit = limits.heap.bytes < limits.process.bytes ? limits.heap : limits.process;
   const max = {
@@ -66,7 +70,7 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
   return { kind: folderBytes + bytes <= safeBytes ? "fits" : "uncertain", chunks };
 }
 
-/** @param problem - ends with a preposition or verb whose object is the limit */
+/** @param problem - the start of a sentence that the limit completes, such as "checking it used up" */
 export function refuse(problem: string, { source, bytes }: MemoryLimit): Refusal {
   const size = formatBytes(bytes);
   const doubledMebibytes = Math.ceil((2 * bytes) / 2 ** 20);

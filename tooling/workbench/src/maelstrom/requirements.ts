@@ -26,7 +26,8 @@ export async function requireMaelstrom(host: HostEnvironment): Promise<Installat
     );
   }
   const { installation } = location;
-  // A launcher without a jar is a custom wrapper, which may have its own Java.
+  // Require Java only if there is a jar. Otherwise the launcher is a custom wrapper, which may provide its
+  // own Java.
   if (installation.jar !== null && (await realMachine(host).which("java")) === null) {
     throw new OptionError(
       `Maelstrom needs Java 11 or newer, and there is no \`java\` on the PATH: \`${getCliName()} maelstrom doctor\` shows how to install it`,

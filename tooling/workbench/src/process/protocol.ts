@@ -11,5 +11,8 @@ export interface TaskMessage<Task> {
 export type ChildMessage<Note, Result> =
   { readonly kind: "note"; readonly note: Note } | { readonly kind: "result"; readonly result: Result };
 
-/** The first argument of a watch's runner. The command to repeat follows it. */
+/**
+ * Starts `glomers` as the child process that runs watch rounds. It must be the first argument, followed by
+ * the command to repeat.
+ */
 export const RUNNER_FLAG = "--run-for-watch";

@@ -1,4 +1,7 @@
-/** The data that the main thread shares with its watchdog's thread. Its messages are `WatchdogLimits`. */
+/**
+ * The data that the main thread shares with the watchdog thread. `WatchdogLimits` are sent separately, as
+ * messages.
+ */
 
 export interface WatchdogData {
   /** Shared memory, indexed by `SLOT`. */
@@ -17,7 +20,10 @@ export const SLOT = {
   workloadCall: 2,
 } as const;
 
-/** The inspector can only evaluate text, so it calls a global function. */
+/**
+ * The name of the global function that stops a stuck workload. It must be global, because the inspector can
+ * only evaluate source text.
+ */
 export const INTERRUPT_FUNCTION = "glomersStopWorkload";
 
 export const STDERR_FD = 2;

@@ -17,7 +17,8 @@ function sample(): void {
   const cause = watchdog.check({
     usedMs: threadTimer.measure(threadId),
     step: Atomics.load(status, SLOT.heartbeat),
-    // No node is to blame for a stall within a workload's function.
+    // Report no active run while a workload function is executing, so that a stall there is not blamed on a
+    // node.
     run: workloadCall === 0 ? Atomics.load(status, SLOT.run) : 0,
     workloadCall,
   });

@@ -5,9 +5,10 @@
  * server that a test passes to `simulate`. The watchdog's thread samples two numbers in shared memory, and acts when
  * one of them stays the same for too long:
  *
- * - The id of the running call to a workload's function. The watchdog interrupts the main thread through V8's
- *   inspector, without opening a port. That runs on top of the stuck function, so its stack has the loop's line.
- * - A heartbeat, which a timer advances during a run of `simulate`. The watchdog prints the seed.
+ * - The id of the current call to a workload function. The watchdog interrupts the main thread through V8's
+ *   inspector, without opening a port. The interrupt runs on the stuck function's stack, so its stack trace
+ *   locates the loop.
+ * - A heartbeat, which a timer advances while `simulate` runs. If it stalls, the watchdog prints the seed.
  *
  * Guests run in worker threads, which the main thread can watch and end by itself.
  */

@@ -10,8 +10,8 @@ export interface Executable {
   /** Added to the inherited environment. */
   readonly env?: NodeJS.ProcessEnv;
   /**
-   * Set if each run gets its own working, home and temporary directories. With a `FileCopy`, the first two
-   * start with copies of the user's files.
+   * Set if each run gets its own working, home and temporary directories. With a `FileCopy`, the working and
+   * home directories start with copies of the user's files.
    */
   readonly scratch?: "empty" | FileCopy;
 }
@@ -22,7 +22,7 @@ export interface FileCopy {
   readonly folders: readonly string[];
   /** The files that were too large to copy, with their sizes in bytes. */
   readonly largeFiles: ReadonlyMap<string, number>;
-  /** The files and folders beyond the limit on entries. */
+  /** The files and folders that were not copied because there were too many. */
   readonly omitted: readonly string[];
   /** Maps a large file to the path of its placeholder, if any. */
   readonly placeholders?: ReadonlyMap<string, string>;

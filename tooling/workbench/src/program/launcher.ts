@@ -28,8 +28,8 @@ if (isServer) await startServer();
 else runProgram();
 
 async function prepareTypeScript(): Promise<void> {
-  // Use a computed URL, because virtual time builds every literal import, and this module contains the
-  // compilers.
+  // Import through a computed URL to keep the TypeScript compilers out of the virtual-time build, which
+  // includes every module that is imported by a string literal.
   const url = new URL("./register-typescript.js", import.meta.url);
   const { registerTypeScript }: typeof TypeScriptSupport = await import(url.href);
   const importHooks = new URL("./typescript-hooks.js", import.meta.url);

@@ -34,7 +34,10 @@ export interface Program<Loaded extends TestSubject = ResolvedSubject> {
 }
 
 export interface LoadedProcess {
-  /** The program in `--bin` form. Its `build` is used only in the command that repeats a run. */
+  /**
+   * The options that run this program with `--bin`. The `build` command is not run again, but appears in the
+   * rerun command that we print.
+   */
   readonly subject: Subject;
   readonly resolved: ResolvedSubject;
 }

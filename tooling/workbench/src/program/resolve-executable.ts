@@ -52,8 +52,8 @@ function adviseOnMissingFile(file: string, directory: string): string | null {
 }
 
 /**
- * Advises on a missing `target/release/NAME`. Older releases built it during `challenges`, and CI jobs may
- * rely on that.
+ * Tells the user to run `cargo build` if `target/release/NAME` is missing. In older releases,
+ * `glomers challenges` built that file, and CI jobs may still rely on it.
  */
 function adviseOnCargoBuild(file: string, directory: string): string | null {
   const profileFolder = dirname(resolve(directory, file));

@@ -59,7 +59,8 @@ export async function resolveProgram(
 }
 
 /**
- * Safe to ignore here, because `load` throws the same error to its next caller, which may move to real time.
+ * Ignores a "needs real time" error. `load` will throw it again for the next caller, which can then move the
+ * run to real time.
  */
 function ignoreRealTimeNeed(error: unknown): void {
   if (!needsRealTime(error)) throw error;

@@ -65,7 +65,8 @@ function startBuild(
     return spawn(tool, args, { ...options, cwd });
   } catch (error) {
     if (!isExecFormatError(error)) throw error;
-    // On macOS, only a shell can start a script without a shebang line. It does not interpret the arguments.
+    // Retry through a shell, which macOS needs to start a script without a shebang. `"$@"` keeps the
+    // arguments literal.
     return spawn("/bin/sh", ["-c", 'exec "$0" "$@"', tool, ...args], { ...options, cwd });
   }
 }

@@ -15,8 +15,8 @@ export async function runServer(
   variables: readonly string[],
 ): Promise<void> {
   const env = Object.fromEntries(variables.map((name) => [name, process.env[name] ?? ""]));
-  // The module may parse `argv` as it loads. Leave out its own path, or it would think that it is the main
-  // module.
+  // Set `argv` first, because the module may parse it while loading. Omit the module's own path, so that it
+  // does not mistake itself for the main module.
   process.argv = [...process.argv.slice(0, 2), ...args];
   const exports: unknown = await import(pathToFileURL(path).href);
   const getServer = await configureServer(exports, args, env);

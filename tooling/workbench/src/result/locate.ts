@@ -10,9 +10,9 @@ const JVM_SOURCE = /\.(java|kt|scala)$/;
 const JVM_SOURCE_ROOTS = ["src", "src/main/java", "src/main/kotlin", "src/main/scala", "app/src/main/java"];
 
 /**
- * A name may be absolute, relative to the program or to its module's root, or begin with a Go module's name or
- * a Java package. So it is looked up in the program's folder and above, in their source roots, and then again
- * without its first segment.
+ * Returns a function that resolves a reported file name to a real file. The name may be absolute, relative to
+ * the program or its module root, or prefixed with a Go module or Java package. We search the program's
+ * folder, its ancestors and their source roots, and drop leading segments until a file matches.
  *
  * @param program - a file or a folder, relative to the working directory, or a command line that names one
  */

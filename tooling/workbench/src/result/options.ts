@@ -25,8 +25,8 @@ export interface ResultRequest {
 }
 
 /**
- * Reads the options without validating the rest, because a bad command line must get its result, too.
- * Returns null for the other commands, and for the help.
+ * Reads `--json` and `--junit` without validating the other options, so that even an invalid command line
+ * produces a result. Returns null for `--help`, and for commands that lack these options.
  *
  * @param argv - the arguments before `--`
  */

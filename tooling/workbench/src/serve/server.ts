@@ -55,8 +55,8 @@ function loadPage(directory: string): string {
   const isStored = existsSync(path) && lstatSync(path).isFile();
   const render = (): string => renderRunPage(directory, readJudgedRun(directory, disk));
   if (!isStored) return render();
-  // Re-render outdated pages, and those from releases with different defaults, whose command would no longer
-  // repeat the run.
+  // Serve the stored page, unless it is outdated or comes from a release with different defaults. In the
+  // latter case, the command on the page would no longer reproduce the run.
   if (!hasFormerDefaults(directory, disk) && !isPageOutdated(directory)) return readFileSync(path, "utf8");
   try {
     return render();

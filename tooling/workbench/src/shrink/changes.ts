@@ -28,7 +28,8 @@ export function withScript(options: TestOptions, script: Script): TestOptions {
   return {
     ...options,
     concurrency: clientsPerNode * nodes.length,
-    // The generators' options no longer matter. At their defaults, they are left out of the replay command.
+    // A script makes the generator options irrelevant. Reset them to their defaults, so that the replay
+    // command omits them.
     nemesisIntervalSeconds: 10,
     keyCount: null,
     maxTxnLength: 4,

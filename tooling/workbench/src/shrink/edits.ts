@@ -30,7 +30,8 @@ export type Edit = (options: TestOptions) => TestOptions;
 const END_FRACTIONS = [1 / 16, 1 / 8, 1 / 4, 1 / 2];
 
 /**
- * The fractions of uncited operations to keep, because a failure often needs the operations just before it.
+ * How many of the operations that the finding does not cite to keep, as fractions. We keep the latest ones,
+ * because a failure often depends on the operations just before it.
  */
 const KEPT_FRACTIONS = [0, 1 / 16, 1 / 4];
 
@@ -109,7 +110,10 @@ export function listOperationRemovals(run: CompletedRun): readonly Edit[] {
   return listOperationLevels(run).flat();
 }
 
-/** Each list goes from the coarsest times to the finest. The first of a list that works is enough. */
+/**
+ * Groups of edits that simplify a script's times, each ordered from coarsest to finest. Only the first edit
+ * in each group that preserves the failure is applied.
+ */
 export const TIDYING_EDITS: readonly (readonly Edit[])[] = [
   [
     ...[1, 0.1, 0.01].map(
@@ -131,7 +135,8 @@ export const TIDYING_EDITS: readonly (readonly Edit[])[] = [
 ];
 
 /**
- * Lists operation removals by chunk size. Cited operations come last, because the failure usually needs them.
+ * Lists operation removals by chunk size. The operations that the finding cites are removed last, because
+ * they are usually necessary for the failure, and often sufficient.
  */
 function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
   const { operations } = getScript(run.options);
@@ -153,9 +158,9 @@ function partitionOperations(run: CompletedRun): Record<"cited" | "others", read
 }
 
 /**
- * Lists edits that merge link faults with the same verb, by chunk size. A stalled node produces a script line
- * per link, and a pinned network a line per message. Even if the failure needs them all, one merged line may
- * suffice.
+ * Lists edits that merge link faults with the same verb, by chunk size. A stalled node produces one script
+ * line per link, and `pinNetwork` produces one per message. Even if none of these lines can be removed, a
+ * single merged line may reproduce the failure.
  */
 function listMergeLevels(faults: readonly ScriptedFault[]): readonly (readonly (readonly Edit[])[])[] {
   const onLinks = faults.filter(({ verb, targets }) => LINK_VERBS.has(verb) && targets.every(isLink));

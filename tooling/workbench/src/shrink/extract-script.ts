@@ -28,7 +28,8 @@ export function extractMessageFaults(run: Run, latencyMs: number): readonly Scri
   // A message that is still in flight at the end was delayed at least until then.
   const end = (run.events.at(-1)?.at ?? 0) + milliseconds(latencyMs);
   return [...run.messages.values()].flatMap(({ id, src, dest, at }): ScriptedFault[] => {
-    // The window opens early: a timer that is due at the instant when a fault starts fires before the fault.
+    // Start the fault slightly before the send. If both were at the same instant, a timer that sends the
+    // message would fire before the fault began.
     const halfWindow = milliseconds(0.5);
     const window = {
       from: Math.max(0, at - halfWindow),
@@ -96,7 +97,8 @@ export function findCitedTimes({ outcome, options }: CompletedRun): ReadonlySet<
     const cited = history[index];
     if (cited === undefined || cited.process === "nemesis") continue;
     const thread = findThread(cited);
-    // The cited entry may be a completion. Either way, its invocation is the thread's last up to that entry.
+    // Count the thread's invocations up to the cited entry. The last one is the cited operation, whether the
+    // entry is its invocation or its completion.
     const invocations = history.filter(
       (op) => op.index <= index && op.type === "invoke" && findThread(op) === thread,
     );
@@ -143,8 +145,8 @@ function mergeTargets(lines: readonly UntimedLine[]): readonly UntimedLine[] {
 }
 
 /**
- * Returns when the faults ended. A pause that ended in a kill stays open, because resuming would let the node
- * handle its queued messages.
+ * Returns when the faults ended. A pause that was ended by a kill gets no end time, because resuming the node
+ * would let it handle its queued messages.
  */
 function findHealingTime(group: readonly Fault[]): Nanoseconds {
   const healed = group.find(({ endedBy }) => endedBy !== null);

@@ -7,7 +7,8 @@ export const REGRESSION_TEST_FILE = "bug.mjs";
 const MISS_PROBABILITY = 0.001;
 
 /**
- * Adding seeds would not help: a shrunk run has too few operations for them to preempt the right line often.
+ * Preemption points move with every edit. Running more seeds would not help, because a shrunk run has so few
+ * operations that a seed rarely preempts the right line.
  */
 const PREEMPTION_CAVEAT = "Any edit moves the pauses, so a pass proves little. Confirm a fix with a sweep.";
 

@@ -9,7 +9,8 @@ import { failureCause, findCrashSignature } from "../run/cause.ts";
 export function showsSameFailure(original: RunOutcome, candidate: RunOutcome): boolean {
   const cause = failureCause(original);
   if (cause === null) return false;
-  // Faults excuse failed operations, unless a final phase shows that the nodes stay dead.
+  // Reject a candidate that does not count as a failure. Failed operations are acceptable under faults,
+  // unless a final phase shows that the nodes never recover.
   if (failureCause(candidate) === null) return false;
   const finding = findLeadingError(original);
   if (finding !== null) return getStatus(candidate) === getStatus(original) && leadsWith(candidate, finding);

@@ -1,4 +1,7 @@
-/** Tries edits on a failing run. As in C-Reduce, a batch of them can run at once, on the guess that most will pass. */
+/**
+ * Tries edits on a failing run. As in C-Reduce, several edits can be tried in parallel, on the assumption
+ * that most will make the failure disappear and be rejected.
+ */
 import { type TestOptions, toTestArguments } from "@gossip-glomers/engine";
 import type { CompletedRun } from "../run/run-test.ts";
 import { countLines, hasNetworkFaults, hasRandomNetwork } from "./changes.ts";
@@ -32,8 +35,8 @@ interface Attempt {
 }
 
 /**
- * A greedy search, which holds the simplest failing run so far. Where a method takes `seeds`, it tries the edits
- * with that many in turn, starting with the run's own.
+ * A greedy search that keeps the simplest failing run so far. A `seeds` parameter is the number of seeds to
+ * try for each edit, starting with the run's own seed.
  */
 export class Search {
   best: CompletedRun;

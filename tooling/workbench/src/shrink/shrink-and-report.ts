@@ -59,7 +59,8 @@ export async function shrinkAndReport(
   const { run: smallest, failures } = await shrink(found, trials);
   const shrunk = await withExperiments(await withSourceLines(smallest, { signal }), signal);
   const { outcome, again } = shrunk;
-  // The stored command and the regression test keep the whole script, so that they work wherever they move.
+  // The stored command and the regression test include the whole script inline, so that they still work if
+  // they are moved.
   const folder = storeRun(shrunk, { root, version });
   const record = describeFailure(shrunk);
   // Record the original's cause, so that summaries group the two runs together.
@@ -95,8 +96,8 @@ export async function shrinkAndReport(
 }
 
 /**
- * Notes the unofficial faults that remain. We cannot run controlled experiments in real time, but the
- * shrinker has already tried to remove each one.
+ * Returns a note about any remaining faults that the official test does not inject. In real time we cannot
+ * prove that the failure needs them, but the shrinker has tried to remove each one.
  */
 function noteUnofficialFaults({ options }: CompletedRun): readonly string[] {
   const faults = selectUnofficial(options, listFaultNames(options));
@@ -114,8 +115,8 @@ function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSec
 }
 
 /**
- * Shows the whole shrunk run if it suggests a cause that the original did not, because that cause may be a
- * coincidence.
+ * If only the shrunk run suggests a cause, expands the explanation to cover that whole run, because the cause
+ * may fit by coincidence.
  */
 function withWholeStory(shrunk: CompletedRun, found: CompletedRun): CompletedRun {
   const { outcome } = shrunk;

@@ -72,8 +72,8 @@ async function shrinkAndExplain(
 }
 
 /**
- * Reruns the test without faults. Unlike the earlier experiment, which reused the original latencies, this
- * run can be repeated from a command.
+ * Reruns the test without faults. We cannot reuse the experiment that set `failsWithoutFaults`, because it
+ * copied the original run's latencies, which no command can reproduce.
  */
 async function repeatWithoutFaults(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
   if (found.failsWithoutFaults !== true) return null;

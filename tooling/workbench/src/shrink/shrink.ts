@@ -46,7 +46,7 @@ export async function shrink(
   }
   const limit = measureRun(getRun(found.outcome), found.options);
   let smallest = await simplify(found, trials, limit, isSmallEnough);
-  // A random run would lose the scenario that the user wrote.
+  // If the user scripted the operations, do not try random runs, which would discard that scenario.
   if (getScript(found.options).operations.length > 0) return { run: smallest, failures: null };
   if (isSmallEnough(smallest) || countParts(smallest) <= TRIVIAL_PART_COUNT)
     return { run: smallest, failures: null };
@@ -74,8 +74,9 @@ function mayFailWithoutFinalPhase({ outcome }: CompletedRun): boolean {
 }
 
 /**
- * Among many candidates, some fail by luck. So a run's cost is its size divided by the square of its failure
- * rate: failing half of the time is as bad as being four times as long. Returns null if none fails again.
+ * Picks the run that best balances size and reliability, because some candidates fail only by luck. A run's
+ * cost is its size divided by the square of its failure rate, so failing half of the time is as bad as being
+ * four times as long. Returns null if no run fails again.
  */
 async function pickReliableRun(runs: readonly CompletedRun[], trials: Trials): Promise<ShrinkResult | null> {
   const repetitions = await Promise.all(runs.map((run) => trials.repeat(run, FINAL_REPEATS)));

@@ -72,7 +72,7 @@ const SEEDS_PER_EDIT = 6;
 /** Removals can use up any budget. They stop at this fraction of it, so that the last steps are reached. */
 const MAX_REMOVAL_FRACTION = 0.85;
 
-/** Other seeds stop earlier, which leaves some of the budget to other starting points. */
+/** Stop trying other seeds at this fraction of the budget, to leave time for other starting points. */
 const MAX_RESEEDING_FRACTION = 0.7;
 
 export type SizeTest = (run: CompletedRun) => boolean;
@@ -180,8 +180,8 @@ async function convertToScript(search: Search): Promise<boolean> {
   const exact = toScriptedOptions(search.best);
   if (formatCommand(exact) === formatCommand(search.best.options)) return true;
   const { faults, operations } = getScript(exact);
-  // Also try starting faults 1 ns later. An aimed fault follows its trigger event, but a scripted fault at
-  // the same instant may precede it.
+  // Also try starting the faults 1 ns later. With `--aim`, a fault starts just after the event that triggers
+  // it, whereas a scripted fault at the same instant may start just before it.
   const late = withScript(exact, { operations, faults: faults.map(startAfterInstant) });
   return search.applyFirst([() => exact, () => late]);
 }
@@ -190,7 +190,10 @@ function startAfterInstant(fault: ScriptedFault): ScriptedFault {
   return fault.point === undefined && fault.to > fault.from + 1 ? { ...fault, from: fault.from + 1 } : fault;
 }
 
-/** Keeps the result only if it is smaller: "5 % are lost" is easier to understand than twenty lost messages. */
+/**
+ * Replaces the network's random behaviour with scripted faults, and minimises those. Keeps the result only if
+ * it is smaller, because "5 % are lost" is easier to understand than twenty lost messages.
+ */
 async function reduceWithPinnedNetwork(search: Search, limit: RunSize): Promise<void> {
   const { outcome, options } = search.best;
   if (!hasRandomNetwork(options)) return;

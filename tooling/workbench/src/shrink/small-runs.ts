@@ -44,7 +44,7 @@ export async function* findSmallFailures(large: TestCase, trials: Trials): Async
 function drawSmallRun(options: TestOptions, operations: number, random: Random): TestOptions {
   const maxNodes = Math.min(options.nodes.length, operations > 8 ? 5 : 3);
   const nodes = options.nodes.slice(0, 1 + random.integer(maxNodes));
-  // The duration decides whether operations overlap, and different bugs need each case.
+  // Vary the duration, because some bugs need overlapping operations and others need sequential ones.
   const timeLimitSeconds = random.choice([0.1, 1, 5]);
   const clients = options.workload === "lin-kv" ? 2 : random.choice([1, 2]);
   return {
@@ -63,7 +63,8 @@ function drawSmallRun(options: TestOptions, operations: number, random: Random):
 }
 
 /**
- * Keeps at most two of the large run's faults. Rates may rise to one half, as a small run has few messages.
+ * Keeps at most two of the large run's faults. Loss and duplication rates may rise to 50 %, because a small
+ * run has few messages for them to affect.
  */
 function drawFewFaults(
   { nemesis, faults, loss, duplicate, reorderMs, slowMs: allSlow }: TestOptions,

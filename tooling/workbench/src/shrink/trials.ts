@@ -25,13 +25,16 @@ const readClock = performance.now.bind(performance);
 /** Starting a node takes about as long as this many events. */
 const EVENTS_PER_NODE = 100;
 
-/** Printing, parsing and searching this many values of a message takes about as long as an event. */
+/** A message costs one event per this many JSON values, to account for printing, parsing and searching it. */
 const VALUES_PER_EVENT = 50;
 
 /** A trial without events, such as one whose node hangs, is checked against the budget this often. */
 const BUDGET_CHECK_INTERVAL_MS = 100;
 
-/** With a number of events, the search is the same on every machine, and the time is only a backstop. */
+/**
+ * If `events` is set, it limits the search, which makes the result the same on every machine. `ms` is then
+ * only a backstop.
+ */
 interface Budget {
   readonly ms: number;
   readonly events?: number;

@@ -82,8 +82,8 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
       throw appendSeed(error, result);
     }
   }
-  // Some runs may be inconclusive, or unavailable because of faults. If all are, the test has checked
-  // nothing.
+  // Fail if no run was valid, because then the test has checked nothing. Otherwise, tolerate runs that were
+  // inconclusive, or unavailable because of faults.
   if (firstInconclusive !== null && !hasValidRun) throw await explainRun(firstInconclusive);
 };
 

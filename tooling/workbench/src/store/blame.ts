@@ -56,8 +56,8 @@ export function findFindingFor(
     if (findBlamedNode([finding], nodes) === node) return finding;
     const { node: firstCaseNode, ...findingWithoutNode } = finding;
     for (const otherCase of finding.story.others) {
-      // `finding.node` belongs to the first case. Its counterpart in another case is the node that replied
-      // wrongly.
+      // `finding.node` applies only to the first case. For the other cases, use the node that sent the wrong
+      // reply.
       const caseNode = firstCaseNode && otherCase.steps.find(({ isWrong }) => isWrong === true)?.node;
       const { headline, label, because } = otherCase.phrases;
       const phrases = { ...finding.story.phrases, headline: headline === null ? label : headline, because };

@@ -3,7 +3,10 @@ import { once } from "node:events";
 import { pathToFileURL } from "node:url";
 import { getCliName } from "../cli/cli-name.ts";
 
-/** A launcher that finds no browser exits quickly. One that runs for longer than this is the browser. */
+/**
+ * How long to wait for the launcher to fail. It exits quickly if it finds no browser, so if it is still
+ * running after this time, we assume that it succeeded.
+ */
 const LAUNCHER_TIMEOUT_MS = 3000;
 
 /**

@@ -27,8 +27,9 @@ export function findLatestRun(link: string, displayName: string): string {
 }
 
 /**
- * If `path` is `store/latest`, returns `store/current` when that is a different run without a history.
- * Maelstrom updates `latest` only after starting the nodes, and not if it is killed.
+ * If `path` is `store/latest`, returns a newer run (`store/current`) that was aborted without a history, or
+ * else null. Such a run can exist because Maelstrom updates `latest` only after starting the nodes, and not
+ * at all if it is killed.
  */
 export function findNewerAbortedRun(path: string): string | null {
   const current = join(dirname(path), "current");
@@ -70,7 +71,7 @@ export function findRunsOrHistories(link: string): readonly string[] {
   const runs = findRuns(path);
   if (!runs.every(isAbortedRun)) return runs;
   const histories = findHistoryFiles(path);
-  // A jepsen.log may be lying beside history files without being a run of its own.
+  // Do not list a folder as an aborted run if it contains history files. It may just have a stray jepsen.log.
   if (histories.length > 0)
     return [...histories, ...runs.filter((run) => !histories.some((file) => dirname(file) === run))];
   if (runs.length > 0) return runs;

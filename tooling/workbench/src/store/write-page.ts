@@ -66,8 +66,8 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
 }
 
 /**
- * Points an older run's command at this copy of `glomers`, because we added options that the older release
- * does not know.
+ * Rewrites the command of a run from an older release to use this copy of `glomers`. Reproducing that run now
+ * takes extra options, which the older release does not know.
  */
 function withCurrentCommand(runPath: string, judged: JudgedRun): JudgedRun {
   if (judged.again === null || !hasFormerDefaults(runPath, disk)) return judged;

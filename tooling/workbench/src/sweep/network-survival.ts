@@ -31,7 +31,8 @@ export class NetworkSurvival {
   readonly #records = new Map<string, SettingRecord>();
 
   add(network: Network, isDead: boolean): void {
-    // Several kinds of outage can kill a cluster at any latency, so such a run says nothing about the links.
+    // If the run combined several kinds of outage, count it only against that combination. It could be dead
+    // at any latency, so it says nothing about the link settings.
     const outageSettings = listOutageSettings(network);
     for (const setting of outageSettings.length > 0 ? outageSettings : listLinkSettings(network)) {
       const { runs, deadRuns } = this.#records.get(setting) ?? { runs: 0, deadRuns: 0 };
@@ -67,7 +68,10 @@ function estimateSurvival({ runs, deadRuns }: SettingRecord): number {
   return 1 - deadRuns / (runs + 1);
 }
 
-/** Only combinations of outages count as a setting, so that each kind is still tested on its own. */
+/**
+ * Returns a setting only if the run combines several kinds of outage. A single kind is never made less
+ * likely, because every kind must be tested.
+ */
 function listOutageSettings({ nemesis, faults, nemesisIntervalSeconds }: Network): readonly string[] {
   const outages = [...nemesis, ...faults].filter((kind) => kind !== "clock");
   return outages.length > 1 ? [`${outages.length} kinds of fault every ${nemesisIntervalSeconds} s`] : [];

@@ -31,7 +31,10 @@ export class SweepResults {
   /** The warnings of runs that did not fail, by kind. */
   readonly warnings = new Map<string, SweepWarning>();
   readonly #maxFailures: number;
-  /** Runs that are invalid only because an operation never succeeded, by faults or bad luck. They are counted last. */
+  /**
+   * Runs that are invalid only because an operation never succeeded, which faults or bad luck can explain.
+   * `settleUnavailableRuns` counts them at the end.
+   */
   readonly #unavailable: { readonly seed: number; readonly duration: Nanoseconds }[] = [];
   #firstUnavailable: CompletedRun | null = null;
 
@@ -78,8 +81,8 @@ export class SweepResults {
   }
 
   /**
-   * Counts the unavailable runs, once all runs are in. Faults excuse such a run, unless no run was valid or
-   * failed in another way: then the node probably never works.
+   * Adds the unavailable runs to the tally, after all runs have finished. They count as valid if any other
+   * run was valid or failed differently. Otherwise the node probably never works, so they count as invalid.
    *
    * @returns null if they are excused; otherwise the first of them, and the seeds of the rest
    */

@@ -23,16 +23,16 @@ import { delayOptimization } from "./delay-optimization.ts";
 const PROCESS_RUNS_PER_PROCESSOR = 6;
 
 /**
- * Virtual-time batches double in size. Small early batches adapt the draws quickly, and large ones keep all
- * cores busy.
+ * In virtual time, seeds run in batches that double in size. Small early batches let the sweep learn quickly
+ * which settings to avoid, and large ones keep all cores busy.
  */
 const FIRST_BATCH_SIZE = 12;
 const MAX_BATCH_SIZE = 384;
 
 export interface SeedCase extends TestCase {
   /**
-   * Options for a second run, which is skipped if the first fails. The first run is always needed, because
-   * its result guides later draws.
+   * Options for a second run with this seed, which is skipped if the first run fails. It never replaces the
+   * first run, whose result the sweep uses to choose options for later seeds.
    */
   readonly secondOptions: TestOptions | null;
 }
@@ -103,7 +103,7 @@ export async function runSeeds(
   }
   const screen = (seedCase: SeedCase, cancellation: AbortSignal) =>
     runSeed(seedCase, signal, (testCase) => screenAs(subject, testCase, cancellation));
-  // A batch is drawn as a whole, so that no draw depends on which runs happen to have ended.
+  // Choose the options for a whole batch up front, so that they do not depend on which runs finish first.
   let start = 0;
   while (start < seeds.length && !shouldStop()) {
     const end = start + Math.min(Math.max(start, FIRST_BATCH_SIZE), MAX_BATCH_SIZE);

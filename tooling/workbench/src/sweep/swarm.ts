@@ -58,8 +58,9 @@ const FAULT_PROBABILITIES: {
 };
 
 /**
- * Faults that disrupt messages or nodes, and can therefore mask each other. Faults in a family lead to
- * similar states, so they share one turn as a run's main fault. `duplicate` and `clock` are not disruptive.
+ * Faults that disrupt messages or nodes, and can therefore mask each other. A sweep picks each run's main
+ * fault from these families in rotation. Faults are grouped into a family if they lead to similar states.
+ * `duplicate` and `clock` are not disruptive.
  */
 const DISRUPTIVE_FAMILIES: readonly (readonly SweepFault[])[] = [
   ["partition", "one-way"],
@@ -72,7 +73,10 @@ const DISRUPTIVE_FAMILIES: readonly (readonly SweepFault[])[] = [
 /** The share of a sweep's runs in virtual time whose main fault is their only disruptive one. */
 const SINGLE_FAULT_SHARE = 0.5;
 
-/** The probability of each further disruptive fault in the other runs. With more, a cluster seldom works at all. */
+/**
+ * In the remaining runs, the probability of adding each other disruptive fault. If it were higher, the
+ * cluster would seldom work at all.
+ */
 const FURTHER_FAULT_PROBABILITY = 0.2;
 
 /**
@@ -90,10 +94,16 @@ const MAX_DUPLICATE = 0.2;
  */
 const PREEMPT_MS = [20, 100, 300];
 
-/** A short sweep should not spend its few runs on a single node, which most faults cannot touch. */
+/**
+ * Seeds up to this one avoid single-node clusters, which most faults cannot affect, so that a short sweep
+ * does not waste its few runs.
+ */
 const LAST_EARLY_SEED = 8;
 
-/** These workloads get no moving cut, because their solutions usually have no leader to isolate. */
+/**
+ * These workloads never get a moving cut (a partition that isolates each new leader), because their solutions
+ * usually have no leader.
+ */
 const LEADERLESS_WORKLOADS: ReadonlySet<string> = new Set([
   "echo",
   "unique-ids",
@@ -118,7 +128,7 @@ const MOVING_CUT_LIN_KV_CLIENTS = [2, 20, 20, 20];
 /** The share of lin-kv's seeds that get a second run, in which each client updates its own key. */
 const OWN_KEYS_SHARE = 0.1;
 
-/** With fewer, all clients of such a run may be waiting for a timeout. */
+/** Clients per node in that second run. With fewer, all clients may end up waiting for a timeout. */
 const OWN_KEYS_CLIENTS_PER_NODE = 4;
 
 const KEYED_WORKLOADS: ReadonlySet<string> = new Set(["kafka", "txn-list-append", "txn-rw-register"]);
@@ -134,7 +144,7 @@ export interface SweepRange {
   readonly isPreemptible?: boolean;
   /**
    * Enables the bug-finding heuristics: early seeds use several nodes, and virtual-time runs get a main fault
-   * and often aim their faults. `simulate` leaves this off, because users' tests depend on specific seeds.
+   * and often use `--aim`. `simulate` leaves this off, because users' tests depend on specific seeds.
    */
   readonly isTargeted?: boolean;
   readonly nodeCounts: readonly number[];
@@ -155,7 +165,10 @@ type Changes = { -readonly [name in keyof TestOptions]?: TestOptions[name] };
 export class Swarm {
   readonly #range: SweepRange;
   readonly #workload: Workload;
-  /** The options before any draw, for each number of nodes, since `--concurrency 2n` and scripts depend on it. */
+  /**
+   * The base options for each node count, before randomization. They are parsed separately because
+   * `--concurrency 2n` and scripts depend on the node count.
+   */
   readonly #clusters: readonly TestOptions[];
   readonly #givenOptions: readonly string[];
 
@@ -172,7 +185,8 @@ export class Swarm {
 
   /** @param attempt - how many of the seed's draws have been rejected */
   draw(seed: number, attempt = 0): TestOptions {
-    // A separate stream, so that these draws do not affect what the run itself draws from the seed.
+    // Use a separate random stream, so that choosing the options does not affect the run's own random
+    // numbers.
     const random = Random.fromSeed(seed).split(attempt === 0 ? "swarm" : `swarm ${attempt}`);
     const movingCut = this.#drawMovingCut(seed);
     const cluster = this.#drawCluster(seed, movingCut, random.split("node count"));
@@ -185,7 +199,10 @@ export class Swarm {
     });
   }
 
-  /** Whether the seed gets a second run, from `drawOwnKeys`. A short sweep tests only what Maelstrom's clients do. */
+  /**
+   * Whether this seed gets a second run, in which each client updates its own key. Early seeds never do, so
+   * that a short sweep tests only what Maelstrom's clients would.
+   */
   hasOwnKeysRun(seed: number): boolean {
     if (this.#range.workload !== "lin-kv" || seed <= LAST_EARLY_SEED) return false;
     if (this.#clusters.some(({ ownKeys, script }) => ownKeys || script !== null)) return false;
@@ -193,9 +210,12 @@ export class Swarm {
   }
 
   /**
-   * Draws a run that tests a store's uncontended path. A long outage makes the store leave that path, whereas a lost
-   * message interrupts only one round, so the run has message loss if the range allows it. It also has the highest
-   * rate, because each key gets only one client's share of the updates.
+   * Picks options for a run in which each client updates its own key, to test a store's uncontended code
+   * path.
+   *
+   * The run adds message loss if allowed, because a lost message disturbs only one round, whereas a long
+   * outage takes the store off that path. It uses the highest rate, because each key gets only one client's
+   * updates.
    */
   drawOwnKeys(seed: number, attempt = 0): TestOptions {
     const range = this.#range;
@@ -246,7 +266,8 @@ export class Swarm {
   #drawFaultOptions(faults: Set<SweepFault>, nodes: readonly string[], random: Random): Changes {
     const range = this.#range;
     const changes: Changes = {};
-    // Maelstrom's random partitions rarely isolate a leader for long enough, so real time scripts its own.
+    // In real time, script the partitions ourselves, because Maelstrom's random ones rarely isolate a leader
+    // for long enough.
     if (range.subject.kind === "bin" && nodes.length > 2 && faults.has("partition")) {
       const { timeLimitSeconds } = range;
       const lines = drawRotatingPartitions(nodes, timeLimitSeconds, random.split("turns"));
@@ -323,8 +344,8 @@ function drawMovingCutFaults(range: SweepRange, seed: number, swarm: Random): Se
 }
 
 /**
- * Rotates through the families, and through the faults in each, because independent draws could skip one for
- * dozens of seeds. Returns undefined if no fault is disruptive.
+ * Picks a run's main fault by rotating through the families, and through the faults in each family. Purely
+ * random picks could miss a fault for dozens of seeds. Returns undefined if no fault is disruptive.
  */
 function drawMainFault(faults: readonly SweepFault[], seed: number): SweepFault | undefined {
   const families = DISRUPTIVE_FAMILIES.map((family) => family.filter((fault) => faults.includes(fault)));

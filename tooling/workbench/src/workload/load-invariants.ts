@@ -27,7 +27,10 @@ export async function loadInvariants(file: string | null, directory: string): Pr
   return watchInvariants(invariants, sources.createLocate(path));
 }
 
-/** Marks each call as the invariant's, so that the watchdogs stop an endless loop and blame no node for it. */
+/**
+ * Wraps each invariant, so that the watchdogs can stop an endless loop in it, and blame the invariant rather
+ * than a node.
+ */
 function watchInvariants(invariants: Invariants, locate: Locate): Invariants {
   const entries = Object.entries(invariants).map(([name, start]): [string, Invariants[string]] => {
     const caller = new UserFunction(locate, [name], "invariants file");

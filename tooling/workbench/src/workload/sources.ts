@@ -56,8 +56,9 @@ export class Sources {
   }
 
   /**
-   * Finds a part of the definition by its keys, each at or below the previous one. If a key is missing, or is
-   * defined elsewhere, the result is the line of the enclosing part.
+   * Finds the line that defines a part of the workload, by searching for each key in its path, starting at
+   * the previous key's line. If a key is missing or defined elsewhere, returns the line of the enclosing
+   * part.
    */
   #locatePart(path: string, part: PartPath): SourceLocation {
     const lines = this.#linesByPath.get(path) ?? [];

@@ -8,7 +8,10 @@ import { statIfPresent } from "../files/stat.ts";
 import { hasJavaScriptNode } from "../find/package-manifest.ts";
 import { type CargoBinary, hasManifest, listBinaries, MANIFEST } from "./crate.ts";
 
-/** If a folder also contains a Go or JavaScript node, that node takes precedence. */
+/**
+ * Whether the path is a Rust source file, manifest or folder. A folder does not count if it also contains a
+ * Go or JavaScript node.
+ */
 export function isRustProgram(path: string): boolean {
   if (!isFolder(path)) return path.endsWith(".rs") || basename(path) === MANIFEST;
   const hasRust = hasManifest(path) || listEntries(path).some(({ name }) => name.endsWith(".rs"));

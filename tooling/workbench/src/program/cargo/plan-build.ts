@@ -51,9 +51,11 @@ function planBuild({ name, folder }: CargoBinary, options: readonly string[], di
 }
 
 /**
- * Whether the user has only a debug build, in which case both real and virtual time use that profile. Our own
- * release builds count too, or the user's first `cargo test` would switch the profile and enable overflow
- * checks.
+ * Whether to use the debug profile, in both real and virtual time. We do so if the project has a debug build
+ * and no release build.
+ *
+ * A release build by glomers also counts. Otherwise the user's first `cargo test`, which creates a debug
+ * build, would switch the profile and enable overflow checks.
  */
 function usesDebugProfile(binary: CargoBinary): boolean {
   const ownTarget = join(binary.workspace, "target");

@@ -77,8 +77,8 @@ async function runGuestBuild(
 }
 
 /**
- * Whether the program may locate project files relative to its executable, since a node's working directory
- * does not contain them.
+ * Whether the program may break if its executable moves. A node's working directory contains no project
+ * files, so the program may use `current_exe` to find them.
  */
 function dependsOnItsPlace({ sourcePaths }: RustBuild): boolean {
   return sourcePaths.some((path) => readFileSync(path, "utf8").includes("current_exe"));
@@ -102,8 +102,8 @@ function runCargo(binary: CargoBinary, build: Build, controls: BuildControls): P
 }
 
 /**
- * Reads Cargo's "dep-info" file, which is a rule for Make. It lists the files of the local packages that went into the
- * binary, and none of a registry's.
+ * Returns the files listed in Cargo's "dep-info" file, which uses Makefile syntax. These are the binary's
+ * sources from local packages, excluding registry dependencies.
  */
 function readDependencies(path: string, root: string): readonly string[] {
   const rule = existsSync(path) ? readFileSync(path, "utf8") : "";

@@ -11,8 +11,10 @@ export const FOREIGN_FOLDERS: RegExp = /(^|\/)(vendor|third_party|deps|tests?|__
 const RETIRED_FOLDERS = /(^|\/)(archived?|backups?|old)\//;
 
 /**
- * Respects `.gitignore`, to skip build output. But some users ignore their solutions to keep them private, so
- * includes ignored files if they contain template files, or the only code that uses the protocol.
+ * Lists the project's files, using `.gitignore` to skip build output.
+ *
+ * Some users ignore their solutions to keep them private. So ignored sources are included if `.gitignore`
+ * hides a template's files, or hides all code that uses the Maelstrom protocol.
  */
 export function listCodeFiles(root: string, onSkipped?: () => void): readonly string[] {
   const files = listProjectFiles(root, { withTracked: true, onSkipped });

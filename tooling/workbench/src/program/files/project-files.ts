@@ -9,7 +9,7 @@ import { listTrackedPaths } from "./tracked-files.ts";
 /** Installed packages and caches, which are skipped even without a `.gitignore`. */
 const TOOL_FOLDERS: ReadonlySet<string> = new Set(["node_modules", "__pycache__"]);
 
-/** Cargo marks its target folder with the first, and Python a virtual environment with the second. */
+/** Files that mark a generated folder: Cargo's target folder, or a Python virtual environment. */
 const GENERATED_FOLDER_MARKS: ReadonlySet<string> = new Set(["CACHEDIR.TAG", "pyvenv.cfg"]);
 
 /** Matches stored runs by their timestamp names. We cannot simply skip `store`, which may contain code. */

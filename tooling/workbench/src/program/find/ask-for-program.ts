@@ -49,8 +49,8 @@ export async function pickProgram(
 }
 
 /**
- * Lists the programs to offer. If the folder contains nodes, other programs need supporting evidence or a
- * matching name.
+ * Lists the programs to offer the user. If the folder contains nodes, a program that does not look like a
+ * node is offered only if it has supporting evidence or a matching name.
  */
 function listOffers({ ranked, contenders }: NoChoice): readonly RankedProgram[] {
   if (contenders.length > 0) return contenders;
@@ -81,8 +81,8 @@ export function suggestEntry(key: string, choice: NoChoice): string {
 }
 
 /**
- * If there is no config file, suggests `--save` first. A file with only the new entry would disable the
- * correct guesses too.
+ * Returns the sentence that introduces a suggested `glomers.json` entry. If the file does not exist yet,
+ * suggests `--save` first, because creating the file turns off auto-detection for every part.
  */
 export function introduceEntries(hasConfig: boolean): string {
   const addition = `add a line like this to "parts" in ${CONFIG_FILE}:`;
@@ -92,8 +92,8 @@ export function introduceEntries(hasConfig: boolean): string {
 }
 
 /**
- * Spelled out because users copy entries from a Makefile or README, whose commands run in a shell in the
- * project folder.
+ * The rules for a `glomers.json` entry. We print them because users copy commands from a Makefile or README,
+ * and expect them to run in a shell in the project folder.
  */
 export const ENTRY_RULES = [
   'An entry may also have "args": ["-v"] and "env": { "NAME": "value" }.',

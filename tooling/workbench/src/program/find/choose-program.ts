@@ -150,16 +150,16 @@ function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgra
   if (best === undefined) return [];
   const level = supported.filter((program) => compareScores(program, best) === 0);
   if (best.evidence?.kind !== "name alone") return level;
-  // A matching name is not enough to win: it may belong to a helper tool, or to the real node next to a
-  // draft. Include the best program with other evidence too.
+  // The best program has only a matching name, so it may be the real node or just a helper tool. Make the
+  // best program with other evidence a contender too.
   const handler = supported.find(({ evidence }) => evidence?.kind !== "name alone");
   return handler === undefined ? level : [...new Set([handler, ...level])];
 }
 
 /**
  * Picks a program when there are no contenders: the folder's template node, the previous part's program, or
- * the only node. Rejects that only node if its name suggests another part or challenge, which would make it
- * fail unfairly.
+ * the folder's only node. The only node is not picked if its name suggests another part or challenge, because
+ * it would fail a test that it was not written for.
  */
 function findDefaultProgram(
   ranked: readonly RankedProgram[],
@@ -184,8 +184,9 @@ function findDefaultProgram(
 }
 
 /**
- * Returns the remembered program for this part. Falls back to another part's, since one program usually
- * evolves through a challenge, unless the folder has a separate program for this part.
+ * Returns the remembered program for this part. Users usually extend one program from part to part, so this
+ * falls back to the program remembered for another part, unless the folder contains a separate program for
+ * this one.
  */
 function recallProgram(goal: Goal, folder: Folder): Subject | null {
   const programs = folder.remembered.filter(({ workload }) => workload === goal.workload);

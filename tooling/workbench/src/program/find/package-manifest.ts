@@ -8,7 +8,8 @@ import { readSource } from "../files/source-tree.ts";
 export const GENERATED_NODES: readonly string[] = ["node.mjs", "node.ts", "server.ts"];
 
 /**
- * A package.json alone is not enough, because it may only install tools for a project in another language.
+ * Whether a folder contains a JavaScript entry point. A package.json alone is not enough, because it may only
+ * install tools for a project in another language.
  */
 export function hasJavaScriptNode(folder: string): boolean {
   const manifest = parseOrNull(readSource({ root: folder }, "package.json"));
@@ -25,14 +26,14 @@ const PLAIN_SCRIPT = /^node [^-\s]\S*$/;
 /** The script named `test` that `npm init` writes. */
 const PLACEHOLDER_SCRIPT = /^(echo "[^"]*" && )?exit 1$/;
 
-/** Whether the text of a package.json has a package or a script that may build or load the program. */
+/** Whether a package.json lists a dependency or script that may build or load the program. */
 export function mayNameTool(text: string): boolean {
   const { packages, scripts } = readTools(text);
   if (packages.some((name) => name !== "glomers")) return true;
   return scripts.some((script) => !PLAIN_SCRIPT.test(script) && !PLACEHOLDER_SCRIPT.test(script));
 }
 
-/** Returns the names of the packages that the text of a package.json depends on, and the commands of its scripts. */
+/** Returns the dependency names and script commands from a package.json. */
 export function readTools(text: string): {
   readonly packages: readonly string[];
   readonly scripts: readonly string[];

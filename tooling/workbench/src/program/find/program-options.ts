@@ -60,7 +60,7 @@ export async function requireProgram(
   throw new OptionError([error.message, introduceEntries(true), suggestEntry(part.id, choice)].join("\n"));
 }
 
-/** Adds the program to the command line, so that a command which repeats a run does not choose again. */
+/** Adds the chosen program to the command line, so that the printed rerun command tests the same program. */
 export function nameProgram({ entry }: ChosenProgram, context: Context): Context {
   if (context.argv.some((word) => /^--(bin|module)(=|$)/.test(word))) return context;
   const argv = [

@@ -57,7 +57,7 @@ export function withProjectModule(command: Command): Command {
   });
 }
 
-/** Adds the option as if the user had typed it, so that the commands which repeat a run contain it too. */
+/** Adds the option as if the user had typed it, so that printed rerun commands include it. */
 function withDefault(command: Command, findDefault: (line: CommandLine) => Promise<Default | null>): Command {
   return {
     ...command,
@@ -100,11 +100,14 @@ async function findNamedProject(file: string, { directory, env }: CommandLine): 
   return node === undefined ? null : { template, node };
 }
 
-/** Prefers the code to the project's title, because the node may have been rewritten. Returns null if it is unclear. */
+/**
+ * Returns the workload that the project's node implements, or null if that is unclear. Trusts the code over
+ * the project's title, because the node may have been rewritten.
+ */
 function selectWorkload({ template, node }: Project): string | null {
   if (node.mayServeLinKv) return MAELSTROM_DEFAULT_WORKLOAD;
   const original = workloadNames.find((name) => name === template.workload);
-  // A node from `--empty` names its request, but may not have a reply yet.
+  // Fall back to mere mentions, because an `--empty` node names its request type but may not reply to it yet.
   const shown = node.workloads.length > 0 ? node.workloads : node.mentionedWorkloads;
   if (original !== undefined && (!hasWorkloadSigns(original) || shown.includes(original))) return original;
   const [handled = null, ...others] = node.workloads;

@@ -50,8 +50,8 @@ export function findFallback(program: ChosenProgram): ChosenProgram | null {
 }
 
 /**
- * Returns the lines that follow the report on a program which could not be built, started or set up. An indented
- * line is a command.
+ * Returns the advice to print after a program fails to build, start or initialise. Indented lines are
+ * commands.
  *
  * @param command - repeats the test, without naming a program
  */

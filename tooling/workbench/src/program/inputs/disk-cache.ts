@@ -61,7 +61,8 @@ export class DiskCache {
   }
 
   /**
-   * Returns the absolute path, or null if its first segment does not exist, which rules out most mentions.
+   * Resolves a path that the code mentions. Returns null if its first segment does not exist, a cheap check
+   * that rules out most mentions.
    */
   resolveMention(folder: string, path: string): string | null {
     const slash = path.indexOf("/");

@@ -3,7 +3,7 @@ import { basename, extname } from "node:path";
 import { readHead } from "../../files.ts";
 import { hasExecuteBit } from "../files/source-tree.ts";
 
-/** Tools look for these in a program's folder and above it, although no code names them. */
+/** Config files that tools read implicitly from a program's folder and its ancestors. */
 export const SETTINGS =
   /^(\.env(\..+)?|\.cargo|\.mvn|\.tool-versions|\.\w+-version|go\.(mod|sum|work)|Cargo\.(toml|lock)|package(-lock)?\.json|pnpm-lock\.yaml|yarn\.lock|tsconfig\.json)$/;
 
@@ -30,7 +30,7 @@ export function getStem(path: string): string {
   return basename(path, extname(path));
 }
 
-/** Whether an import names this file by its folder. */
+/** Whether this file is imported by its folder's name, like `index.js` or `__init__.py`. */
 export function isFolderModule(path: string): boolean {
   return /^(index|__init__|mod)$/.test(getStem(path));
 }

@@ -6,8 +6,8 @@
  * project, and add every path that the command or code mentions, even if it is ignored, hidden or outside the
  * project. We exclude only notes, build output and other nodes' entry files.
  *
- * Only code that the program may load is searched for names. A project's tests and scripts name other packages,
- * whose tests name more, so a search of all code would reach the whole repository.
+ * We look for mentioned paths only in code that the program may load. Tests and scripts mention other
+ * packages, whose tests mention still more, so searching all code would pull in the whole repository.
  */
 import { homedir } from "node:os";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
@@ -84,8 +84,8 @@ class InputSearch {
   readonly #loadable: LoadableCode;
   readonly #readsTsconfig: boolean;
   /**
-   * With a build, generated files are not inputs. Without one, they are the program itself, even if Git
-   * ignores them.
+   * Whether the program has a build command. If so, generated files are not inputs. If not, they may be the
+   * program that runs, so they count even if Git ignores them.
    */
   readonly #hasBuild: boolean;
   /** Other nodes' entry files that nothing has referenced yet. */
@@ -183,8 +183,8 @@ class InputSearch {
   }
 
   #addFile(path: string, isFollowed: boolean): void {
-    // Skip `glomers.json`, so that editing one entry does not affect other parts. Each entry is hashed as
-    // that part's command.
+    // Skip `glomers.json`, so that editing one entry does not invalidate other parts' passes. Each part's
+    // digest already covers the command from its own entry.
     if (basename(path) === CONFIG_FILE || this.#otherEntries.has(path)) return;
     if ((this.#hasBuild || this.#scope.subject.kind === "module") && isCompiled(path)) return;
     this.#files.add(path);

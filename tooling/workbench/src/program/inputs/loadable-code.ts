@@ -1,8 +1,9 @@
 /**
  * Tracks which of a project's sources a program may load, as the search reads its code.
  *
- * JavaScript imports by path, and Python by a module's name. If an import is computed, or is in another language,
- * any source in that language may be loaded. A build, a shell script or an executable may load any source at all.
+ * JavaScript imports are followed by path, and Python imports by module name. For a computed import, or a
+ * file in any other language, we assume that every source in that language may be loaded. A build, a shell
+ * script or an executable may load any source at all.
  */
 import { basename, dirname, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
@@ -105,7 +106,7 @@ export class LoadableCode {
     if (language !== "python" || PYTHON_LOADERS.test(text)) return [language];
     const statements = text.match(PYTHON_IMPORT) ?? [];
     const names = statements.join(" ").match(/[\p{L}\d_]+/gu) ?? [];
-    // A manifest may install a package from a folder outside the project.
+    // Include `pyproject.toml`, because it may install a package from outside the project.
     return ["pyproject.toml", ...names.map((name): Group => `module ${name}`)];
   }
 }

@@ -59,8 +59,8 @@ async function listDependencies({ subject, directory, path }: InputScope): Promi
 }
 
 /**
- * Lists the files to hash, excluding other programs' entry files. A prebuilt executable is its own only
- * input.
+ * Lists the files to hash, excluding other programs' entry files. For a prebuilt executable, lists only that
+ * file.
  */
 function listProgramFiles(
   { subject, directory, path, root }: InputScope,

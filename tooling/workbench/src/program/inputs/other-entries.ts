@@ -11,8 +11,8 @@ import type { Mentions } from "./mentions.ts";
 import type { InputScope } from "./scope.ts";
 
 /**
- * Returns none if the program is not a discovered node or has a custom build, because it may then be built
- * from any node.
+ * Lists the entry files of the project's other nodes. Returns none if the program is not a discovered node or
+ * has a custom build, because it may then be built from any of them.
  */
 export function listOtherEntries({ subject, root, path }: InputScope, disk: DiskCache): readonly string[] {
   const nodes = disk.listNodes(root);
@@ -24,7 +24,8 @@ export function listOtherEntries({ subject, root, path }: InputScope, disk: Disk
   });
   if (own === undefined) return [];
   const entries = nodes.filter((node) => node !== own).map(({ entry }) => join(root, entry));
-  // A script may import the module that an argument or a variable names.
+  // Leave out nodes that an argument or environment variable names, because the script may import them
+  // dynamically.
   const settings = [...subject.args, ...Object.values(subject.env ?? {})];
   const words = new Set(
     [...splitShellWords(subject.file).slice(1), ...settings].flatMap((word) => word.split(/[=.:]/)),

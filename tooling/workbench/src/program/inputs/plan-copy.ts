@@ -1,7 +1,7 @@
 /**
- * Chooses which of the user's files to copy for the process run. Takes the files that the code names first,
- * and then as much of the project as is cheap to copy. Skips installed packages, which the runtime loads in
- * place.
+ * Chooses which of the user's files to copy when the program is rechecked as a real process. Copying
+ * everything would be too slow, so we take the files that the code names, and then as much of the project as
+ * fits the limits. Installed packages are skipped, because the runtime loads them in place.
  */
 import { dirname, isAbsolute, join } from "node:path";
 import { listAncestors } from "../../files.ts";

@@ -44,7 +44,10 @@ export function* findReferences(file: string, scope: InputScope, disk: DiskCache
   }
 }
 
-/** Finds the `tsconfig.json` of a file with those that it extends, and the files behind its aliases. */
+/**
+ * Finds a file's `tsconfig.json`, the configs that it extends, and the files imported through its path
+ * aliases.
+ */
 export function* findCompilerReferences(
   file: string,
   scope: InputScope,
@@ -61,7 +64,10 @@ function isLocalPackage(path: string, disk: DiskCache): boolean {
   return [...disk.listNames(path)].some((name) => PACKAGE_MANIFESTS.test(name));
 }
 
-/** A system file such as /etc/node.json may be data, but /tmp and /usr/bin/env are not. */
+/**
+ * Whether a mentioned path may be data that the program reads. For example, /etc/node.json may be, but /tmp
+ * and /usr/bin/env are not.
+ */
 function mayBeRead(path: string, mention: string, file: string, scope: InputScope): boolean {
   const isSystemPath = mention.startsWith("/") && !isInProject(path, scope);
   if (statIfPresent(path)?.isDirectory())

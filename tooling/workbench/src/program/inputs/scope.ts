@@ -12,7 +12,10 @@ import { detectLanguage, detectRuntime, findLanguage, toProcess } from "../runti
 
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
-  /** Python and Rust guests read the real disk, so they appear here in their `--bin` form. */
+  /**
+   * A Python or Rust guest is described here as if it ran as a process (`--bin`), because it reads the real
+   * disk.
+   */
   readonly subject: Subject;
   /** The working directory, which may hold several projects. */
   readonly directory: string;

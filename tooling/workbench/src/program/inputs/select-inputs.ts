@@ -29,8 +29,8 @@ export interface OwnInputs {
   /** The sources of other nodes in the same folders. */
   readonly neighbours: readonly string[];
   /**
-   * Lists the other files that Git does not ignore. A build or command line may write such files, so then
-   * only the files that it names count.
+   * Lists the data files, which are the non-code files that Git does not ignore. A build or command line may
+   * write such files itself, so in that case only the files named in the command are listed.
    */
   listData(): readonly string[];
   /** The folders in which a new file would count too. A compiled executable has none. */
@@ -83,7 +83,8 @@ function selectNeighbours(
   disk: DiskCache,
 ): readonly string[] {
   const goPackages = new Set(inputs.otherEntries.filter(isGoFile).map((entry) => dirname(entry)));
-  // Keep the program's own folder, where each Go program is a single file.
+  // Never treat the program's own folder as another node's package. Go programs that share a folder are one
+  // file each.
   goPackages.delete(isGoFile(path) ? dirname(path) : path);
   const otherEntries = new Set(inputs.otherEntries);
   const files = new Set(inputs.files);
@@ -97,8 +98,8 @@ function selectNeighbours(
 }
 
 /**
- * Looks for a real import line. The input search accepts any mention of a node's name, which is too loose for
- * a name like `echo`.
+ * Whether `importer` has an import line that names `entry`. This is stricter than `listInputs`, which accepts
+ * any mention of the name, although many nodes mention a word like `echo`.
  */
 function hasImportOf(importer: string, entry: string, disk: DiskCache): boolean {
   if (isFolderModule(entry)) return true;

@@ -24,8 +24,8 @@ export interface Digests {
   /** Covers everything, and decides whether `--changed` skips a part. Null if not all inputs are known. */
   readonly digest: string | null;
   /**
-   * The `digest` of `scope.subject`. It lets a Python or Rust program's real-time pass also count in virtual
-   * time.
+   * The `digest` that the program would have as a process (`scope.subject`). It lets a Python or Rust
+   * program's real-time pass also count in virtual time.
    */
   readonly processDigest: string | null;
   /** Covers the program's own code. With `namedDigest`, it decides whether `--list` marks a pass as outdated. */
@@ -94,7 +94,7 @@ function digestInputs(
     ([path, hash]) => `${isWithin(path, root) ? relative(root, path) : ""} ${hash}`,
   );
   const listFacts = ({ kind, build }: Subject) => [
-    // Another build of glomers may judge more strictly.
+    // Include our version and build, because another build of glomers may be stricter.
     context.version,
     context.buildId,
     kind,

@@ -15,14 +15,17 @@ const BUILD_FILES =
 /** A tool's settings, a script that calls a tool, or a folder of scripts. */
 const TOOL_FILES = /^(.*\.config\.[cm]?[jt]s|(.*build|bundle)\.[cm]?[jt]s|scripts|bin)$/;
 
-/** The packages and commands that neither bundle nor load a program. Any other may. */
+/** Packages and commands that are known not to bundle or load a program. We assume that all others might. */
 const HARMLESS_TOOL =
   /^(tsc|typescript|glomers|maelstrom|vitest|jest|eslint|oxlint|prettier|biome|rimraf|@(types|biomejs|eslint|typescript(-eslint)?)\/.*|typescript-eslint|chmod|rm|cp|mkdir|echo|exit)$/;
 
 /** Imported packages count as plain libraries, unless their name suggests a path alias loader. */
 const ALIAS_LOADER = /alias|paths/;
 
-/** Runs another script, or Node without a flag that changes how it loads a file. */
+/**
+ * Matches a command that runs another package script, or runs Node without any flag that affects module
+ * loading.
+ */
 const HARMLESS_COMMAND =
   /^((npm|pnpm|yarn) (run \S+|test|start|build)|node( --(test|watch|no-warnings|enable-source-maps|experimental-strip-types))*( [^-\s].*)?)$/;
 
@@ -47,8 +50,8 @@ export function namesToolBesideTsc(entry: string, specifiers: readonly string[])
 }
 
 /**
- * Whether `tsc` builds the program, and no project file could invoke another tool. Assumes that package.json
- * names none.
+ * Whether the program is built by `tsc` alone, with no project file that could invoke another tool. The
+ * caller must already have checked package.json for other tools.
  *
  * @param build - the user's build command
  */

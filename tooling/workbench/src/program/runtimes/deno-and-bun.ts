@@ -28,7 +28,10 @@ const DENO_SHEBANG = /^#!\S*\/env +-S +deno(?: +run)?((?: +-[^\s"']+)*) *$/m;
 /** Enough of a file for its first line. */
 export const SHEBANG_BYTES = 256;
 
-/** Matches an error that names a source file, or comes from a shebang. */
+/**
+ * Matches errors that point to the user's program: those that name a source file, or come from the `env` in
+ * its shebang.
+ */
 const BLAMES_PROGRAM = /\.[cm]?[jt]s\b|\benv: /;
 
 /** Bun reads these in its working directory. A later one overrides an earlier one. */
@@ -132,12 +135,15 @@ export function planOtherConfirmation(
     // to its packages.
     copy: {},
     mayBeOurFault({ hasStarted, errors }) {
-      // The process lacks the modules that Deno has downloaded into the user's home.
+      // This error is our fault, because the scratch home folder lacks the modules that Deno cached in the
+      // real one.
       if (errors.includes("--cached-only")) return true;
       if (hasStarted) return false;
-      // A project may use the runtime only to install or format its code, which a bundler then builds for Node.
+      // We may have picked the wrong runtime. Some projects use Deno or Bun only to install packages or
+      // format code, and bundle the program for Node.
       if (!runtime.isRequired) return true;
-      // A version manager may fail to find the runtime from the scratch folders.
+      // Blame our setup unless the error points to the program, because a version manager may fail to find
+      // the runtime from the scratch folders.
       return !BLAMES_PROGRAM.test(errors);
     },
   };

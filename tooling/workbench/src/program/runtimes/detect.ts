@@ -48,8 +48,8 @@ export function findLanguage(
 }
 
 /**
- * Converts a guest that runs as a real process to its `--bin` form, without building. Other subjects are
- * unchanged.
+ * Converts a Python or Rust guest to the equivalent `--bin` subject, without building it. Returns other
+ * subjects unchanged.
  */
 export function toProcess(subject: Subject, directory: string): Subject {
   return findLanguage(subject, directory)?.process?.plan(subject, directory) ?? subject;

@@ -39,8 +39,8 @@ export const GO: Runtime = {
   mayShareState: false,
   build,
   buildProcess,
-  // Confirm a pass only after I/O: a process needs a second build, and only files and sockets behave very
-  // differently in virtual time.
+  // Recheck a pass in a real process only if the program used files or sockets. That needs a second build,
+  // and everything else behaves much the same in virtual time.
   processRun: "after I/O",
   planConfirmation,
   findCodeRoot,

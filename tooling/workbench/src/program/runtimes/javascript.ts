@@ -79,8 +79,8 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   planConfirmation,
   findStartProblem,
   isForeign: ({ otherRuntime }) => otherRuntime !== undefined,
-  // Capturing a stack trace per message takes a sixth of the run time. Nodes that run in their own thread
-  // always capture them.
+  // Skip source lines in batch runs, because capturing a stack trace per message takes a sixth of the run
+  // time. A node that may block runs in its own thread, which always captures them.
   chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
 };
 

@@ -56,8 +56,8 @@ function planProcess({ subject, path }: LocatedGuest, directory: string): Subjec
 }
 
 /**
- * Uses the interpreter that the build resolved. A shim or launcher, such as uv, would not find Python from
- * the scratch home.
+ * Plans the process that confirms a pass, using the interpreter path that the build resolved. A wrapper such
+ * as uv would not find Python from the scratch home folder.
  */
 async function planConfirmation(
   guest: LocatedGuest,
@@ -81,7 +81,8 @@ async function planConfirmation(
       ...(program.workingDirectory === program.directory && { cwd: directory }),
     },
     copy: { sources: [...sources.keys()], script },
-    // Our copy may cause any startup crash, because a script can inspect its surroundings in arbitrary ways.
+    // Any startup crash may be our fault. The script runs in a copy of the project, and may inspect its
+    // surroundings and notice the difference.
     mayBeOurFault: ({ hasStarted, isProven, errors }) =>
       (!hasStarted && isProven) || MISSING_FILE.test(errors),
   };
@@ -100,7 +101,10 @@ async function build({ subject, path }: LocatedGuest, options: BuildOptions): Pr
   return program;
 }
 
-/** A command line counts only if virtual time would take the same interpreter. */
+/**
+ * Returns the Python script that `--bin` starts. For a command line, returns null unless virtual time would
+ * use the same interpreter.
+ */
 async function findSource(bin: Subject, directory: string): Promise<string | null> {
   const paths = isCommandLine(bin, directory)
     ? listNamedFiles(bin.file, directory).filter((path) => formatPythonProcess(path, directory) === bin.file)

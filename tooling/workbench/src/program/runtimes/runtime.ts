@@ -21,7 +21,10 @@ import type { Executable, FileCopy } from "../executable.ts";
 import type { ProgramOptions } from "../find/discovery/candidate.ts";
 import type { BuildControls } from "../run-build.ts";
 
-/** The part of a runtime that follows from a program's path. JavaScript's two runtimes share it. */
+/**
+ * The runtime properties that can be determined from a program's path alone. The two JavaScript runtimes
+ * (plain programs and servers) share one `Language`.
+ */
 export interface Language {
   /**
    * How a guest is built. Only `quick` builds show no notice. A `project` build may also write inputs, such
@@ -68,7 +71,10 @@ export interface Language {
  * `--bin`.
  */
 export interface GuestProcess {
-  /** Returns the guest's `--bin` form without building it, or null if it is not a single program. */
+  /**
+   * Returns the equivalent `--bin` subject without building it, or null if the path does not identify exactly
+   * one program.
+   */
   plan(subject: Subject, directory: string): Subject | null;
   /** Returns the folder in which the planned build may read any file, if that is not just the working directory. */
   findWorkspace?(path: string, directory: string): string | null;
@@ -89,11 +95,14 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   readonly detectsRaces: boolean;
   /** Whether code listings flag a missing or late reply even when the handler has not finished. */
   readonly notesUnfinishedHandlers: boolean;
-  /** Whether a node can begin real I/O unnoticed, so that only a repeat with `stopsAtRealIo` finds it. */
+  /**
+   * Whether a normal run can miss that a node performs real I/O. Detecting it then takes a rerun with
+   * `stopsAtRealIo`.
+   */
   readonly mayHideRealIo: boolean;
   /**
-   * When a real process must confirm a pass. Absent if virtual time does not emulate any of the nodes'
-   * runtime.
+   * When a virtual-time pass must be rechecked in a real process. Absent if the nodes already use their real
+   * runtime in virtual time.
    */
   readonly processRun?: ProcessRunNeed | undefined;
   /** Whether the nodes can reach each other's memory. */
@@ -106,15 +115,15 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   build(guest: LocatedGuest, options: BuildOptions): Promise<Built>;
   /**
-   * Builds the same program for real time. The result's `build` is used only in the command that repeats a
-   * run.
+   * Builds the same program for real time. The returned `build` command is not run again, but appears in the
+   * rerun command that we print.
    *
    * @throws {OptionError} if it does not compile for this machine
    */
   buildProcess(guest: LocatedGuest, directory: string): Promise<Subject>;
   /**
-   * Present with `processRun`. Returns the process for that run, or null if
-   * this program needs a tool that we cannot vouch for.
+   * Plans the real process that confirms a pass. Required if `processRun` is set. Returns null if the program
+   * needs a tool that we cannot rely on.
    *
    * @throws {OptionError} if the process cannot be started
    */
@@ -133,7 +142,10 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   isForeign?(program: Built): boolean;
   chooseSourceLines(program: Built): SourceLines;
-  /** Describes a usual check that this build cannot support. The text follows `not tested:`. */
+  /**
+   * Describes a check that virtual time normally makes, but cannot make for this build. The report prints it
+   * after `not tested:`.
+   */
   describeUntested?(program: Built): string | null;
   /** Returns an idle worker of another program that can run this one too. */
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
@@ -161,7 +173,7 @@ export interface LocatedGuest {
 
 /** The process that confirms a pass. Preparing it leaves no files in the user's folder. */
 export interface Confirmation {
-  /** The program in `--bin` form, for the command that repeats the run. */
+  /** The options that run this program with `--bin`, for the rerun command that we print. */
   readonly subject: Subject;
   readonly executable: Omit<Executable, "scratch">;
   /** Set if the process gets a copy of the user's files. Otherwise its folders are empty. */
@@ -215,8 +227,8 @@ export interface ResolvedGuest {
   /** Set if virtual time only approximates the program. Commands then move to real time if they can. */
   readonly realTimeNeed?: RealTimeNeed;
   /**
-   * Loads an approximation for a run that hit an unsupported feature and cannot move to real time. Returns
-   * null if there is none.
+   * Loads a less faithful version of the guest, such as one whose nodes share their globals. Used when a run
+   * hits an unsupported feature and cannot move to real time. Returns null if there is no such version.
    */
   readonly loadFallback?: ((lack: RealTimeNeed) => Promise<ResolvedGuest | null>) | undefined;
 }

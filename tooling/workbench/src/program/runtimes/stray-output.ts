@@ -16,7 +16,10 @@ import { displayPath } from "../../files.ts";
 import type { Loader } from "./runtime.ts";
 import { startTrial } from "./trial-start.ts";
 
-/** A program whose first import is this one needs no trial. */
+/**
+ * Matches the import that redirects the console to stderr. If it comes first, we need not start the program
+ * to check.
+ */
 const EARLY_REDIRECT = /^import\s*["'][^"']*\/console-to-stderr["']/;
 
 /** Printed by an injected `console.log`, to see where handlers' output would go. */

@@ -18,7 +18,10 @@ export interface Config {
   readonly isSolutions: boolean;
 }
 
-/** The key with the fewest parts wins: `3e+f`, then `3e`, then `3c–3e`, then `3`. */
+/**
+ * Returns the most specific entry for a part. For example, the key `3e+f` beats `3e`, which beats `3c–3e`,
+ * which beats `3`.
+ */
 export function findEntry({ parts }: Config, id: string): ConfigEntry | undefined {
   const keys = [...parts.keys()].filter((key) => listKeyParts(key).includes(id));
   const [narrowest] = keys.sort((a, b) => listKeyParts(a).length - listKeyParts(b).length);

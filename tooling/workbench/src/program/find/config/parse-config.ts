@@ -9,7 +9,10 @@ import { BACKSLASH_PROBLEM, findLine, parseSyntax } from "./syntax.ts";
 export const ROOT_KEYS: readonly string[] = ["parts", "solutions", "$schema"];
 export const ENTRY_KEYS: readonly string[] = ["module", "bin", "build", "args", "env"];
 
-/** Likely wrong keys that edit distance cannot match to the right one. */
+/**
+ * Maps likely wrong keys to the right ones, where the spelling is too different for edit distance to find
+ * them.
+ */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ["rows", "parts"],
   ["challenges", "parts"],

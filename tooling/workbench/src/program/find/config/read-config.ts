@@ -46,7 +46,10 @@ function decodeText(bytes: Uint8Array): string {
   throw new OptionError(`${CONFIG_FILE} is neither UTF-8 nor UTF-16. Save it as UTF-8.`);
 }
 
-/** The first character is a byte order mark, or else ASCII, whose other byte is zero (RFC 4627, section 3). */
+/**
+ * Detects the encoding from the first two bytes. The file starts with either a byte order mark or an ASCII
+ * character, which in UTF-16 contains a zero byte (RFC 4627, section 3).
+ */
 function detectEncoding([first, second]: Uint8Array): string {
   if (first === 0xff || second === 0) return "utf-16le";
   return first === 0xfe || first === 0 ? "utf-16be" : "utf-8";

@@ -10,7 +10,8 @@ export function formatEntry(key: string, { kind, file, build, args, env = {} }: 
   const quote = (text: string): string => JSON.stringify(text);
   const fields = [`"${kind}": ${quote(file)}`];
   if (build !== undefined) {
-    // `--build` ran in a shell, so keep one if it is needed, even just for a variable in double quotes.
+    // `--build` runs in a shell, but a config entry does not. Wrap the command in `sh -c` if it uses shell
+    // syntax, including a variable inside double quotes.
     const needsShell = findShellSyntax(build) !== undefined || /[$`]/.test(build);
     fields.push(`"build": ${quote(needsShell ? wrapInShell(build) : build)}`);
   }

@@ -32,8 +32,9 @@ export interface Candidate extends CodeSigns {
   /** The other way to run it, such as a process in place of virtual time. */
   readonly fallback: Launch | null;
   /**
-   * Replaces `launch` for challenges, whose runs can move to real time. `test` and `sweep` runs cannot, so
-   * they default to real time for Python, Rust, Deno and Bun programs, which may need files or sockets.
+   * The virtual-time launch that `glomers challenges` uses for Python, Rust, Deno and Bun programs. These may
+   * need files or sockets, in which case a challenge moves to real time. `test` and `sweep` cannot do that,
+   * so by default they use `launch`, which runs in real time.
    */
   readonly challengeLaunch?: Launch;
   /** The names that the user's build may give the executable. */

@@ -41,8 +41,8 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
     const hasModules = MODULE_DECLARATION.test(text);
     const usesOtherCode = hasModules || OUTWARD_PATH.test(text);
     const signs = readCodeSigns({ path: entry, text }, usesOtherCode ? modules : []);
-    // Trust only the entry file here, because a library shared by several binaries declares all their
-    // messages.
+    // If the crate has several binaries, take the workloads from the entry file alone, because their shared
+    // library declares the messages for all of them.
     const isShownByEntry = binaries.length > 1 && !hasModules && signs.entryWorkloads.length > 0;
     // Check that `--module ENTRY` finds this binary. It will not if the manifest declares a file outside the
     // crate's folder.
@@ -50,8 +50,8 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
     return {
       ...signs,
       workloads: isShownByEntry ? signs.entryWorkloads : signs.workloads,
-      // Search the whole workspace, because Serde derives `init_ok` from `InitOk`, and another crate may
-      // define the envelope.
+      // Look for the protocol in the whole workspace. This crate may never spell out `init_ok`, which Serde
+      // derives from `InitOk`, and another crate may define the message envelope.
       isNode: signs.isNode || workspaceHasProtocol,
       canReply: signs.canReply || (usesOtherCode && canReply(workspaceFiles)),
       entry,

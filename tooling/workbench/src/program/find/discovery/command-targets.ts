@@ -71,8 +71,8 @@ function keepOne(candidates: readonly Candidate[]): readonly Candidate[] {
 }
 
 /**
- * Assumes true when unsure, because we recognise only the challenges' messages, and some code names none of
- * them.
+ * Whether a program with these detected workloads may handle `workload`. Returns true when unsure, because we
+ * detect only the challenges' workloads, and some code names no message types.
  */
 function mayHandle(workloads: readonly string[], workload: string): boolean {
   const isRecognised = /^(echo|unique-ids|broadcast|g-counter|kafka|txn-rw-register)$/.test(workload);

@@ -48,8 +48,8 @@ const STATEMENT = /^([\w$]+\s*[.(]|(await|for|new|try|void)\b|\()/m;
 export function onlyDeclares(texts: readonly string[]): boolean {
   const outlines = texts.map(toOutline);
   if (!DECLARATION.test(outlines[0] ?? "") || texts.some((text) => OTHER_START.test(text))) return false;
-  // Ignore variable initializers, which may just build a schema, unless the code reads input and so could
-  // start a node.
+  // Treat variable initializers as harmless, because they often just build a schema. But if the code may read
+  // stdin, an initializer could start a node.
   const mayReadInput = texts
     .map(removeComments)
     .some((text) => READS_INPUT.test(text) || UNKNOWN_PACKAGE.test(text));

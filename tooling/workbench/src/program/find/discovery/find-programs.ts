@@ -55,7 +55,8 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
   const userFiles = files.filter((path) => !ourPaths.some((ours) => isWithin(path, ours)));
   const contents = readContents(folder, userFiles, env, { isComplete, hasOnlyOurNodes: false });
   if (ourPaths.length === 0) return contents;
-  // Keep them if the user's own command runs one, which may be a solution that they have edited.
+  // Keep our nodes if one of the user's Maelstrom commands runs one, because the user may have edited that
+  // solution.
   const bins = contents.commands.map(({ file, bin }) => join(dirname(file), bin));
   const namesOurs = bins.some((bin) => ourPaths.some((ours) => bin.includes(ours)));
   if (contents.hasNodeCode && !namesOurs) return contents;

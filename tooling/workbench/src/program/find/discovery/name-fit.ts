@@ -24,7 +24,7 @@ interface Topic {
   readonly words: RegExp;
   /** The letters of the challenge's parts. */
   readonly letters?: string;
-  /** Words from the titles of the parts. The first match wins, so a later part precedes an earlier one. */
+  /** Patterns for words from the parts' titles. The first match wins, so later parts are listed first. */
   readonly titles?: readonly (readonly [letters: string, words: RegExp])[];
 }
 
@@ -69,7 +69,10 @@ const CHALLENGE_TOPICS: readonly Topic[] = [
   },
 ];
 
-/** Maelstrom's other workloads come first, because their names contain those of the challenges. */
+/**
+ * Check the non-challenge workloads first, because a name such as `pn-counter` also matches a challenge's
+ * pattern.
+ */
 const TOPICS: readonly Topic[] = [
   { workload: "pn-counter", words: /\bpn ?counter/ },
   { workload: "g-set", words: /\bg ?set\b/ },

@@ -39,7 +39,10 @@ const VARIABLE = /\$\((\w+)\)|\$\{(\w+)\}|\{\{\s*\.?(\w+)\s*\}\}|\$(\w+)/g;
 /** A rule of Make or just, with its prerequisites, or a task in YAML. */
 const RULE = /^ {0,4}([\w./%+-]+):(?!=)\s*(\S*)/;
 
-/** Variables that refer to each other could otherwise double a line's length with each definition. */
+/**
+ * Limits variable expansion. Variables that refer to each other could double a line's length with each
+ * definition.
+ */
 const MAX_LINE_LENGTH = 2_000;
 
 /** Enough for a typical recipe. In a long script, earlier lines concern other programs. */

@@ -22,11 +22,14 @@ export type Evidence =
   | { readonly kind: "command"; readonly command: OwnerCommand }
   /** `rival` is another program that a name or a command assigns to this part. */
   | { readonly kind: "template"; readonly rival: string | null }
-  /** With `name alone`, the code shows none of the part's messages. It runs only if the user asks for that part. */
+  /**
+   * `name alone` means that the name matches, but the code mentions none of the part's messages. Such a
+   * program runs only if the user asks for that part.
+   */
   | { readonly kind: "name" | "name alone" | "messages" }
   /**
-   * The program is named for the latest earlier part. It runs only if the user or a build rule asks for this
-   * part.
+   * No program is named for this part, but this program is named for the latest part before it. It runs only
+   * if the user, or a rule such as `test-3e`, asks for this part.
    */
   | { readonly kind: "earlier part" };
 
@@ -40,8 +43,8 @@ export interface RankedProgram {
   /** Whether a command or the name singles out this part, as opposed to the whole challenge. */
   readonly isForThisPart: boolean;
   /**
-   * Whether the program may be only for the first part. For example, next to `kafka-5b`, `kafka` may not be
-   * meant for 5c.
+   * Whether the program may solve only the challenge's first part. For example, if a folder contains `kafka`
+   * and `kafka-5b`, then `kafka` may be for 5a rather than 5c.
    */
   readonly isDoubtful: boolean;
   /** The part letters that the program's name and the user's commands assign to it. */
@@ -75,7 +78,10 @@ const FIT_SCORES: { readonly [fit in Fit]: number } = {
   "another challenge": 0,
 };
 
-/** Maelstrom's workloads that use a challenge's types of message, with another meaning. */
+/**
+ * Maps a challenge's workload to another Maelstrom workload that uses the same message types with a different
+ * meaning.
+ */
 const LOOKALIKES: ReadonlyMap<string, string> = new Map([
   ["g-counter", "g-set"],
   ["txn-rw-register", "txn-list-append"],
@@ -205,7 +211,8 @@ function weighEvidence(
   const liveTargets = omitOutdatedComments(targets, candidates, goal);
   const ranked = candidates.flatMap((candidate) => {
     const fit = rateCandidate(candidate, goal);
-    // A script that was copied from the previous part must not hide the program that is named for this one.
+    // If another program is named for this part, ignore commands that run a program named for a different
+    // part. The user may have copied that script from the previous part.
     if (fit === "another part" && hasNamedProgram) return [rankProgram(candidate, fit, [], goal)];
     const ownCommands = liveTargets
       .filter((target) => target.candidate.entry === candidate.entry)
@@ -259,8 +266,8 @@ function omitOutdatedComments(
 }
 
 /**
- * Returns the last part letter in the user's commands and file names, or null unless it precedes the goal's
- * letter.
+ * Returns the highest part letter in the user's commands and file names, if it comes before the goal's
+ * letter. Otherwise returns null.
  */
 export function findFinalLetterBefore(
   ranked: readonly Pick<RankedProgram, "letters">[],
@@ -275,7 +282,8 @@ export function findFinalLetterBefore(
 
 function claimsEarlierPart(candidate: Candidate, goal: Goal): boolean {
   const claim = readCandidateClaim(candidate);
-  // Ignore part `a`: next to `kafka-single-node`, `kafka` is the multi-node program.
+  // Ignore names that claim part `a`. If a folder contains `kafka-single-node` and `kafka`, the latter is for
+  // the multi-node parts.
   const lastLetter = claim?.letters.at(-1) ?? "a";
   return (
     claim?.workload === goal.workload && lastLetter > "a" && lastLetter < (getPartLetter(goal.part) ?? "")
@@ -298,7 +306,8 @@ export function isTemplateProgram({ entry }: Candidate): boolean {
 
 function readCandidateClaim({ entry, workloads, binaryNames }: Candidate) {
   const assumedWorkload = workloads.length === 1 ? workloads[0] : undefined;
-  // A Cargo binary's name is its own. That of the root's Go package is only the name of the clone.
+  // Use the binary name as evidence only for Cargo, where it is specific to the program. A root Go package is
+  // just named after the checkout folder.
   const declaredNames = entry.endsWith(".rs") && !entry.endsWith("src/main.rs") ? binaryNames : [];
   const claims = [entry, ...declaredNames].map((name) => readClaim(name, assumedWorkload));
   return claims.find((claim) => claim !== null) ?? null;
@@ -310,7 +319,10 @@ function rateCandidate(candidate: Candidate, goal: Goal): Fit {
   return rateClaim(claim, goal);
 }
 
-/** Always returns at least one group, which may be empty. */
+/**
+ * Groups commands that run the program with the same settings. Always returns at least one group, which may
+ * be empty.
+ */
 function groupBySettings(
   commands: readonly OwnerCommand[],
   goal: Goal,

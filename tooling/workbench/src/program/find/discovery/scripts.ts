@@ -136,7 +136,8 @@ function resolveImports(scripts: readonly SourceText[]): { imports: Imports; loa
     if (/^(index|__init__)$/.test(basename(name))) byName.set(toKey(script, dirname(name)), script);
   }
   function lookUp(importer: SourceText, name: string): readonly SourceText[] {
-    // A launcher in `bin` usually adds `lib` to its load path.
+    // For a script without an extension, also search `lib`. It is usually a launcher in `bin` that adds `lib`
+    // to its load path.
     const loadPath = extname(importer.path) === "" ? [".", "lib"] : ["."];
     for (let folder = dirname(importer.path); ; folder = dirname(folder)) {
       const targets = loadPath.map((base) => byName.get(toKey(importer, join(folder, base, name))));
@@ -169,7 +170,10 @@ function detectLanguage({ path, text }: SourceText): string {
   return /^#!.*\b(python|uv\b)/.test(text) ? ".py" : ".js";
 }
 
-/** An import of a file that exports only types is erased, so it does not make that file a library. */
+/**
+ * Whether a file makes a top-level call and exports only types. It counts as a program even if other files
+ * import it, because TypeScript erases those imports.
+ */
 function isProgramWithTypes({ text }: SourceText): boolean {
   const exports = text.match(/^export \S+/gm) ?? [];
   const hasOnlyTypes = exports.length > 0 && exports.every((line) => /^export (type|interface)$/.test(line));
