@@ -6,8 +6,11 @@
 import { HopCounter } from "@gossip-glomers/diagnostics";
 import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
 
-/** At least this many events are held back: enough for a growing loop to build up a long burst. */
-const MIN_POSTPONED_EVENTS = 5_000;
+/**
+ * A growing loop builds up its next burst within a few times as many events as its latest one had. Keeping more than
+ * that would make the events of ordinary runs outlive V8's young generation, which costs time and memory.
+ */
+const KEPT_EVENTS = { min: 250, perMessageInBurst: 8, max: 5_000 };
 
 export class LoopTracker {
   readonly #nodeCount: number;
@@ -19,6 +22,7 @@ export class LoopTracker {
   readonly #sentOnResuming = new WeakSet<SendEvent>();
   readonly #loopingRequestsInFlight = new Set<number>();
   #postponed: TraceEvent[] = [];
+  #keptEvents = KEPT_EVENTS.min;
   #hops: HopCounter | null = null;
   #hasConcurrentLoops = false;
 
@@ -32,13 +36,18 @@ export class LoopTracker {
     return this.#hasConcurrentLoops;
   }
 
+  noteBurstLength(messages: number): void {
+    const needed = Math.min(messages * KEPT_EVENTS.perMessageInBurst, KEPT_EVENTS.max);
+    this.#keptEvents = Math.max(this.#keptEvents, needed);
+  }
+
   /** Takes every event in order. */
   record(event: TraceEvent): void {
     if (event.kind !== "send" && event.kind !== "recv" && event.kind !== "drop") return;
     if (event.kind === "send" && this.#isSenderResuming(event)) this.#sentOnResuming.add(event);
     this.#postponed.push(event);
-    if (this.#postponed.length < 2 * MIN_POSTPONED_EVENTS) return;
-    this.#postponed = this.#postponed.slice(-MIN_POSTPONED_EVENTS);
+    if (this.#postponed.length < 2 * this.#keptEvents) return;
+    this.#postponed = this.#postponed.slice(-this.#keptEvents);
     this.#hops = null;
     this.#loopingRequestsInFlight.clear();
   }

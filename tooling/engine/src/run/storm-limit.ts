@@ -212,6 +212,7 @@ export class StormLimit implements TraceSink {
     if (this.#followsPause(event)) this.#beginBurst(event.at);
     this.#lastSentAt = event.at;
     this.#messagesInBurst += 1;
+    if (!involvesService(event)) this.#loops.noteBurstLength(this.#messagesInBurst);
     const isCompared = this.#messagesInBurst > UNCOMPARED_MESSAGES;
     const mayBeCrashLoop = (isCompared || this.#crashLoops.isBackingOff) && !involvesService(event);
     if (mayBeCrashLoop) this.#crashLoops.noteMessage(event);
