@@ -32,6 +32,9 @@ export const FAULT_KINDS = ["pause", "kill", "one-way", "power-loss", "clock", "
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
+/** The kinds of fault that `--brief-faults` affects. */
+export const BRIEF_FAULT_KINDS: readonly FaultKind[] = ["straggle", "kill", "power-loss"];
+
 export const LATENCY_DISTRIBUTIONS = ["constant", "uniform", "exponential"] as const;
 
 export type LatencyDistribution = (typeof LATENCY_DISTRIBUTIONS)[number];

@@ -2,6 +2,7 @@
  * Finds the options of a test that have no effect on it. They get a note and not an error, because Maelstrom
  * accepts them too, and its command lines must work here.
  */
+import { BRIEF_FAULT_KINDS } from "@gossip-glomers/simulator/vocabulary";
 import { isSetOrCounter, isTransactional } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import type { TestOptions } from "./resolved-options.ts";
@@ -63,6 +64,8 @@ export function noteUnusedOptions(
   noteIf("--nemesis-interval", !hasRandomFaults, "without --nemesis or --faults");
   noteIf("--aim", !hasRandomFaults, "without --nemesis or --faults");
   noteIf("--moving-cut", !options.nemesis.includes("partition"), "without --nemesis partition");
+  const canBeBrief = options.faults.some((kind) => BRIEF_FAULT_KINDS.includes(kind));
+  noteIf("--brief-faults", !canBeBrief, "without --faults straggle, kill or power-loss");
   const verbs = [...options.faults, ...(options.script?.faults ?? []).map(({ verb }) => verb)];
   const hasKills = verbs.includes("kill") || verbs.includes("power-loss");
   noteIf("--max-down", !hasKills, "without the faults kill or power-loss");

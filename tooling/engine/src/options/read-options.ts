@@ -81,13 +81,15 @@ function assertPossibleInRealTime({
   faults,
   aim,
   movingCut,
+  briefFaults,
   script,
-}: Pick<TestOptions, "faults" | "aim" | "movingCut" | "script">): void {
+}: Pick<TestOptions, "faults" | "aim" | "movingCut" | "briefFaults" | "script">): void {
   const scripted = script?.faults ?? [];
   assertFaultsPossibleInRealTime([...faults, ...scripted.map(({ verb }) => verb)]);
   if (scripted.some(({ point }) => point !== undefined)) throw createVirtualTimeError("A kill at an event");
   if (aim) throw createVirtualTimeError("--aim");
   if (movingCut) throw createVirtualTimeError("--moving-cut");
+  if (briefFaults) throw createVirtualTimeError("--brief-faults");
 }
 
 /**

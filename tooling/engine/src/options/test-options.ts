@@ -255,6 +255,12 @@ export const runOptions = {
     description:
       "during a random partition, immediately isolate each node that takes over, such as a new leader",
   }),
+  briefFaults: flag({
+    ...FAULTS_GROUP,
+    flags: "--brief-faults",
+    description:
+      "make straggle delay a few messages many times per second, and restart nodes immediately after a random kill or power loss",
+  }),
   maxDown: option({
     ...FAULTS_GROUP,
     flags: "--max-down <n>",

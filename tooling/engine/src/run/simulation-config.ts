@@ -159,7 +159,14 @@ function buildFaultConfig(
   options: TestOptions,
 ): Pick<
   SimulationConfig,
-  "partitions" | "faults" | "isAimed" | "isCutMoving" | "impairment" | "script" | "recovery"
+  | "partitions"
+  | "faults"
+  | "isAimed"
+  | "isCutMoving"
+  | "hasBriefFaults"
+  | "impairment"
+  | "script"
+  | "recovery"
 > {
   const { nemesis, faults, script, loss, duplicate, reorderMs, slowMs } = options;
   const interval = seconds(options.nemesisIntervalSeconds);
@@ -169,6 +176,7 @@ function buildFaultConfig(
     ...(faults.length > 0 && { faults: { kinds: faults, interval } }),
     isAimed: options.aim,
     isCutMoving: options.movingCut,
+    hasBriefFaults: options.briefFaults,
     ...(isImpaired && { impairment: { loss, duplicate, reorderMs, slowMs } }),
     ...(script !== null && { script }),
     recovery: seconds(options.recoverySeconds),

@@ -28,7 +28,7 @@ export interface AimOptions extends StraggleOptions {
 export const REACTION_NS: Nanoseconds = 1_001;
 
 /** The peers of a node that restarts this quickly are still in the same step of their protocol. */
-const QUICK_RESTART_NS = milliseconds(1);
+export const QUICK_RESTART_NS: Nanoseconds = milliseconds(1);
 
 /** Injects faults of one kind until the triggers are cleared. */
 export function aimFaults(kind: AimedKind, options: AimOptions): void {
@@ -71,7 +71,10 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
  * suggests a phase change, such as an election. Durable state is often written only then, too rarely for the
  * other triggers to catch.
  */
-function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, random }: AimOptions): void {
+export function restartAtChanges(
+  verb: "kill" | "power-loss",
+  { triggers, interval, random }: AimOptions,
+): void {
   const restartIfDue = (event: NodeEvent): boolean => {
     // Fire only half the time, so that the first of a phase's several new types does not get every restart.
     const isDue = event.sincePrevious >= interval && random.float() < 0.5;
@@ -99,7 +102,7 @@ function listCandidates(isCrash: boolean, { triggers, random }: AimOptions): rea
  * Draws an event kind with weights that are random per run, as in swarm testing. A bug may need several
  * faults at the same kind of event.
  */
-function drawEventKind(isCrash: boolean, options: AimOptions): EventKind | undefined {
+export function drawEventKind(isCrash: boolean, options: AimOptions): EventKind | undefined {
   const { random } = options;
   let winner: EventKind | undefined;
   let shortestWait = Number.POSITIVE_INFINITY;

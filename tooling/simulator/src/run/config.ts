@@ -41,6 +41,8 @@ export interface SimulationConfig {
   readonly isAimed?: boolean;
   /** Whether random partitions follow each other without a pause. See moving-cut.ts. */
   readonly isCutMoving?: boolean;
+  /** Whether random stragglers, kills and power losses last only a moment. See brief-faults.ts. */
+  readonly hasBriefFaults?: boolean;
   /** The most nodes that may be down at once. A kill beyond that spares its node. Defaults to all. */
   readonly maxDown?: number;
   /** Random message faults, active from the first operation until the recovery phase. */

@@ -89,14 +89,15 @@ interface RandomFault<Kind> {
 }
 
 /**
- * Splits the random faults into timed and event-triggered (aimed) ones. Stragglers and a moving partition are
- * always aimed, and clock faults never are.
+ * Splits the random faults into timed and event-triggered (aimed) ones. Stragglers, brief crashes and a
+ * moving partition are always aimed, and clock faults never are.
  */
 export function listRandomFaults({
   partitions,
   faults,
   isAimed = false,
   isCutMoving = false,
+  hasBriefFaults = false,
 }: SimulationConfig): {
   readonly timed: readonly RandomFault<TimedKind>[];
   readonly aimed: readonly RandomFault<AimedKind>[];
@@ -104,7 +105,8 @@ export function listRandomFaults({
   const timed: RandomFault<TimedKind>[] = [];
   const aimed: RandomFault<AimedKind>[] = [];
   const add = (kind: FaultKind | "partition", interval: Nanoseconds): void => {
-    const alwaysWaits = kind === "straggle" || (kind === "partition" && isCutMoving);
+    const isBriefCrash = hasBriefFaults && (kind === "kill" || kind === "power-loss");
+    const alwaysWaits = kind === "straggle" || isBriefCrash || (kind === "partition" && isCutMoving);
     if (alwaysWaits || (isAimed && kind !== "clock")) aimed.push({ kind, interval });
     else timed.push({ kind, interval });
   };

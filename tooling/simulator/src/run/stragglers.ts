@@ -31,12 +31,17 @@ interface Stall {
   readonly delayMs: number;
 }
 
+/** Limits a straggler's delay, so that it arrives in the first half of the recovery period at the latest. */
+export function computeMaxDelayMs(recovery: Nanoseconds): number {
+  return Math.min(MAX_DELAY_NS, recovery / 2) / 1e6;
+}
+
 export function drawStragglers(
   node: string,
   peers: readonly string[],
   { recovery, mayDuplicate, random }: StraggleOptions,
 ): readonly FaultStep[] {
-  const maxDelayMs = Math.min(MAX_DELAY_NS, recovery / 2) / 1e6;
+  const maxDelayMs = computeMaxDelayMs(recovery);
   const delayMs = Math.ceil(maxDelayMs * (0.25 + 0.75 * random.float()));
   const links: LinkFault[] = [];
   for (const peer of peers) links.push([node, peer, delayMs, 1], [peer, node, delayMs, 1]);

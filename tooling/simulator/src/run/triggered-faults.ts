@@ -2,6 +2,7 @@
 import { isExactRecord } from "@gossip-glomers/history";
 import type { Envelope } from "../network/message.ts";
 import { aimFaults } from "./aimed-faults.ts";
+import { restartOften, stallOften } from "./brief-faults.ts";
 import type { Cluster } from "./cluster.ts";
 import type { SimulationConfig } from "./config.ts";
 import { moveCut } from "./moving-cut.ts";
@@ -23,7 +24,7 @@ export function startTriggeredFaults(
   nodeRecorder: NodeRecorder,
   interject: TriggersOptions["interject"],
 ): () => void {
-  const { clock, network, nodes, script, recovery = DEFAULT_RECOVERY_NS } = config;
+  const { clock, network, nodes, script, hasBriefFaults = false, recovery = DEFAULT_RECOVERY_NS } = config;
   const scripted = (script?.faults ?? []).filter(({ point }) => point !== undefined);
   const { aimed } = listRandomFaults(config);
   if (scripted.length === 0 && aimed.length === 0) return () => {};
@@ -49,6 +50,8 @@ export function startTriggeredFaults(
     const random = config.random.split("aimed faults").split(kind);
     const options = { triggers, nodes, interval, recovery, mayDuplicate, random };
     if (kind === "partition" && config.isCutMoving === true) moveCut(options);
+    else if (hasBriefFaults && kind === "straggle") stallOften(options);
+    else if (hasBriefFaults && (kind === "kill" || kind === "power-loss")) restartOften(kind, options);
     else aimFaults(kind, options);
   }
   return stop;

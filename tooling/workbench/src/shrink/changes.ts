@@ -44,6 +44,7 @@ export function withScript(options: TestOptions, script: Script): TestOptions {
     faults: [],
     aim: false,
     movingCut: false,
+    briefFaults: false,
     script,
   };
 }

@@ -199,6 +199,36 @@ test.each<Partial<SweepRange>>([
   expect(listMovingCuts(changes)).toEqual([]);
 });
 
+function listBriefRuns(changes: Partial<SweepRange>): readonly TestOptions[] {
+  const runs = SEEDS.map((seed) => draw(seed, { isTargeted: true, ...changes }));
+  return runs.filter(({ briefFaults }) => briefFaults);
+}
+
+test("runs with brief faults use a busy cluster on a fast network, and keep the user's limits", () => {
+  const runs = listBriefRuns({ testArguments: ["--fifo", "--max-down", "1"] });
+  expect(runs.length).toBeGreaterThan(SEEDS.length / 5);
+  for (const run of runs) {
+    expect(run).toMatchObject({ rate: 60, latencyMs: 10, reorderMs: 0, fifo: true, maxDown: 1 });
+  }
+});
+
+test("a sweep injects only the faults that the user allows", () => {
+  fc.assert(
+    fc.property(fc.nat(), fc.subarray([...SWEEP_FAULTS]), (seed, faults) => {
+      const drawn = drawnFaults(seed, { workload: "lin-kv", isTargeted: true, faults });
+      expect(faults).toEqual(expect.arrayContaining([...drawn]));
+    }),
+  );
+});
+
+test.each<Partial<SweepRange>>([
+  { faults: ["partition", "reorder"] },
+  { subject: { ...options.subject, kind: "bin" } },
+  { isTargeted: false },
+])("a sweep with %j has no brief faults", (changes) => {
+  expect(listBriefRuns(changes)).toEqual([]);
+});
+
 test("--own-keys applies to every run of a sweep, and each run's command says so", () => {
   for (const seed of SEEDS) {
     const run = draw(seed, { workload: "lin-kv", isTargeted: true, testArguments: ["--own-keys"] });

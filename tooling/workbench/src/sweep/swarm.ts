@@ -4,7 +4,7 @@
  * Each fault is enabled at random, independently of the others. Runs that always have every fault rarely
  * reach the states that a single fault leads to: heavy message loss, for example, masks the effect of
  * reordering. For the same reason, a sweep in virtual time gives each run a main fault, and often no other
- * that could mask it.
+ * that could mask it. Some of its runs instead inject many brief faults, under which a cluster keeps working.
  *
  * The labels passed to `split` determine the random streams: changing one changes the run of every seed.
  */
@@ -20,6 +20,7 @@ import {
   type Workload,
 } from "@gossip-glomers/engine";
 import { FAULT_KINDS, type LatencyDistribution, Random } from "@gossip-glomers/simulator";
+import { BRIEF_FAULT_KINDS } from "@gossip-glomers/simulator/vocabulary";
 
 /** The faults that a sweep can inject. */
 export const SWEEP_FAULTS = [
@@ -125,6 +126,12 @@ const MOVING_CUT_SHARE = 0.4;
  */
 const MOVING_CUT_LIN_KV_CLIENTS = [2, 20, 20, 20];
 
+/** The share of runs that use `--brief-faults`, among those without a moving cut. */
+const BRIEF_FAULTS_SHARE = 0.5;
+
+/** The mean interval between restarts in a run with brief faults, as a fraction of the main phase. */
+const BRIEF_INTERVAL_FRACTIONS = [0.025, 0.05, 0.1];
+
 /** The share of lin-kv's seeds that get a second run, in which each client updates its own key. */
 const OWN_KEYS_SHARE = 0.1;
 
@@ -189,6 +196,7 @@ export class Swarm {
     // numbers.
     const random = Random.fromSeed(seed).split(attempt === 0 ? "swarm" : `swarm ${attempt}`);
     const movingCut = this.#drawMovingCut(seed);
+    if (!movingCut && this.#hasBriefFaults(seed)) return this.#drawBriefRun(random);
     const cluster = this.#drawCluster(seed, movingCut, random.split("node count"));
     const range = this.#range;
     const faults = movingCut ? drawMovingCutFaults(range, seed, random) : drawFaults(range, seed, random);
@@ -220,8 +228,7 @@ export class Swarm {
   drawOwnKeys(seed: number, attempt = 0): TestOptions {
     const range = this.#range;
     const random = Random.fromSeed(seed).split(`own keys ${attempt}`);
-    const replicated = this.#clusters.filter(canSpareNode);
-    const cluster = random.split("node count").choice(replicated.length > 0 ? replicated : this.#clusters);
+    const cluster = this.#drawReplicatedCluster(random);
     const faults = drawFaults(range, seed, random);
     if (range.faults.includes("loss")) faults.add("loss");
     return this.#applyChanges(cluster, {
@@ -253,6 +260,39 @@ export class Swarm {
     if (isTargeted !== true || subject.kind !== "module" || !faults.includes("partition")) return false;
     if (LEADERLESS_WORKLOADS.has(workload) || !this.#clusters.some(canSpareNode)) return false;
     return seed > LAST_EARLY_SEED && Random.fromSeed(seed).split("moving cut").float() < MOVING_CUT_SHARE;
+  }
+
+  /** Whether this seed uses brief faults. Early seeds do not, because runs with few faults are easier to read. */
+  #hasBriefFaults(seed: number): boolean {
+    const { isTargeted, subject, faults } = this.#range;
+    if (isTargeted !== true || subject.kind !== "module" || seed <= LAST_EARLY_SEED) return false;
+    if (!BRIEF_FAULT_KINDS.some((kind) => faults.includes(kind))) return false;
+    return Random.fromSeed(seed).split("brief faults").float() < BRIEF_FAULTS_SHARE;
+  }
+
+  /** Picks options for a busy cluster, because a brief fault only affects the requests that are in progress. */
+  #drawBriefRun(random: Random): TestOptions {
+    const range = this.#range;
+    const cluster = this.#drawReplicatedCluster(random);
+    const intervalSeconds =
+      random.split("interval").choice(BRIEF_INTERVAL_FRACTIONS) * range.timeLimitSeconds;
+    const latenciesMs = range.latenciesMs.filter((latencyMs) => latencyMs > 0);
+    return this.#applyChanges(cluster, {
+      ...drawLoad(range, cluster, false, random),
+      ...this.#drawFaultOptions(drawBriefFaults(range, random), cluster.nodes, random),
+      rate: Math.max(...range.rates),
+      // Without latency, a whole round takes no time, and a fault cannot start in the middle of it.
+      latencyMs: latenciesMs.length > 0 ? Math.min(...latenciesMs) : 0,
+      nemesisIntervalSeconds: Number(intervalSeconds.toPrecision(3)),
+      aim: true,
+      briefFaults: true,
+    });
+  }
+
+  /** Picks a cluster that can lose a node and keep a majority, if the range contains one. */
+  #drawReplicatedCluster(random: Random): TestOptions {
+    const replicated = this.#clusters.filter(canSpareNode);
+    return random.split("node count").choice(replicated.length > 0 ? replicated : this.#clusters);
   }
 
   #drawCluster(seed: number, movingCut: boolean, random: Random): TestOptions {
@@ -335,6 +375,22 @@ function drawFaults(
     return isSingle ? 0 : FURTHER_FAULT_PROBABILITY;
   };
   return new Set(faults.filter((fault) => swarm.split(fault).float() < getProbability(fault)));
+}
+
+/** Picks the faults of a run with `--brief-faults`. */
+function drawBriefFaults({ faults }: SweepRange, swarm: Random): Set<SweepFault> {
+  const drawn = new Set<SweepFault>();
+  function addOneOf(group: readonly SweepFault[], probability: number): void {
+    const random = swarm.split(group.join());
+    const allowed = group.filter((fault) => faults.includes(fault));
+    if (allowed.length > 0 && random.float() < probability) drawn.add(random.choice(allowed));
+  }
+  addOneOf(["straggle"], 1);
+  addOneOf(["kill", "power-loss"], drawn.size === 0 ? 1 : 0.5);
+  addOneOf(["partition", "one-way", "pause", "loss"], 0.3);
+  addOneOf(["duplicate"], 0.3);
+  addOneOf(["clock"], 0.3);
+  return drawn;
 }
 
 /** A cluster barely works under a moving cut, so most such runs have no other fault. */

@@ -128,6 +128,7 @@ it.each([
   ["test", "--at", "1s kill n1 after send"],
   ["test", "--aim"],
   ["test", "--moving-cut"],
+  ["test", "--brief-faults"],
   ["sweep", "--faults", "partition,clock"],
 ])("%s %s with --bin says that it needs virtual time", (...args) =>
   expectRefusal(createProject({}), [...args, "-w", "echo", "--bin", fixture("echo.py")], "virtual time"),

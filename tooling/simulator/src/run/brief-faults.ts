@@ -1,0 +1,82 @@
+/**
+ * Many brief faults, in a cluster that keeps working.
+ *
+ * A long outage often just stops a cluster, and a cluster that serves no requests gives no wrong answers. Many
+ * bugs instead need one message that is several round trips late, or a restart in the middle of a round. Such
+ * a fault disturbs only a few requests, so a single run can try many of them.
+ */
+import { type LinkFault, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
+import type { Random } from "../random/random.ts";
+import { milliseconds } from "../vocabulary.ts";
+import {
+  type AimOptions,
+  drawEventKind,
+  QUICK_RESTART_NS,
+  REACTION_NS,
+  restartAtChanges,
+} from "./aimed-faults.ts";
+import { computeMaxDelayMs } from "./stragglers.ts";
+import type { NodeEvent } from "./triggers.ts";
+
+/** How long links stay stalled. Only the messages sent during that time are delayed. */
+const STALL_MS = [15, 40];
+
+/** The mean time between stalls. Each run picks one, because protocols differ in how many stalls they tolerate. */
+const MEAN_GAPS_MS = [5, 30, 100];
+
+/** About one round trip on a fast network. */
+const MIN_DELAY_MS = 20;
+
+/** Each run picks one limit for its delays. The lowest is below the usual timeouts, and the highest is above them. */
+const DELAY_LIMITS_MS = [200, 800, 3000];
+
+/** Repeatedly stalls a few links for a moment, until the triggers are cleared. */
+export function stallOften(options: AimOptions): void {
+  const { triggers, nodes, recovery, mayDuplicate, random } = options;
+  const { start, stop } = NEMESIS_OPERATIONS.straggle;
+  const meanGapMs = random.split("gap").choice(MEAN_GAPS_MS);
+  const delayLimitMs = random.split("delay limit").choice(DELAY_LIMITS_MS);
+  const maxDelayMs = Math.ceil(computeMaxDelayMs(recovery));
+
+  // A node that receives a message is likely to send one next, so stall the receiver's outgoing links.
+  function stallReceiver({ dest }: NodeEvent): boolean {
+    if (dest === null || !nodes.includes(dest)) return false;
+    const peers = random.shuffle(nodes.filter((node) => node !== dest));
+    if (peers.length === 0) return false;
+    const copies = mayDuplicate ? random.choice([1, 2]) : 1;
+    const links = peers.slice(0, 1 + random.integer(peers.length)).map((peer): LinkFault => {
+      const delayMs = Math.min(maxDelayMs, drawLogUniform(MIN_DELAY_MS, delayLimitMs, random));
+      return [dest, peer, delayMs, copies];
+    });
+    const end = REACTION_NS + milliseconds(random.choice(STALL_MS));
+    triggers.interjectAfter(REACTION_NS, { f: start, value: links });
+    triggers.interjectAfter(end, { f: stop, value: null });
+    // Stalls must not overlap, because the nemesis can only end them all together.
+    triggers.runAfter(end + milliseconds(random.integer(2 * meanGapMs)), arm);
+    return true;
+  }
+
+  function arm(): void {
+    triggers.arm({ when: "after", event: "send", type: null }, stallReceiver);
+  }
+  arm();
+}
+
+/** Repeatedly crashes a node at an event and restarts it immediately, until the triggers are cleared. */
+export function restartOften(verb: "kill" | "power-loss", options: AimOptions): void {
+  const { triggers, interval, random } = options;
+  function armNext(): void {
+    triggers.runAfter(Math.ceil(random.float() * 2 * interval), armNext);
+    const eventKind = drawEventKind(true, options);
+    if (eventKind === undefined) return;
+    // Skip some events, or a node that sends a message to each peer would always crash after the first.
+    triggers.arm(eventKind, (event) => random.float() < 0.5 && triggers.crash(verb, event, QUICK_RESTART_NS));
+  }
+  armNext();
+  restartAtChanges(verb, { ...options, random: random.split("changes") });
+}
+
+/** Makes every order of magnitude equally likely, because we do not know the protocol's timeouts. */
+function drawLogUniform(min: number, max: number, random: Random): number {
+  return Math.round(min * (max / min) ** random.float());
+}
