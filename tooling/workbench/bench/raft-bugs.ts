@@ -2,12 +2,10 @@
  * Ten classic mistakes in Raft, as patches of the example in `protocol`. § and figures are those of the Raft
  * paper, and the "Students' Guide to Raft" is at https://thesquareplanet.com/blog/students-guide-to-raft/.
  */
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
+import { type Patch, writePatchedCopy } from "./patched-copy.ts";
 
 export const RAFT_FOLDER = join(import.meta.dirname, "../../../packages/protocol/examples/raft");
-
-type Patch = readonly [file: string, correct: string, wrong: string];
 
 export const RAFT_BUGS = {
   // §5.2. Other ways to a second vote: https://github.com/camunda/camunda/issues/5356
@@ -55,15 +53,6 @@ export const RAFT_BUGS = {
  * @throws {Error} unless each patch fits in exactly one place
  */
 export function plantBug(patches: readonly Patch[], folder: string): string {
-  cpSync(RAFT_FOLDER, folder, { recursive: true });
-  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-  const library = join(folder, "node_modules/@gossip-glomers/protocol");
-  mkdirSync(dirname(library), { recursive: true });
-  symlinkSync(dirname(dirname(RAFT_FOLDER)), library);
-  for (const [file, correct, wrong] of patches) {
-    const parts = readFileSync(join(folder, file), "utf8").split(correct);
-    if (parts.length !== 2) throw new Error(`${file} must contain this once; update the patch: ${correct}`);
-    writeFileSync(join(folder, file), parts.join(wrong));
-  }
+  writePatchedCopy(RAFT_FOLDER, patches, folder);
   return join(folder, "main.ts");
 }
