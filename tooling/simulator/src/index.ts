@@ -25,6 +25,13 @@ export type {
   MessageScheduler,
   OutgoingMessage,
 } from "./network/message.ts";
+export {
+  createPin,
+  PIN_REACH_NS,
+  type Pin,
+  PinMatcher,
+  type PinnedNetwork,
+} from "./network/pinned-network.ts";
 export { SimulatedNetwork } from "./network/simulated-network.ts";
 export { SetupError } from "./run/cluster.ts";
 export type {

@@ -1,5 +1,5 @@
 /** The options of a test, once `read-options.ts` has parsed and resolved them. */
-import type { FaultKind, Script } from "@gossip-glomers/simulator";
+import type { FaultKind, PinnedNetwork, Script } from "@gossip-glomers/simulator";
 import type { ValuesOf } from "./option.ts";
 import type { callOptions, runOptions } from "./test-options.ts";
 
@@ -32,6 +32,8 @@ export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "
   readonly slowMs: ReadonlyMap<string, number>;
   /** Faults and operations at fixed times, from `--script` and `--at`. */
   readonly script: Script | null;
+  /** Set only in the shrinker's intermediate runs. It has no flag, so no command can repeat such a run. */
+  readonly pinnedNetwork?: PinnedNetwork;
   /** False if the latency is only a default, which `withDefaultLatency` may replace. */
   readonly isLatencyFixed: boolean;
   /** Warnings for the user, about options that are ignored or probably not what they meant. */

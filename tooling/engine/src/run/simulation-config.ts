@@ -7,6 +7,7 @@ import {
   type BaselineSend,
   type MessageScheduler,
   type Observer,
+  PinMatcher,
   Random,
   SimulatedNetwork,
   type SimulationConfig,
@@ -102,6 +103,7 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     trace,
     ...(scheduler !== undefined && { scheduler }),
     ...(baseline !== undefined && { baseline: { sends: baseline.sends, now: readTraceTime } }),
+    ...(options.pinnedNetwork && { pins: new PinMatcher(options.pinnedNetwork, readTraceTime) }),
   });
   attachServices({
     network,

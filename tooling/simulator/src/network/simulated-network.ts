@@ -35,6 +35,7 @@ import {
   type OutgoingMessage,
   type Route,
 } from "./message.ts";
+import type { PinMatcher } from "./pinned-network.ts";
 import { RoundTrips } from "./round-trips.ts";
 
 /** The latency cap that `calm` converges to. It is far below any election timeout. */
@@ -80,6 +81,8 @@ export interface SimulatedNetworkOptions {
   readonly isFifo?: boolean;
   /** The run that this one repeats with a change. Messages of both runs keep their latencies and faults. */
   readonly baseline?: Baseline;
+  /** Like `baseline`, but for a run that is being shrunk, whose messages may be sent earlier or later. */
+  readonly pins?: PinMatcher;
 }
 
 export class SimulatedNetwork {
@@ -90,6 +93,7 @@ export class SimulatedNetwork {
   readonly #random: Random;
   readonly #scheduler: MessageScheduler | undefined;
   readonly #baseline: Baseline | undefined;
+  readonly #pins: PinMatcher | undefined;
   readonly #fifoOrder: FifoOrder | null;
   /** Null if the network has a latency, which lets time pass by itself. */
   readonly #roundTrips: RoundTrips | null;
@@ -125,6 +129,7 @@ export class SimulatedNetwork {
     this.#fifoOrder = options.isFifo === true ? new FifoOrder() : null;
     this.#roundTrips = options.latency.mean === 0 ? new RoundTrips() : null;
     this.#baseline = options.baseline;
+    this.#pins = options.pins;
     this.#sampleLatency = this.#followBaseline(createLatencySampler(options.latency, options.random));
     // Duplicates use a separate stream, so that they do not shift the latencies of other messages.
     this.#sampleDuplicateLatency = createLatencySampler(
@@ -216,11 +221,12 @@ export class SimulatedNetwork {
     const message: Envelope = { id, src, dest, body: outgoing.body ?? {} };
     if (this.#sendWatcher?.("before", message) === false) return id;
     this.#trace.write(createSendEvent(this.#clock.now(), message, source, writer));
+    this.#pins?.match(message);
     const waitMs = this.#roundTrips?.measureLatencyMs(message, this.#clock.now()) ?? 0;
     const latencyMs = this.#capLatency(this.#sampleLatency(message)) + waitMs;
     if (this.#scheduler !== undefined && !involvesClient(message)) {
       this.#scheduler.hold(message, (delays) => this.#transmit(message, latencyMs, delays));
-    } else if (this.#sampleDelays === null && this.#linkFaults.length === 0 && this.#fifoOrder === null) {
+    } else if (!this.#mayDelayMessages) {
       this.#enqueue(message, latencyMs);
     } else {
       this.#transmit(message, latencyMs, this.#computeDelays(message));
@@ -270,7 +276,13 @@ export class SimulatedNetwork {
     this.#calmSince = this.#clock.now();
   }
 
+  get #mayDelayMessages(): boolean {
+    const hasFaults = this.#sampleDelays !== null || this.#linkFaults.length > 0;
+    return hasFaults || this.#fifoOrder !== null || this.#pins !== undefined;
+  }
+
   #followBaseline<Draw>(sample: (route: Route) => Draw): (route: Route) => Draw {
+    if (this.#pins !== undefined) return this.#pins.replayDraws(sample, this.#nextId);
     return this.#baseline === undefined ? sample : replayDraws(sample, this.#baseline, this.#nextId);
   }
 
@@ -282,7 +294,7 @@ export class SimulatedNetwork {
   }
 
   #computeDelays(message: Envelope): Delays {
-    let delays = this.#sampleDelays?.(message) ?? [0];
+    let delays = this.#pins?.findDelays(message) ?? this.#sampleDelays?.(message) ?? [0];
     for (const [src, dest, delayMs, copies] of this.#linkFaults) {
       if (src !== message.src || dest !== message.dest) continue;
       delays = delays.flatMap((delay) => applyLinkFault(delay, delayMs, copies));
