@@ -174,6 +174,15 @@ export function withRoundedTimes(options: TestOptions, digits: number): TestOpti
   return mapTimes(options, (time) => seconds(Number((time / 1e9).toFixed(digits))));
 }
 
+/** Rounds the delays of faults to whole milliseconds, and drops the `delay` faults that then have no effect. */
+export function withRoundedDelays(options: TestOptions): TestOptions {
+  const { faults, operations } = getScript(options);
+  const rounded = faults
+    .map((fault) => (fault.delayMs === undefined ? fault : { ...fault, delayMs: Math.round(fault.delayMs) }))
+    .filter(({ verb, delayMs }) => verb !== "delay" || delayMs !== 0);
+  return withScript(options, { faults: rounded, operations });
+}
+
 /** The distinct times at which an operation starts or a fault starts or ends, in ascending order. */
 function listEventTimes(options: TestOptions): readonly number[] {
   const { faults, operations } = getScript(options);

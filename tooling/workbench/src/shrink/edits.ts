@@ -8,6 +8,7 @@ import type { TestOptions } from "@gossip-glomers/engine";
 import { groupBy } from "@gossip-glomers/history";
 import type { ScriptedFault, ScriptedOperation } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
+import { formatLink, listLinks } from "./arrivals.ts";
 import {
   getScript,
   withEndAt,
@@ -15,11 +16,12 @@ import {
   withLatency,
   withoutNode,
   withReliableNetwork,
+  withRoundedDelays,
   withRoundedTimes,
   withScript,
   withShorterGaps,
 } from "./changes.ts";
-import { findCitedTimes, findFailureTime } from "./extract-script.ts";
+import { findCitedTimes, findFailureTime, getRun } from "./extract-script.ts";
 
 export type Edit = (options: TestOptions) => TestOptions;
 
@@ -87,13 +89,8 @@ export function listRemovals(run: CompletedRun): readonly Edit[] {
     ...listMergeLevels(faults),
     listOperationLevels(run),
   ];
-  const depth = Math.max(...levelsByKind.map(({ length }) => length));
-  const edits: Edit[] = [];
-  for (let level = 0; level < depth; level += 1) {
-    for (const levels of levelsByKind) edits.push(...(levels[level] ?? []));
-  }
   return [
-    ...edits,
+    ...interleaveLevels(levelsByKind),
     ...listNetworkEdits(),
     (options) => withLatency(options, 0),
     ...faults.flatMap(listTargetRemovals),
@@ -104,6 +101,36 @@ export function listRemovals(run: CompletedRun): readonly Edit[] {
           withoutNode(options, node),
     ),
   ];
+}
+
+/** Lists only the removals of script lines, which leave the network and the times of other lines alone. */
+export function listLineRemovals(run: CompletedRun): readonly Edit[] {
+  const faultLevels = listChunkLevels(getScript(run.options).faults).map((chunks) =>
+    chunks.map(removeFaults),
+  );
+  return interleaveLevels([listOperationLevels(run), faultLevels]);
+}
+
+/** Orders several kinds of edit by chunk size, so that all large chunks are tried before any small one. */
+function interleaveLevels(levelsByKind: readonly (readonly (readonly Edit[])[])[]): readonly Edit[] {
+  const depth = Math.max(...levelsByKind.map(({ length }) => length));
+  const edits: Edit[] = [];
+  for (let level = 0; level < depth; level += 1) {
+    for (const levels of levelsByKind) edits.push(...(levels[level] ?? []));
+  }
+  return edits;
+}
+
+/** Removes all link faults during which no message was sent on their links. */
+export function removeIdleFaults({ outcome, options }: CompletedRun): Edit {
+  const messagesByLink = groupBy([...getRun(outcome).messages.values()], formatLink);
+  const hasTraffic = (fault: ScriptedFault): boolean =>
+    listLinks(fault, options.nodes).some((link) =>
+      messagesByLink.get(link)?.some(({ at }) => fault.from <= at && at <= fault.to),
+    );
+  return removeFaults(
+    getScript(options).faults.filter((fault) => LINK_VERBS.has(fault.verb) && !hasTraffic(fault)),
+  );
 }
 
 export function listOperationRemovals(run: CompletedRun): readonly Edit[] {
@@ -132,6 +159,7 @@ export const TIDYING_EDITS: readonly (readonly Edit[])[] = [
       (options) =>
         withRoundedTimes(options, digits),
   ),
+  [withRoundedDelays],
 ];
 
 /**
@@ -159,7 +187,7 @@ function partitionOperations(run: CompletedRun): Record<"cited" | "others", read
 
 /**
  * Lists edits that merge link faults with the same verb, by chunk size. A stalled node produces one script
- * line per link, and `pinNetwork` produces one per message. Even if none of these lines can be removed, a
+ * line per link, and `listScriptedNetworks` produces one per message. Even if none of these lines can be removed, a
  * single merged line may reproduce the failure.
  */
 function listMergeLevels(faults: readonly ScriptedFault[]): readonly (readonly (readonly Edit[])[])[] {
@@ -218,6 +246,7 @@ function removeOperations(chunk: readonly ScriptedOperation[]): Edit {
   const removed = new Set(chunk);
   return (options) => {
     const { faults, operations } = getScript(options);
+    if (!operations.some((each) => removed.has(each))) return options;
     return withScript(options, { faults, operations: operations.filter((each) => !removed.has(each)) });
   };
 }
@@ -226,6 +255,7 @@ function removeFaults(chunk: readonly ScriptedFault[]): Edit {
   const removed = new Set(chunk);
   return (options) => {
     const { faults, operations } = getScript(options);
+    if (!faults.some((each) => removed.has(each))) return options;
     return withScript(options, { faults: faults.filter((each) => !removed.has(each)), operations });
   };
 }

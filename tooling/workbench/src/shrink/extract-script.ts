@@ -123,13 +123,27 @@ function extractNemesisFaults(
     const healedAt = findHealingTime(group);
     const to = healedAt < end ? healedAt : Number.POSITIVE_INFINITY;
     if (to <= from) continue;
-    for (const line of mergeTargets(group.flatMap((fault) => toUntimedLines(fault, nodes)))) {
+    for (const line of mergeTargets(
+      sortByHealingOrder(run, group).flatMap((fault) => toUntimedLines(fault, nodes)),
+    )) {
       // Start an event-triggered kill 1 ns early, so that it is armed when the event occurs.
       const lead = line.point === undefined ? 0 : Math.min(1, from);
       scripted.push({ ...line, from: from - lead, to: to - lead });
     }
   }
   return scripted;
+}
+
+/**
+ * Sorts faults by the order in which their nodes were resumed or restarted. A script heals a line's nodes in
+ * the order listed, which decides whose messages are sent first.
+ */
+function sortByHealingOrder(run: Run, group: readonly Fault[]): readonly Fault[] {
+  const findPosition = (fault: Fault): number => {
+    const statuses = fault.endedBy && run.history[fault.endedBy.operation]?.value;
+    return "node" in fault && statuses instanceof Map ? [...statuses.keys()].indexOf(fault.node) : -1;
+  };
+  return group.toSorted((a, b) => findPosition(a) - findPosition(b));
 }
 
 type UntimedLine = Omit<ScriptedFault, "from" | "to">;

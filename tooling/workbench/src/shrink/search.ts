@@ -50,10 +50,6 @@ export class Search {
     this.#trials = trials;
   }
 
-  branch(): Search {
-    return new Search(this.best, this.#trials);
-  }
-
   accept(run: CompletedRun): void {
     this.best = run;
     this.improvements.push(run);
@@ -100,7 +96,7 @@ export class Search {
 
   /** Takes edits from the queue, runs them concurrently, and returns those after which the run fails. */
   async #tryBatch(queue: Attempt[]): Promise<readonly Success[]> {
-    const current = formatCommand(this.best.options);
+    const current = identify(this.best.options);
     const batchSize = this.#trials.getBatchSize(this.best.options.nodes.length);
     const batch: Candidate[] = [];
     while (batch.length < batchSize) {
@@ -108,7 +104,8 @@ export class Search {
       if (attempt === undefined) break;
       const { edit, seedOffset } = attempt;
       const options = edit(this.best.options);
-      const command = formatCommand(options);
+      if (options === this.best.options) continue;
+      const command = identify(options);
       const seed = (this.best.seed + seedOffset) % 2 ** 32;
       const key = `${command} --seed ${seed}`;
       if (command === current || this.#tried.has(key)) continue;
@@ -141,6 +138,11 @@ function listAttempts(edits: readonly Edit[], seeds: number): Attempt[] {
 
 function combine(edits: readonly Edit[]): Edit {
   return (options) => edits.reduce((edited, edit) => edit(edited), options);
+}
+
+/** A pinned network is not part of the command, but it changes the run. */
+function identify(options: TestOptions): string {
+  return `${formatCommand(options)} ${options.pinnedNetwork?.kind ?? ""}`;
 }
 
 export function formatCommand(options: TestOptions): string {

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { expandToWholeRun, isUnexplained, phrase, render } from "@gossip-glomers/diagnostics";
+import { expandAroundSubject, isUnexplained, phrase, render } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -34,7 +34,7 @@ const REAL_TIME_SEARCH_FRACTION = 0.6;
 const BUDGET_GROWTH = 10;
 
 /**
- * Shrinks a failure, stores the result with a regression test, and prints its report.
+ * Shrinks a failure, stores the result with a regression test, and prints its short report.
  *
  * @param root - the absolute path of the store
  * @returns the shrunk run
@@ -91,7 +91,7 @@ export async function shrinkAndReport(
   if (replayCommand !== again) lines.push(...quoteScript(shrunk.options));
   output.print(`${lines.join("\n")}\n`);
   await saveCode(shrunk, folder, signal);
-  printRun(withCommand(withWholeStory(shrunk, found), replayCommand), folder, context);
+  printRun(withCommand(withWholeStory(shrunk, found), replayCommand), folder, context, { isBrief: true });
   return { ...shrunk, folder };
 }
 
@@ -125,7 +125,7 @@ function withWholeStory(shrunk: CompletedRun, found: CompletedRun): CompletedRun
   const [first, ...others] = outcome.judged.findings;
   if (original === undefined || first === undefined || !isUnexplained(original) || isUnexplained(first))
     return shrunk;
-  const findings = [expandToWholeRun(outcome.judged.run, first, "full-report") ?? first, ...others];
+  const findings = [expandAroundSubject(outcome.judged.run, first) ?? first, ...others];
   return { ...shrunk, outcome: { ...outcome, judged: { ...outcome.judged, findings } } };
 }
 

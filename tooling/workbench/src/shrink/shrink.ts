@@ -15,6 +15,9 @@ import { isWithinSize, measureRun } from "./size.ts";
 import { findSmallFailures } from "./small-runs.ts";
 import type { Trials } from "./trials.ts";
 
+/** The share of the budget for simplifying the original run, before other starting points get their turn. */
+const ORIGINAL_RUN_SHARE = 0.8;
+
 /** The number of small failing runs to simplify. */
 const MAX_STARTING_RUNS = 8;
 
@@ -31,7 +34,7 @@ interface ShrinkResult {
 }
 
 /**
- * Returns the smallest run found with the same cause. It has no more nodes, operations or faults than the original.
+ * Returns the smallest run found with the same cause. It is never larger than the original.
  *
  * @param isSmallEnough - once this holds, skips other seeds and starting points, which take most of the time
  */
@@ -45,9 +48,13 @@ export async function shrink(
     return (await pickReliableRun(finalists, trials)) ?? { run: found, failures: null };
   }
   const limit = measureRun(getRun(found.outcome), found.options);
-  let smallest = await simplify(found, trials, limit, isSmallEnough);
   // If the user scripted the operations, do not try random runs, which would discard that scenario.
-  if (getScript(found.options).operations.length > 0) return { run: smallest, failures: null };
+  if (getScript(found.options).operations.length > 0)
+    return { run: await simplify(found, trials, limit, isSmallEnough), failures: null };
+  let smallest = await trials.runWithShare(ORIGINAL_RUN_SHARE, () =>
+    simplify(found, trials, limit, isSmallEnough),
+  );
+  const unfinished = trials.hasRunOutOfTime ? smallest : null;
   if (isSmallEnough(smallest) || countParts(smallest) <= TRIVIAL_PART_COUNT)
     return { run: smallest, failures: null };
 
@@ -64,6 +71,7 @@ export async function shrink(
       if (++count === MAX_STARTING_RUNS) break;
     }
   }
+  if (smallest === unfinished) smallest = await simplify(smallest, trials, limit, isSmallEnough);
   return { run: smallest, failures: null };
 }
 

@@ -21,6 +21,7 @@
  * The recovery time stays: a shorter one would make a slow node look like one that loses data.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
+import type { Run } from "@gossip-glomers/history";
 import type { ScriptedFault } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
 import {
@@ -31,22 +32,26 @@ import {
   withLatency,
   withoutFinalPhase,
   withoutIdleClients,
+  withRoundedDelays,
   withScript,
 } from "./changes.ts";
 import { withDistinctValues } from "./distinct-values.ts";
 import {
   cutTime,
   type Edit,
+  listLineRemovals,
   listNetworkEdits,
   listOperationRemovals,
   listRemovals,
   listTimeCuts,
   listWitnessEdits,
+  removeIdleFaults,
   TIDYING_EDITS,
 } from "./edits.ts";
 import { extractScript, getRun } from "./extract-script.ts";
 import { narrowFaults } from "./narrow-faults.ts";
-import { pinNetwork } from "./pin-network.ts";
+import { pinArrivals, pinDraws } from "./pin-network.ts";
+import { listScriptedNetworks } from "./script-network.ts";
 import { formatCommand, measureSize, Search } from "./search.ts";
 import { isWithinSize, measureRun, type RunSize } from "./size.ts";
 import type { Trials } from "./trials.ts";
@@ -58,7 +63,7 @@ import type { Trials } from "./trials.ts";
 const MAX_SCRIPT_LINES = 300;
 
 /** With a larger script, applying the faults would take longer than running the nodes. */
-const MAX_PINNED_LINES = 3000;
+const MAX_CONVERTED_LINES = 3000;
 
 /** Any latency above 0 separates the messages of a causal chain in time. */
 const SMALL_LATENCY_MS = 10;
@@ -69,11 +74,20 @@ const WARM_UP_SECONDS = 1;
 /** With this many seeds, a given node out of three has a 90% chance of winning at least one election. */
 const SEEDS_PER_EDIT = 6;
 
-/** Removals can use up any budget. They stop at this fraction of it, so that the last steps are reached. */
-const MAX_REMOVAL_FRACTION = 0.85;
+/** Removals can use up any budget. They get this share of what is left, so that the last steps are reached. */
+const REMOVAL_SHARE = 0.85;
 
-/** Stop trying other seeds at this fraction of the budget, to leave time for other starting points. */
-const MAX_RESEEDING_FRACTION = 0.7;
+/** The share of the remaining budget for trying other seeds. */
+const RESEEDING_SHARE = 0.7;
+
+/** The share of the removals' budget for a pinned network. The rest is for the script that replaces it. */
+const PINNED_SHARE = 0.6;
+
+/** The share of the remaining budget for removals on a random network, once a script is known to fail too. */
+const RANDOM_NETWORK_SHARE = 0.3;
+
+/** A reader can follow a run with this many operations. */
+const MAX_READABLE_OPERATIONS = 10;
 
 export type SizeTest = (run: CompletedRun) => boolean;
 
@@ -94,12 +108,12 @@ export async function simplify(
   if (!(await convertToScript(search))) return unscripted;
   await search.applyEach(listNetworkEdits());
   await search.applyFirst(listWitnessEdits(search.best));
-  await trials.runUntil(MAX_REMOVAL_FRACTION, async () => {
-    await reduceWithPinnedNetwork(search, limit);
+  await trials.runWithShare(REMOVAL_SHARE, async () => {
+    await replaceRandomNetwork(search, trials, limit);
     await search.repeatUntilMinimal(listReductions);
   });
   if (!isSmallEnough(search.best)) {
-    await trials.runUntil(MAX_RESEEDING_FRACTION, () =>
+    await trials.runWithShare(RESEEDING_SHARE, () =>
       search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT),
     );
   }
@@ -111,7 +125,7 @@ export async function simplify(
   if (hasRandomNetwork(search.best.options)) {
     if (search.best.options.latencyMs === 0)
       await search.applyFirst([(options) => withLatency(options, SMALL_LATENCY_MS)]);
-    await reduceWithPinnedNetwork(search, limit);
+    await replaceRandomNetwork(search, trials, limit);
   }
   for (const edits of TIDYING_EDITS) await search.applyFirst(edits);
   await narrowFaults(search);
@@ -140,7 +154,12 @@ function isTooLong(simplified: CompletedRun, found: CompletedRun): boolean {
 }
 
 function listReductions(run: CompletedRun): readonly Edit[] {
-  return [cutTime(run, 1), (options) => withEarlierStart(options, WARM_UP_SECONDS), ...listRemovals(run)];
+  return [
+    cutTime(run, 1),
+    removeIdleFaults(run),
+    (options) => withEarlierStart(options, WARM_UP_SECONDS),
+    ...listRemovals(run),
+  ];
 }
 
 function listFirstCuts(found: CompletedRun): readonly Edit[] {
@@ -191,17 +210,58 @@ function startAfterInstant(fault: ScriptedFault): ScriptedFault {
 }
 
 /**
- * Replaces the network's random behaviour with scripted faults, and minimises those. Keeps the result only if
- * it is smaller, because "5 % are lost" is easier to understand than twenty lost messages.
+ * Removes script lines on a pinned network, converts that network to scripted faults, and minimises those.
+ * Returns null if the failure is lost on the way.
  */
-async function reduceWithPinnedNetwork(search: Search, limit: RunSize): Promise<void> {
+async function reduceWithPinnedNetwork(start: CompletedRun, trials: Trials): Promise<CompletedRun | null> {
+  const search = new Search(start, trials);
+  await trials.runWithShare(PINNED_SHARE, async () => {
+    if (!(await tryPinning(search, pinArrivals))) {
+      if (!(await tryPinning(search, pinDraws))) return;
+      await removeLines(search);
+      if (!(await tryPinning(search, pinArrivals))) return;
+    }
+    await removeLines(search);
+  });
   const { outcome, options } = search.best;
-  if (!hasRandomNetwork(options)) return;
-  const pinned = pinNetwork(getRun(outcome), options);
-  if (countLines(pinned) > MAX_PINNED_LINES) return;
-  const branch = search.branch();
-  if (!(await branch.applyFirst([() => pinned]))) return;
-  await branch.repeatUntilMinimal(listReductions);
-  const isSmaller = measureSize(branch.best.options) < measureSize(options);
-  if (isSmaller && isWithinSize(branch.best, limit)) search.accept(branch.best);
+  const scripts = listScriptedNetworks(getRun(outcome), options, start.options.latencyMs)
+    .flatMap((script) => [withRoundedDelays(script), script])
+    .filter((script) => countLines(script) <= MAX_CONVERTED_LINES);
+  if (!(await search.applyFirst(scripts.map((script) => () => script)))) return null;
+  await search.repeatUntilMinimal(listReductions);
+  return search.best;
+}
+
+function tryPinning(search: Search, pin: (run: Run, options: TestOptions) => TestOptions): Promise<boolean> {
+  return search.applyFirst([(options) => pin(getRun(search.best.outcome), options)]);
+}
+
+async function removeLines(search: Search): Promise<void> {
+  await search.applyFirst(listWitnessEdits(search.best));
+  await search.repeatUntilMinimal((run) => [
+    cutTime(run, 1),
+    removeIdleFaults(run),
+    ...listLineRemovals(run),
+  ]);
+}
+
+/**
+ * Tries to replace a random network by scripted faults. Keeps the result only if it is smaller, because "5 %
+ * are lost" is easier to understand than twenty lost messages.
+ */
+async function replaceRandomNetwork(search: Search, trials: Trials, limit: RunSize): Promise<void> {
+  if (!hasRandomNetwork(search.best.options)) return;
+  const scripted = await reduceWithPinnedNetwork(search.best, trials);
+  if (scripted === null || !isWithinSize(scripted, limit)) return;
+  const addsFaults = measureRun(getRun(scripted.outcome), scripted.options).faults > limit.faults;
+  if (addsFaults) {
+    // Accept more faults than the original had only if the random network needs too many operations.
+    await trials.runWithShare(RANDOM_NETWORK_SHARE, () => search.repeatUntilMinimal(listReductions));
+    if (countOperations(search.best) <= MAX_READABLE_OPERATIONS) return;
+  }
+  if (measureSize(scripted.options) < measureSize(search.best.options)) search.accept(scripted);
+}
+
+function countOperations({ options }: CompletedRun): number {
+  return getScript(options).operations.length;
 }

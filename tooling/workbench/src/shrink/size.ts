@@ -26,10 +26,18 @@ export function measureRun(run: Run, options: TestOptions): RunSize {
   };
 }
 
-/** The number of messages is not compared, because it changes with the timing of the same operations. */
+/**
+ * A run may have one more fault for each operation that it saves, because a single random fault, such as
+ * message loss, can become several scripted ones. The number of messages is not compared, because it changes
+ * with the timing of the same operations.
+ */
 export function isWithinSize({ outcome, options }: CompletedRun, limit: RunSize): boolean {
   const { nodes, operations, faults } = measureRun(getRun(outcome), options);
-  return nodes <= limit.nodes && operations <= limit.operations && faults <= limit.faults;
+  return (
+    nodes <= limit.nodes &&
+    operations <= limit.operations &&
+    operations + faults <= limit.operations + limit.faults
+  );
 }
 
 /** Ignores the message count, as `isWithinSize` does. */

@@ -17,8 +17,8 @@ const SIZES = [
   { operations: MAX_OPERATIONS, runs: 50 },
 ];
 
-/** The search ends at this fraction of the budget, so that time is left to simplify what it has found. */
-const MAX_SEARCH_FRACTION = 0.7;
+/** The search's share of the remaining budget. The rest is for simplifying what it has found. */
+const SEARCH_SHARE = 0.5;
 
 /**
  * Yields small random runs that fail like the large one, in order of size.
@@ -28,10 +28,11 @@ const MAX_SEARCH_FRACTION = 0.7;
  */
 export async function* findSmallFailures(large: TestCase, trials: Trials): AsyncGenerator<CompletedRun> {
   const random = Random.fromSeed(large.seed).split("small worlds");
+  const deadline = trials.budgetUsed + SEARCH_SHARE * (1 - trials.budgetUsed);
   let hasFailed = false;
   for (const { operations, runs } of SIZES) {
     if (hasFailed && operations === MAX_OPERATIONS) return;
-    for (let run = 0; run < runs && trials.budgetUsed < MAX_SEARCH_FRACTION; run += 1) {
+    for (let run = 0; run < runs && trials.budgetUsed < deadline; run += 1) {
       const options = drawSmallRun(large.options, operations, random);
       const failure = await trials.tryCandidate({ options, seed: random.integer(2 ** 32) });
       if (failure === null) continue;

@@ -92,13 +92,17 @@ export class Trials {
     return this.budgetUsed > this.#deadlineFraction || readClock() - this.#start > this.#budget.ms;
   }
 
-  /** Runs a step of the search, and stops it once a fraction of the budget is used up. */
-  async runUntil(fraction: number, step: () => Promise<void>): Promise<void> {
-    this.#deadlineFraction = fraction;
+  /**
+   * Runs a step of the search, and stops it once it has used a share of the remaining budget. Calls may be
+   * nested. However long a step would take, some of the budget is therefore left for the next.
+   */
+  async runWithShare<T>(share: number, step: () => Promise<T>): Promise<T> {
+    const outer = this.#deadlineFraction;
+    this.#deadlineFraction = outer - (1 - share) * Math.max(0, outer - this.budgetUsed);
     try {
-      await step();
+      return await step();
     } finally {
-      this.#deadlineFraction = 1;
+      this.#deadlineFraction = outer;
     }
   }
 

@@ -30,7 +30,7 @@ describe("shrinking", () => {
     const { code, out, err } = await glomers(path, "shrink", "store/latest", ...AMPLE_BUDGET);
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     const [, file = ""] = /: node (.*)$/m.exec(out) ?? [];
-    const [, store = "", command = ""] = /^Store +(.*)\nAgain +glomers (.*)$/m.exec(out) ?? [];
+    const [, store = "", command = ""] = /^More +glomers check (.*)\nAgain +glomers (.*)$/m.exec(out) ?? [];
 
     const words = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? "");
     expect((await glomers(path, ...words, "--store", "other")).code).toBe(exitCode.invalid);

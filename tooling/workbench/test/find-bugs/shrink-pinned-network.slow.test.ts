@@ -1,13 +1,18 @@
 /** The shrinker pins the network, so that an edit does not change the fates of other messages. */
-import { parseTestArguments } from "@gossip-glomers/engine";
+import { parseTestArguments, type TestOptions, toTestArguments } from "@gossip-glomers/engine";
 import { involvesClient, type Run } from "@gossip-glomers/history";
-import { expect, test } from "vitest";
+import fc from "fast-check";
+import { beforeAll, expect, test } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import { runTest } from "../../src/run/run-test.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
+import type { TestSubject } from "../../src/program/resolved-subject.ts";
+import { type CompletedRun, runForVerdict, runTest } from "../../src/run/run-test.ts";
+import { createBuiltInTest, vary } from "../../src/run/test.ts";
 import { getScript, withScript } from "../../src/shrink/changes.ts";
-import { getRun } from "../../src/shrink/extract-script.ts";
-import { pinNetwork } from "../../src/shrink/pin-network.ts";
+import { extractScript, getRun } from "../../src/shrink/extract-script.ts";
+import { pinArrivals, pinDraws } from "../../src/shrink/pin-network.ts";
+import { showsSameFailure } from "../../src/shrink/same-failure.ts";
+import { shrink } from "../../src/shrink/shrink.ts";
+import { Trials } from "../../src/shrink/trials.ts";
 import { fixture } from "../utils/glomers.ts";
 
 /** Describes when each message between nodes was sent after the first second, and when it arrived. */
@@ -33,5 +38,82 @@ test("on a pinned network, removing an operation leaves the fates of later messa
 
   const whole = await run(original);
   expect(listLaterFates(await runWithoutFirst(original))).not.toEqual(listLaterFates(whole));
-  expect(listLaterFates(await runWithoutFirst(pinNetwork(whole, original)))).toEqual(listLaterFates(whole));
+  expect(listLaterFates(await runWithoutFirst(pinDraws(whole, original)))).toEqual(listLaterFates(whole));
+});
+
+const REGISTER = ["-w", "lin-kv", "--module", fixture("quorum-register.mjs"), "--node-count", "3"];
+
+let register: TestSubject;
+
+beforeAll(async () => {
+  register = await resolveSubject(parseTestArguments(REGISTER).subject, process.cwd());
+});
+
+function runRegister(flags: string, seed: number): Promise<CompletedRun> {
+  const options = parseTestArguments([...REGISTER, "--concurrency", "2n", ...flags.split(" ")]);
+  return runForVerdict(createBuiltInTest(register, options, seed));
+}
+
+async function rerun(original: CompletedRun, options: TestOptions): Promise<Run> {
+  return getRun((await runForVerdict(vary(original, { options }))).outcome);
+}
+
+function toScript({ outcome, options }: CompletedRun): TestOptions {
+  return withScript(options, extractScript(getRun(outcome), options));
+}
+
+/** Describes the clients' history before `end`, with times in microseconds. */
+function describeHistory({ history }: Run, end: number): readonly string[] {
+  return history
+    .filter(({ process, time }) => process !== "nemesis" && time < end)
+    .map(({ time, type, f, value }) => `${Math.floor(time / 1e3)} ${type} ${f} ${JSON.stringify(value)}`);
+}
+
+const faultFlags = fc
+  .tuple(
+    fc.constantFrom(0, 1, 10, 50),
+    fc.constantFrom("constant", "uniform", "exponential"),
+    fc.constantFrom("--reorder 0", "--reorder 30", "--fifo"),
+    fc.subarray(["partition", "one-way", "pause", "kill", "straggle"], { minLength: 1 }),
+    fc.subarray(["--loss 0.1", "--duplicate 0.2", "--slow n1=20", "--aim"]),
+  )
+  .map(([latency, distribution, order, faults, others]) =>
+    [`--latency ${latency} --latency-dist ${distribution}`, order, `--faults ${faults}`, ...others].join(" "),
+  );
+
+test("for any seed and faults, the pinned run has the history of its original", async () => {
+  const property = fc.asyncProperty(faultFlags, fc.nat(), async (flags, seed) => {
+    const original = await runRegister(`--rate 50 --time-limit 2 --nemesis-interval 0.4 ${flags}`, seed);
+    const run = getRun(original.outcome);
+    expect((await rerun(original, pinDraws(run, original.options))).events).toEqual(run.events);
+    // Compare only up to the time limit, because the main phase of a script ends with its last line instead.
+    const scripted = await rerun(original, pinDraws(run, toScript(original)));
+    expect(describeHistory(scripted, 2e9)).toEqual(describeHistory(run, 2e9));
+  });
+  await fc.assert(property, { numRuns: 60, endOnFailure: true });
+});
+
+test("with pinned arrivals, writes complete at the same times after concurrent reads are removed", async () => {
+  const original = await runRegister("--rate 100 --time-limit 1 --latency 10 --latency-dist uniform", 1);
+  const listWrites = (run: Run): readonly string[] =>
+    describeHistory(run, 1e9).filter((entry) => entry.includes("ok write"));
+  const pinned = pinArrivals(getRun(original.outcome), toScript(original));
+  const operations = getScript(pinned).operations.filter(({ f }) => f !== "read");
+  const writes = listWrites(await rerun(original, withScript(pinned, { faults: [], operations })));
+  expect(writes.length).toBeGreaterThan(5);
+  expect(writes).toEqual(listWrites(getRun(original.outcome)));
+});
+
+test("a race under random latency and loss shrinks to a command with a few operations", async () => {
+  const found = await runRegister(
+    "--rate 100 --time-limit 25 --latency 10 --latency-dist uniform --loss 0.15",
+    1,
+  );
+  const budget = { ms: Number.POSITIVE_INFINITY, events: 300_000 };
+  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, budget);
+  const { run } = await shrink(found, trials);
+  const options = parseTestArguments(toTestArguments(run.options));
+  expect(options.script?.operations.length).toBeLessThanOrEqual(10);
+  const repeated = await runForVerdict(createBuiltInTest(register, options, run.seed));
+  expect(showsSameFailure(found.outcome, repeated.outcome)).toBe(true);
 });

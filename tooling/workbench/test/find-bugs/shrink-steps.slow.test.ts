@@ -12,6 +12,7 @@ import { narrowFaults } from "../../src/shrink/narrow-faults.ts";
 import { Search } from "../../src/shrink/search.ts";
 import { simplify } from "../../src/shrink/simplify.ts";
 import { measureRun } from "../../src/shrink/size.ts";
+import { findSmallFailures } from "../../src/shrink/small-runs.ts";
 import { Trials } from "../../src/shrink/trials.ts";
 import { fixture } from "../utils/glomers.ts";
 
@@ -116,8 +117,18 @@ test("a candidate that overruns a budget of work is abandoned, and no other foll
 
 test("the search goes on after one step has used up its part of the budget", async () => {
   const { found, trials } = await prepare(SEND_ONCE, BROADCASTS, () => true);
-  vi.spyOn(trials, "budgetUsed", "get").mockReturnValue(0.8);
-  await trials.runUntil(0.7, async () => expect(await trials.tryCandidate(found)).toBeNull());
+  const budgetUsed = vi.spyOn(trials, "budgetUsed", "get").mockReturnValue(0.8);
+  await trials.runWithShare(0.5, async () => {
+    expect(await trials.tryCandidate(found)).not.toBeNull();
+    budgetUsed.mockReturnValue(0.91);
+    expect(await trials.tryCandidate(found)).toBeNull();
+  });
   expect(await trials.tryCandidate(found)).not.toBeNull();
   expect(trials.hasRunOutOfTime).toBe(true);
+});
+
+test("the search for small runs starts even if removals have used most of the budget", async () => {
+  const { found, trials } = await prepare(SEND_ONCE, BROADCASTS, () => true);
+  vi.spyOn(trials, "budgetUsed", "get").mockReturnValue(0.9);
+  expect((await findSmallFailures(found, trials).next()).done).toBe(false);
 });
