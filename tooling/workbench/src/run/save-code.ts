@@ -113,7 +113,8 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const { judged } = outcome;
   const [first] = judged.findings;
   if (first === undefined) return null;
-  const isFailure = judged.status !== "valid" || hasExecution(first);
+  // A run that was stopped for sending too many messages is not valid, but its report lists no executed lines.
+  const needsListing = hasExecution(first) || (judged.status !== "valid" && first.kind !== "missed-limit");
   const storm = judged.findings.find(isStormFinding);
   const isStorm = first === storm || (storm !== undefined && showsException(first));
   // Avoid replaying a whole storm, which is slow. A finding about the storm itself, or its first exception,
@@ -122,7 +123,7 @@ function findFailure(outcome: RunOutcome): Failure | null {
   return {
     run: judged.run,
     ...toFailure(first, judged.run),
-    isWorthRepeating: isFailure && !isSlow,
+    isWorthRepeating: needsListing && !isSlow,
     isStorm,
   };
 }
