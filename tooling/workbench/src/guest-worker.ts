@@ -1,4 +1,4 @@
-/** The entry point of a guest worker: performs the jobs of `guest-jobs.ts`. */
+/** Performs the jobs of `guest-jobs.ts` in a guest worker. */
 import "./abort-signal-any.ts";
 import { type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
 import {

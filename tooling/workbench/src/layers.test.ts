@@ -27,6 +27,7 @@ const LAYERS = [
   "doctor",
   "commands",
   "guest-worker.ts",
+  "start-guest-worker.ts",
   "main.ts",
   "bin.ts",
 ];
