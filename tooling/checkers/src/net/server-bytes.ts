@@ -1,5 +1,5 @@
 /** Measures the traffic between servers in bytes, which Maelstrom does not report. */
-import { involvesClient, printExactJson, type TraceEvent } from "@gossip-glomers/history";
+import { involvesClient, measureJson, type TraceEvent } from "@gossip-glomers/history";
 
 const NON_ASCII = /[\u0080-\uffff]/;
 const NEWLINE_BYTES = 1;
@@ -15,7 +15,7 @@ export function countServerBytes(events: readonly TraceEvent[]): number {
   for (const event of events) {
     if (event.kind !== "send" || involvesClient(event)) continue;
     const { src, dest, body } = event;
-    bytes += countUtf8Bytes(printExactJson({ src, dest, body })) + NEWLINE_BYTES;
+    bytes += measureJson({ src, dest, body }, countUtf8Bytes) + NEWLINE_BYTES;
   }
   return bytes;
 }

@@ -15,8 +15,8 @@
  */
 import {
   involvesClient,
+  measureJson,
   type Nanoseconds,
-  printExactJson,
   type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/history";
@@ -101,7 +101,7 @@ export class BudgetMeter {
   }
 
   #count(event: SendEvent): void {
-    const bytes = printExactJson(event.body).length;
+    const bytes = measureJson(event.body);
     for (const traffic of [this.#total, this.#getTrafficAt(event.at)]) {
       traffic.messages += 1;
       traffic.bytes += bytes;
