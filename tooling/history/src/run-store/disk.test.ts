@@ -1,11 +1,11 @@
 import { execFileSync, spawn } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { disk, readGzippedTrace } from "./disk.ts";
-import { COMPRESSION_CHUNK_BYTES } from "./file-writing.ts";
+import { COMPRESSION_CHUNK_BYTES, compressTrace } from "./file-writing.ts";
 
 test("a path below a file is neither a file nor a folder, and does not throw", () => {
   const file = `${import.meta.filename}/jepsen.log`;
@@ -51,6 +51,15 @@ describe("readGzippedTrace", () => {
     const path = writeTemporaryFile("trace.jsonl.gz", stored);
     expect(stored.equals(readGzippedTrace(path, length))).toBe(true);
     expect(() => readGzippedTrace(path, length - 1)).toThrow(RangeError);
+  });
+
+  test("returns a stored trace as it is, although it was compressed in several pieces", () => {
+    const text = Array.from({ length: 300_000 }, (_, index) => `line ${index}\n`).join("");
+    const path = writeTemporaryFile("trace.jsonl", text);
+    compressTrace(dirname(path));
+    const stored = readFileSync(`${path}.gz`);
+    expect(gunzipSync(stored).equals(Buffer.from(text))).toBe(true);
+    expect(stored.equals(readGzippedTrace(`${path}.gz`, text.length))).toBe(true);
   });
 
   test("compresses a plain trace", () => {

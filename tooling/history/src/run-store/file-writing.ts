@@ -12,7 +12,7 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { gzipSync } from "node:zlib";
+import zlib from "node:zlib";
 import { COMPRESSED_TRACE_FILE, TRACE_FILE } from "./files.ts";
 import { withStoreError } from "./store-error.ts";
 import { trySymlink } from "./try-symlink.ts";
@@ -126,13 +126,16 @@ function writeAll(descriptor: number, bytes: Uint8Array): void {
 
 /** A trace up to this size becomes a single gzip member, which the run's page can embed as it is. */
 const MAX_SINGLE_MEMBER_BYTES = 150_000_000;
-/** A larger trace is compressed in chunks, because it may not fit in memory. Earlier versions chunked all. */
+/** Any other trace gets one gzip member for each chunk of this size, as all traces of older releases do. */
 export const COMPRESSION_CHUNK_BYTES: number = 2 ** 24;
 /**
  * A fast level, because every stored run waits for compression. Level 5 takes two to three times as long, and
  * saves only a fifth of the bytes.
  */
 const GZIP_LEVEL = 2;
+/** The magic number, the deflate method, no flags, no timestamp, and an unknown operating system. */
+const GZIP_HEADER = Uint8Array.of(0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff);
+const DEFLATE_PIECE_BYTES = 2 ** 20;
 
 /**
  * Replaces a finished run's trace with a compressed one. One of the two files is complete at all times. If
@@ -155,14 +158,54 @@ function gzipFile(sourcePath: string, targetPath: string): void {
   const source = openSync(sourcePath, "r");
   const target = openSync(targetPath, "w");
   try {
-    const fileBytes = fstatSync(source).size;
-    const chunk = Buffer.alloc(fileBytes <= MAX_SINGLE_MEMBER_BYTES ? fileBytes : COMPRESSION_CHUNK_BYTES);
-    // Concatenated gzip members are a valid gzip file (RFC 1952, section 2.2).
-    for (let size = readSync(source, chunk); size > 0; size = readSync(source, chunk)) {
-      writeAll(target, gzipSync(chunk.subarray(0, size), { level: GZIP_LEVEL }));
-    }
+    // Node has `crc32` only since 20.15 and 22.2.
+    const isSingleMember =
+      fstatSync(source).size <= MAX_SINGLE_MEMBER_BYTES && typeof zlib.crc32 === "function";
+    if (isSingleMember) writeSingleMember(source, target);
+    else writeMemberPerChunk(source, target);
   } finally {
     closeSync(source);
     closeSync(target);
   }
+}
+
+/**
+ * Writes a gzip member (RFC 1952, section 2.3) piece by piece, because `gzipSync` would need the whole trace in
+ * memory. With `Z_SYNC_FLUSH`, each piece ends on a byte boundary and leaves the deflate stream open for the next.
+ */
+function writeSingleMember(source: number, target: number): void {
+  const options = { level: GZIP_LEVEL, finishFlush: zlib.constants.Z_SYNC_FLUSH };
+  let checksum = 0;
+  let length = 0;
+  writeAll(target, GZIP_HEADER);
+  for (const piece of readChunks(source, DEFLATE_PIECE_BYTES)) {
+    writeAll(target, zlib.deflateRawSync(piece, options));
+    checksum = zlib.crc32(piece, checksum);
+    length += piece.length;
+  }
+  // An empty final block ends the deflate stream.
+  writeAll(target, zlib.deflateRawSync(""));
+  writeAll(target, encodeUint32(checksum));
+  writeAll(target, encodeUint32(length));
+}
+
+/** Concatenated gzip members are a valid gzip file (RFC 1952, section 2.2). */
+function writeMemberPerChunk(source: number, target: number): void {
+  for (const chunk of readChunks(source, COMPRESSION_CHUNK_BYTES)) {
+    writeAll(target, zlib.gzipSync(chunk, { level: GZIP_LEVEL }));
+  }
+}
+
+/** All chunks share one buffer, so use each before asking for the next. */
+function* readChunks(descriptor: number, chunkBytes: number): Generator<Uint8Array> {
+  const buffer = Buffer.alloc(chunkBytes);
+  for (let size = readSync(descriptor, buffer); size > 0; size = readSync(descriptor, buffer)) {
+    yield buffer.subarray(0, size);
+  }
+}
+
+function encodeUint32(value: number): Uint8Array {
+  const bytes = Buffer.alloc(Uint32Array.BYTES_PER_ELEMENT);
+  bytes.writeUInt32LE(value);
+  return bytes;
 }
