@@ -1,5 +1,15 @@
 /** Prints EDN: on one line like Clojure's `pr`, or in the layout of Maelstrom's results.edn. */
-import { type Datum, EdnList, EdnSymbol, Float, isRecord, isVector, Keyword, Tagged } from "../datum.ts";
+import {
+  type Datum,
+  type DatumRecord,
+  EdnList,
+  EdnSymbol,
+  Float,
+  isRecord,
+  isVector,
+  Keyword,
+  Tagged,
+} from "../datum.ts";
 
 /** The range of Java's `long`. Clojure prints integers outside it with the suffix N. */
 const LONG_MIN = -(2n ** 63n);
@@ -19,10 +29,24 @@ export function printEdn(datum: Datum): string {
   if (datum instanceof EdnList) return `(${printItems(datum.items)})`;
   if (datum instanceof Set) return `#{${printItems([...datum])}}`;
   if (datum instanceof Tagged) return `${printTag(datum)}${printEdn(datum.value)}`;
+  if (isRecord(datum)) return printRecord(datum);
   let entries = "";
   for (const [key, value] of listEntries(datum))
     entries += `${entries === "" ? "" : ", "}${key} ${printEdn(value)}`;
   return `{${entries}}`;
+}
+
+/** Every line of history.edn is a record, so this avoids the temporary arrays of `listEntries`. */
+function printRecord(record: DatumRecord): string {
+  let text = "";
+  let prefix = ":";
+  for (const name of Object.keys(record)) {
+    const value = record[name];
+    if (value === undefined) continue;
+    text += `${prefix}${name} ${printEdn(value)}`;
+    prefix = ", :";
+  }
+  return `{${text}}`;
 }
 
 /** Concatenation is faster than `join` for a list this short, such as a transaction. */

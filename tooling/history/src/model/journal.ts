@@ -39,8 +39,8 @@ interface IdGroup {
 
 type Stack<Item> = { readonly top: Item; readonly rest: Stack<Item> } | null;
 
-/** Indexed by "src dest", and then by msg_id. */
-type GroupsByLink = Map<string, Map<number, IdGroup>>;
+/** Indexed by `src`, then by `dest`, and then by msg_id. */
+type GroupsByLink = Map<string, Map<string, Map<number, IdGroup>>>;
 
 export class Journal {
   static readonly of: (run: Run) => Journal = perRun((run) => new Journal(run));
@@ -170,7 +170,8 @@ export class Journal {
     this.#matchRequest(message, groupsByLink);
     const msgId = bodyField(message, "msg_id");
     if (typeof msgId !== "number") return;
-    const groups = getOrAdd(groupsByLink, `${src} ${dest}`, () => new Map<number, IdGroup>());
+    const groupsByDest = getOrAdd(groupsByLink, src, () => new Map<string, Map<number, IdGroup>>());
+    const groups = getOrAdd(groupsByDest, dest, () => new Map<number, IdGroup>());
     this.#groups[id] = getOrAdd(groups, msgId, () => ({
       latest: message,
       waiting: null,
@@ -184,7 +185,7 @@ export class Journal {
     // An `in_reply_to` such as "7" shows which request the node meant, but its receiver does not accept it.
     const isMistyped = typeof inReplyTo === "string" && inReplyTo !== "";
     const msgId = isMistyped ? Number(inReplyTo) : inReplyTo;
-    const group = typeof msgId === "number" ? groupsByLink.get(`${dest} ${src}`)?.get(msgId) : undefined;
+    const group = typeof msgId === "number" ? groupsByLink.get(dest)?.get(src)?.get(msgId) : undefined;
     const request = group?.waiting?.top ?? group?.latest ?? this.#findRequestWithoutId(message);
     if (group !== undefined) {
       group.lastReply = message;

@@ -126,7 +126,8 @@ function indexOperationEvents(
   history: readonly Operation[],
   operations: readonly OperationEvent[],
 ): ReadonlyMap<number, OperationEvent> {
-  const byIndex = new Map(operations.map((event) => [event.op.index, event]));
+  const byIndex = new Map<number, OperationEvent>();
+  for (const event of operations) byIndex.set(event.op.index, event);
   followCalls(
     history,
     (invocation) => invocation,
