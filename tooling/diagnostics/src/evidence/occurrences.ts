@@ -153,7 +153,13 @@ export class Occurrences {
   }
 
   #lookUp(values: readonly KeyedDatum[]): readonly WrittenValue[] {
-    return values.flatMap(([value, key]) => this.writtenValues.find(value, key) ?? []);
+    // This runs for every value of every read, and a loop is several times faster than `flatMap`.
+    const found: WrittenValue[] = [];
+    for (const [value, key] of values) {
+      const written = this.writtenValues.find(value, key);
+      if (written !== undefined) found.push(written);
+    }
+    return found;
   }
 
   #recordWrites(values: readonly WrittenValue[], node: number | undefined): void {

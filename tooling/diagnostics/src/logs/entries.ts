@@ -56,8 +56,10 @@ export const listEntriesByNode: (run: Run) => ReadonlyMap<string, readonly LogEn
    * follows immediately as plain log events.
    */
   let skippedCount = 0;
-  for (const [position, event] of run.events.entries()) {
-    if (event.kind !== "log") continue;
+  // Use an index, because `entries()` would allocate a pair for every event of every run.
+  for (let position = 0; position < run.events.length; position++) {
+    const event = run.events[position];
+    if (event?.kind !== "log") continue;
     if (event.thrown === undefined && skippedCount > 0) {
       skippedCount -= 1;
       continue;

@@ -18,6 +18,7 @@ import {
   clientRequests,
   findUnmatchedReplies,
   isClient,
+  isService,
   Journal,
   type NodeFaultEvent,
   perRun,
@@ -78,6 +79,7 @@ function isContradictory({ first, second }: DuplicateReply): boolean {
  * again when the network duplicates the forwarded request.
  */
 function findDeliveredDuplicates(run: Run): DuplicateReply[] {
+  if (areRepliesInOrder(run)) return [];
   const journal = Journal.of(run);
   const duplicates: DuplicateReply[] = [];
   for (const second of run.messages.values()) {
@@ -87,6 +89,22 @@ function findDeliveredDuplicates(run: Run): DuplicateReply[] {
     if (first.id < second.id) duplicates.push({ request, first, second });
   }
   return duplicates.filter((duplicate) => !mayBeMisaddressed(run, duplicate));
+}
+
+/**
+ * Whether each client only gets replies from nodes, with increasing `in_reply_to`. That rules out duplicates without
+ * the journal, which is costly to build.
+ */
+function areRepliesInOrder(run: Run): boolean {
+  const latestIdByClient = new Map<string, number>();
+  for (const message of run.messages.values()) {
+    if (!isClient(message.dest)) continue;
+    const id = bodyField(message, "in_reply_to");
+    const latestId = latestIdByClient.get(message.dest) ?? Number.NEGATIVE_INFINITY;
+    if (typeof id !== "number" || id <= latestId || isService(message.src)) return false;
+    latestIdByClient.set(message.dest, id);
+  }
+  return true;
 }
 
 /**

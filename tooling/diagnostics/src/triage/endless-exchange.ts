@@ -65,6 +65,8 @@ export function sampleFinalTraffic(run: Run, traffic: readonly SendEvent[]): rea
 
 /** Returns equal messages, oldest first, each of which replies to the one before. Null if there are few. */
 export function findReplyChain(run: Run, sample: readonly SendEvent[]): readonly SendEvent[] | null {
+  // Most runs end without traffic. Skip the journal for those, because it is costly to build.
+  if (sample.length === 0) return null;
   const journal = Journal.of(run);
   const last = sample.findLast((message) => journal.isReply(message));
   if (last === undefined) return null;

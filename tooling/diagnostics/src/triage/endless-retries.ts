@@ -48,6 +48,8 @@ export interface EndlessRetries {
 
 /** @param sample - the last messages between nodes */
 export function findEndlessRetries(run: Run, sample: readonly SendEvent[]): EndlessRetries | null {
+  // Most runs end without traffic. Skip the journal for those, because it is costly to build.
+  if (sample.length === 0) return null;
   const journal = Journal.of(run);
   const finalRequests = sample.filter((message) => journal.isRequest(message));
   for (const [type, requests] of groupBy(finalRequests, typeOf)) {
