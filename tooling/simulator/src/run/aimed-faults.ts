@@ -71,10 +71,7 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
  * suggests a phase change, such as an election. Durable state is often written only then, too rarely for the
  * other triggers to catch.
  */
-export function restartAtChanges(
-  verb: "kill" | "power-loss",
-  { triggers, interval, random }: AimOptions,
-): void {
+function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, random }: AimOptions): void {
   const restartIfDue = (event: NodeEvent): boolean => {
     // Fire only half the time, so that the first of a phase's several new types does not get every restart.
     const isDue = event.sincePrevious >= interval && random.float() < 0.5;

@@ -4,7 +4,7 @@ import { once } from "../generator/combinators.ts";
 import { repeat } from "../generator/sources.ts";
 import { type FaultKind, milliseconds, seconds } from "../vocabulary.ts";
 import type { SimulationConfig } from "./config.ts";
-import { type Behaviour, createEchoWorkload, echoNode, runScenario } from "./scenario.fixture.ts";
+import { type Behaviour, countUp, createEchoWorkload, echoNode, runScenario } from "./scenario.fixture.ts";
 
 const NODES = ["n0", "n1", "n2"];
 const SEEDS = [1, 2, 3];
@@ -23,11 +23,13 @@ const sendHeartbeats: Behaviour = (request, self) => {
 
 async function runBrief(kind: FaultKind, seed: number, overrides: Partial<SimulationConfig> = {}) {
   const workload = createEchoWorkload(0, {
+    generator: () => countUp("echo"),
     finalGenerator: () => once(repeat(() => ({ f: "echo", value: 0, final: true }))),
   });
   const config = {
     nodes: NODES,
-    rate: 0,
+    rate: 100,
+    concurrency: 30,
     timeLimit: TIME_LIMIT,
     recovery: seconds(1),
     faults: { kinds: [kind], interval: seconds(0.2) },
@@ -44,7 +46,7 @@ function listTransitTimes(run: Run): readonly number[] {
 }
 
 test.each(SEEDS)("many messages are late, but most are prompt (seed %d)", async (seed) => {
-  const times = listTransitTimes(await runBrief("straggle", seed));
+  const times = listTransitTimes(await runBrief("straggle", seed, { rate: 0 }));
   const lateCount = times.filter((time) => time >= milliseconds(20)).length;
   expect(lateCount).toBeGreaterThan(20);
   expect(lateCount).toBeLessThan(times.length / 3);
@@ -72,10 +74,13 @@ test("kills can interrupt a broadcast after any of its messages", async () => {
   expect(kills.map(({ point }) => point?.occurrence)).toEqual(expect.arrayContaining([1, 2]));
 });
 
+test("no node is restarted while the cluster serves no requests", async () => {
+  expect(listCrashes(await runBrief("kill", 1, { rate: 0 }))).toEqual([]);
+});
+
 test("restarts never take down more nodes than allowed", async () => {
   async function hasOverlappingCrashes(maxDown: number): Promise<boolean> {
-    const faults = { kinds: ["kill" as const], interval: milliseconds(10) };
-    const crashes = listCrashes(await runBrief("kill", 1, { faults, maxDown, timeLimit: seconds(1) }));
+    const crashes = listCrashes(await runBrief("kill", 1, { rate: 1000, maxDown, timeLimit: seconds(1) }));
     return crashes.some(({ from }, index) => from < (crashes[index - 1]?.to ?? 0));
   }
   expect(await hasOverlappingCrashes(3)).toBe(true);

@@ -5,30 +5,32 @@
  * bugs instead need one message that is several round trips late, or a restart in the middle of a round. Such
  * a fault disturbs only a few requests, so a single run can try many of them.
  */
-import { type LinkFault, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
+import { isClient, type LinkFault, type Nanoseconds, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
 import { milliseconds } from "../vocabulary.ts";
-import {
-  type AimOptions,
-  drawEventKind,
-  QUICK_RESTART_NS,
-  REACTION_NS,
-  restartAtChanges,
-} from "./aimed-faults.ts";
+import { type AimOptions, drawEventKind, QUICK_RESTART_NS, REACTION_NS } from "./aimed-faults.ts";
 import { computeMaxDelayMs } from "./stragglers.ts";
-import type { NodeEvent } from "./triggers.ts";
+import type { EventKind, NodeEvent } from "./triggers.ts";
 
 /** How long links stay stalled. Only the messages sent during that time are delayed. */
-const STALL_MS = [15, 40];
+const STALL_MS = [15, 60];
 
 /** The mean time between stalls. Each run picks one, because protocols differ in how many stalls they tolerate. */
-const MEAN_GAPS_MS = [5, 30, 100];
+const MEAN_GAPS_MS = [5, 30];
 
 /** About one round trip on a fast network. */
 const MIN_DELAY_MS = 20;
 
 /** Each run picks one limit for its delays. The lowest is below the usual timeouts, and the highest is above them. */
 const DELAY_LIMITS_MS = [200, 800, 3000];
+
+/** The mean number of successful client requests between two restarts. Each run picks one. */
+const REPLIES_PER_RESTART = [5, 15];
+
+/** The share of restarts that wait for a node to use its disk right after it has sent a message. */
+const BEFORE_SAVE_SHARE = 0.3;
+
+const AFTER_ANY_SEND: EventKind = { when: "after", event: "send", type: null };
 
 /** Repeatedly stalls a few links for a moment, until the triggers are cleared. */
 export function stallOften(options: AimOptions): void {
@@ -57,23 +59,47 @@ export function stallOften(options: AimOptions): void {
   }
 
   function arm(): void {
-    triggers.arm({ when: "after", event: "send", type: null }, stallReceiver);
+    triggers.arm(AFTER_ANY_SEND, stallReceiver);
   }
   arm();
 }
 
-/** Repeatedly crashes a node at an event and restarts it immediately, until the triggers are cleared. */
+/**
+ * Repeatedly crashes a node at an event and restarts it immediately, until the triggers are cleared.
+ *
+ * The clients' progress sets the pace. Some protocols recover from a restart at once, while others need an election,
+ * and would never serve a request if the restarts came at the same rate.
+ */
 export function restartOften(verb: "kill" | "power-loss", options: AimOptions): void {
-  const { triggers, interval, random } = options;
-  function armNext(): void {
-    triggers.runAfter(Math.ceil(random.float() * 2 * interval), armNext);
+  const { triggers, random } = options;
+  const repliesPerRestart = random.split("pace").choice(REPLIES_PER_RESTART);
+  const lastSendTimes = new Map<string, Nanoseconds>();
+  const restart = (event: NodeEvent): boolean => triggers.crash(verb, event, QUICK_RESTART_NS);
+
+  function armAtRandomEvent(): void {
     const eventKind = drawEventKind(true, options);
-    if (eventKind === undefined) return;
     // Skip some events, or a node that sends a message to each peer would always crash after the first.
-    triggers.arm(eventKind, (event) => random.float() < 0.5 && triggers.crash(verb, event, QUICK_RESTART_NS));
+    if (eventKind !== undefined) triggers.arm(eventKind, (event) => random.float() < 0.5 && restart(event));
   }
-  armNext();
-  restartAtChanges(verb, { ...options, random: random.split("changes") });
+
+  // A node that sends a message and only then saves its state may have promised something that a crash erases.
+  function armBetweenSendAndSave(): void {
+    const beforeSave: EventKind = { when: "before", event: verb === "kill" ? "write" : "sync", type: null };
+    triggers.arm(beforeSave, (event) => lastSendTimes.get(event.node) === event.at && restart(event));
+  }
+
+  triggers.arm(AFTER_ANY_SEND, (event) => {
+    lastSendTimes.set(event.node, event.at);
+    if (!isSuccessfulReply(event) || random.integer(repliesPerRestart) !== 0) return false;
+    if (random.float() < BEFORE_SAVE_SHARE) armBetweenSendAndSave();
+    else armAtRandomEvent();
+    return false;
+  });
+}
+
+/** Ignores `init_ok`, because a restart must not count as progress. */
+function isSuccessfulReply({ dest, kind }: NodeEvent): boolean {
+  return dest !== null && isClient(dest) && kind.type !== "error" && kind.type !== "init_ok";
 }
 
 /** Makes every order of magnitude equally likely, because we do not know the protocol's timeouts. */

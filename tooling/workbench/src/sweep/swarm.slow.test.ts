@@ -200,7 +200,7 @@ test.each<Partial<SweepRange>>([
 });
 
 function listBriefRuns(changes: Partial<SweepRange>): readonly TestOptions[] {
-  const runs = SEEDS.map((seed) => draw(seed, { isTargeted: true, ...changes }));
+  const runs = SEEDS.map((seed) => draw(seed, { workload: "lin-kv", isTargeted: true, ...changes }));
   return runs.filter(({ briefFaults }) => briefFaults);
 }
 
@@ -209,6 +209,12 @@ test("runs with brief faults use a busy cluster on a fast network, and keep the 
   expect(runs.length).toBeGreaterThan(SEEDS.length / 5);
   for (const run of runs) {
     expect(run).toMatchObject({ rate: 60, latencyMs: 10, reorderMs: 0, fifo: true, maxDown: 1 });
+  }
+});
+
+test("lin-kv uses both shared and own keys, under moving cuts and under brief faults", () => {
+  for (const runs of [listMovingCuts({}), listBriefRuns({})]) {
+    expect(new Set(runs.map(({ ownKeys }) => ownKeys))).toEqual(new Set([true, false]));
   }
 });
 

@@ -126,11 +126,23 @@ const MOVING_CUT_SHARE = 0.4;
  */
 const MOVING_CUT_LIN_KV_CLIENTS = [2, 20, 20, 20];
 
-/** The share of runs that use `--brief-faults`, among those without a moving cut. */
-const BRIEF_FAULTS_SHARE = 0.5;
+/**
+ * The share of lin-kv's moving-cut runs in which the cluster is busy and each client updates its own key. On a
+ * shared key, a lost write is usually overwritten before anyone notices.
+ */
+const MOVING_CUT_OWN_KEYS_SHARE = 0.25;
 
-/** The mean interval between restarts in a run with brief faults, as a fraction of the main phase. */
-const BRIEF_INTERVAL_FRACTIONS = [0.025, 0.05, 0.1];
+/** The share of eligible seeds that use `--brief-faults`. See `Swarm.hasBriefFaults`. */
+const BRIEF_FAULTS_SHARE = 0.6;
+
+/**
+ * The share of busy runs that use the smallest cluster that can lose a node. Small clusters are cheaper to
+ * simulate, and fewer faults must coincide to affect a majority.
+ */
+const SMALLEST_CLUSTER_SHARE = 0.7;
+
+/** The share of lin-kv's runs with brief faults in which each client updates its own key. */
+const BRIEF_OWN_KEYS_SHARE = 0.5;
 
 /** The share of lin-kv's seeds that get a second run, in which each client updates its own key. */
 const OWN_KEYS_SHARE = 0.1;
@@ -195,8 +207,11 @@ export class Swarm {
     // Use a separate random stream, so that choosing the options does not affect the run's own random
     // numbers.
     const random = Random.fromSeed(seed).split(attempt === 0 ? "swarm" : `swarm ${attempt}`);
+    if (this.hasBriefFaults(seed)) return this.#drawBriefRun(random);
     const movingCut = this.#drawMovingCut(seed);
-    if (!movingCut && this.#hasBriefFaults(seed)) return this.#drawBriefRun(random);
+    if (movingCut && this.#drawsOwnKeys(MOVING_CUT_OWN_KEYS_SHARE, Random.fromSeed(seed))) {
+      return { ...this.#drawBusyRun(new Set(["partition"]), true, random), movingCut };
+    }
     const cluster = this.#drawCluster(seed, movingCut, random.split("node count"));
     const range = this.#range;
     const faults = movingCut ? drawMovingCutFaults(range, seed, random) : drawFaults(range, seed, random);
@@ -205,6 +220,16 @@ export class Swarm {
       ...this.#drawFaultOptions(faults, cluster.nodes, random),
       movingCut,
     });
+  }
+
+  /** Whether this seed uses brief faults. Early seeds do not, because runs with few faults are easier to read. */
+  hasBriefFaults(seed: number): boolean {
+    const { isTargeted, subject, faults, workload } = this.#range;
+    if (isTargeted !== true || subject.kind !== "module" || seed <= LAST_EARLY_SEED) return false;
+    if (!BRIEF_FAULT_KINDS.some((kind) => faults.includes(kind)) || this.#drawMovingCut(seed)) return false;
+    // Solutions to these workloads seldom use quorums or commit protocols, so most seeds keep their long faults.
+    if (LEADERLESS_WORKLOADS.has(workload) && drawMainFault(faults, seed) !== "straggle") return false;
+    return Random.fromSeed(seed).split("brief faults").float() < BRIEF_FAULTS_SHARE;
   }
 
   /**
@@ -228,7 +253,7 @@ export class Swarm {
   drawOwnKeys(seed: number, attempt = 0): TestOptions {
     const range = this.#range;
     const random = Random.fromSeed(seed).split(`own keys ${attempt}`);
-    const cluster = this.#drawReplicatedCluster(random);
+    const cluster = random.split("node count").choice(this.#listReplicatedClusters());
     const faults = drawFaults(range, seed, random);
     if (range.faults.includes("loss")) faults.add("loss");
     return this.#applyChanges(cluster, {
@@ -262,37 +287,39 @@ export class Swarm {
     return seed > LAST_EARLY_SEED && Random.fromSeed(seed).split("moving cut").float() < MOVING_CUT_SHARE;
   }
 
-  /** Whether this seed uses brief faults. Early seeds do not, because runs with few faults are easier to read. */
-  #hasBriefFaults(seed: number): boolean {
-    const { isTargeted, subject, faults } = this.#range;
-    if (isTargeted !== true || subject.kind !== "module" || seed <= LAST_EARLY_SEED) return false;
-    if (!BRIEF_FAULT_KINDS.some((kind) => faults.includes(kind))) return false;
-    return Random.fromSeed(seed).split("brief faults").float() < BRIEF_FAULTS_SHARE;
+  #drawsOwnKeys(probability: number, random: Random): boolean {
+    return this.#range.workload === "lin-kv" && random.split("busy own keys").float() < probability;
   }
 
-  /** Picks options for a busy cluster, because a brief fault only affects the requests that are in progress. */
   #drawBriefRun(random: Random): TestOptions {
+    const faults = drawBriefFaults(this.#range, random);
+    const ownKeys = this.#drawsOwnKeys(BRIEF_OWN_KEYS_SHARE, random);
+    return { ...this.#drawBusyRun(faults, ownKeys, random), briefFaults: true };
+  }
+
+  /** Picks the highest rate and a fast network, so that every fault hits requests that are in progress. */
+  #drawBusyRun(faults: Set<SweepFault>, ownKeys: boolean, random: Random): TestOptions {
     const range = this.#range;
-    const cluster = this.#drawReplicatedCluster(random);
-    const intervalSeconds =
-      random.split("interval").choice(BRIEF_INTERVAL_FRACTIONS) * range.timeLimitSeconds;
+    const clusters = this.#listReplicatedClusters().toSorted((a, b) => a.nodes.length - b.nodes.length);
+    const isSmallest = random.split("smallest cluster").float() < SMALLEST_CLUSTER_SHARE;
+    const cluster = random.split("node count").choice(isSmallest ? clusters.slice(0, 1) : clusters);
+    const clients = countBusyClientsPerNode(range.workload, ownKeys) * cluster.nodes.length;
+    // Without latency, a whole round takes no time, and a network fault cannot start in the middle of it.
     const latenciesMs = range.latenciesMs.filter((latencyMs) => latencyMs > 0);
     return this.#applyChanges(cluster, {
       ...drawLoad(range, cluster, false, random),
-      ...this.#drawFaultOptions(drawBriefFaults(range, random), cluster.nodes, random),
+      ...this.#drawFaultOptions(faults, cluster.nodes, random),
       rate: Math.max(...range.rates),
-      // Without latency, a whole round takes no time, and a fault cannot start in the middle of it.
+      concurrency: Math.max(clients, countScriptedClients(cluster.script)),
       latencyMs: latenciesMs.length > 0 ? Math.min(...latenciesMs) : 0,
-      nemesisIntervalSeconds: Number(intervalSeconds.toPrecision(3)),
-      aim: true,
-      briefFaults: true,
+      ownKeys,
     });
   }
 
-  /** Picks a cluster that can lose a node and keep a majority, if the range contains one. */
-  #drawReplicatedCluster(random: Random): TestOptions {
+  /** Lists the clusters that can lose a node and keep a majority, or all clusters if none can. */
+  #listReplicatedClusters(): readonly TestOptions[] {
     const replicated = this.#clusters.filter(canSpareNode);
-    return random.split("node count").choice(replicated.length > 0 ? replicated : this.#clusters);
+    return replicated.length > 0 ? replicated : this.#clusters;
   }
 
   #drawCluster(seed: number, movingCut: boolean, random: Random): TestOptions {
@@ -377,7 +404,7 @@ function drawFaults(
   return new Set(faults.filter((fault) => swarm.split(fault).float() < getProbability(fault)));
 }
 
-/** Picks the faults of a run with `--brief-faults`. */
+/** Picks the faults of a run with `--brief-faults`. Omits `reorder` and `slow`, which slow down every round. */
 function drawBriefFaults({ faults }: SweepRange, swarm: Random): Set<SweepFault> {
   const drawn = new Set<SweepFault>();
   function addOneOf(group: readonly SweepFault[], probability: number): void {
@@ -387,9 +414,10 @@ function drawBriefFaults({ faults }: SweepRange, swarm: Random): Set<SweepFault>
   }
   addOneOf(["straggle"], 1);
   addOneOf(["kill", "power-loss"], drawn.size === 0 ? 1 : 0.5);
-  addOneOf(["partition", "one-way", "pause", "loss"], 0.3);
-  addOneOf(["duplicate"], 0.3);
-  addOneOf(["clock"], 0.3);
+  // Some runs add an outage or loss, so that late messages also arrive during elections and retries.
+  addOneOf(["partition", "one-way", "pause", "loss"], FURTHER_FAULT_PROBABILITY);
+  addOneOf(["duplicate"], 0.5);
+  addOneOf(["clock"], 0.5);
   return drawn;
 }
 
@@ -420,6 +448,15 @@ function drawClientsPerNode({ workload }: SweepRange, movingCut: boolean, swarm:
   // lin-kv needs at least 2n clients, and with more, most writes are overwritten before they are read.
   if (workload === "lin-kv") return 2;
   return swarm.split("concurrency").choice([1, 2, 4]);
+}
+
+/** A client whose request is lost waits for its timeout, so a busy run needs spare clients to sustain its rate. */
+function countBusyClientsPerNode(workload: string, ownKeys: boolean): number {
+  // With shared keys, lin-kv reads only the key of its first two clients per node.
+  if (workload === "lin-kv") return ownKeys ? 20 : 2;
+  // A transaction takes 5 s to time out. Other workloads get fewer clients, because a linearizability check
+  // becomes exponentially slower as more requests overlap.
+  return workload === "txn-list-append" || workload === "txn-rw-register" ? 10 : 4;
 }
 
 /** Repeatedly isolates a random minority, for long enough that the majority can elect a new leader. */

@@ -102,7 +102,10 @@ export async function runSweep(
   const swarm = new Swarm(range, workload);
   const survival = new NetworkSurvival();
   const drawCase = (seed: number): SeedCase => ({
-    options: survival.choose(seed, (attempt) => swarm.draw(seed, attempt)),
+    // Never redraw a run with brief faults, because a cluster may survive them even if long ones stop it.
+    options: swarm.hasBriefFaults(seed)
+      ? swarm.draw(seed)
+      : survival.choose(seed, (attempt) => swarm.draw(seed, attempt)),
     secondOptions: swarm.hasOwnKeysRun(seed)
       ? survival.choose(seed, (attempt) => swarm.drawOwnKeys(seed, attempt))
       : null,
@@ -114,8 +117,10 @@ export async function runSweep(
     if (interruption.cause !== null) return;
     const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;
     if (service !== null) {
-      // Do not learn from moving-cut runs, in which few operations succeed on any network.
-      if (!result.options.movingCut) survival.add(result.options, isDead(service));
+      // Do not learn from moving-cut runs, in which few operations succeed on any network, or from
+      // runs with brief faults, which say nothing about long ones.
+      const { movingCut, briefFaults } = result.options;
+      if (!movingCut && !briefFaults) survival.add(result.options, isDead(service));
       tally.addService(service);
     }
     if (secondFailure !== null) record(secondFailure);
