@@ -69,9 +69,14 @@ test.each(["kill", "power-loss"] as const)("a node restarts immediately after ea
   for (const { from, to } of crashes) expect(to - from).toBeLessThan(milliseconds(2));
 });
 
-test("kills can interrupt a broadcast after any of its messages", async () => {
+test("kills can interrupt a broadcast between its messages", async () => {
   const kills = listFaults(await runBrief("kill", 1)).filter((fault) => fault.kind === "kill");
-  expect(kills.map(({ point }) => point?.occurrence)).toEqual(expect.arrayContaining([1, 2]));
+  expect(kills.map(({ point }) => point)).toContainEqual({
+    when: "before",
+    event: "send",
+    type: "heartbeat",
+    occurrence: 2,
+  });
 });
 
 test("no node is restarted while the cluster serves no requests", async () => {

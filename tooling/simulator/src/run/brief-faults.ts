@@ -5,7 +5,7 @@
  * bugs instead need one message that is several round trips late, or a restart in the middle of a round. Such
  * a fault disturbs only a few requests, so a single run can try many of them.
  */
-import { isClient, type LinkFault, type Nanoseconds, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
+import { isClient, isNode, type LinkFault, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
 import { milliseconds } from "../vocabulary.ts";
 import { type AimOptions, drawEventKind, QUICK_RESTART_NS, REACTION_NS } from "./aimed-faults.ts";
@@ -25,11 +25,12 @@ const MIN_DELAY_MS = 20;
 const DELAY_LIMITS_MS = [200, 800, 3000];
 
 /** The mean number of successful client requests between two restarts. Each run picks one. */
-const REPLIES_PER_RESTART = [5, 15];
+const REPLIES_PER_RESTART = [3, 10];
 
-/** The share of restarts that wait for a node to use its disk right after it has sent a message. */
-const BEFORE_SAVE_SHARE = 0.3;
+/** The share of restarts that interrupt a node while it sends one type of message to several nodes. */
+const BROADCAST_SHARE = 0.3;
 
+const BEFORE_ANY_SEND: EventKind = { when: "before", event: "send", type: null };
 const AFTER_ANY_SEND: EventKind = { when: "after", event: "send", type: null };
 
 /** Repeatedly stalls a few links for a moment, until the triggers are cleared. */
@@ -73,25 +74,32 @@ export function stallOften(options: AimOptions): void {
 export function restartOften(verb: "kill" | "power-loss", options: AimOptions): void {
   const { triggers, random } = options;
   const repliesPerRestart = random.split("pace").choice(REPLIES_PER_RESTART);
-  const lastSendTimes = new Map<string, Nanoseconds>();
-  const restart = (event: NodeEvent): boolean => triggers.crash(verb, event, QUICK_RESTART_NS);
+  const lastSends = new Map<string, NodeEvent>();
+
+  // Skip half of the events, or a node would always crash at the first one of a series.
+  function restartByChance(event: NodeEvent): boolean {
+    return random.float() < 0.5 && triggers.crash(verb, event, QUICK_RESTART_NS);
+  }
 
   function armAtRandomEvent(): void {
     const eventKind = drawEventKind(true, options);
-    // Skip some events, or a node that sends a message to each peer would always crash after the first.
-    if (eventKind !== undefined) triggers.arm(eventKind, (event) => random.float() < 0.5 && restart(event));
+    if (eventKind !== undefined) triggers.arm(eventKind, restartByChance);
   }
 
-  // A node that sends a message and only then saves its state may have promised something that a crash erases.
-  function armBetweenSendAndSave(): void {
-    const beforeSave: EventKind = { when: "before", event: verb === "kill" ? "write" : "sync", type: null };
-    triggers.arm(beforeSave, (event) => lastSendTimes.get(event.node) === event.at && restart(event));
+  // An interrupted broadcast leaves some peers with a message that the others never get.
+  function armDuringBroadcast(): void {
+    triggers.arm(BEFORE_ANY_SEND, (event) => {
+      const previous = lastSends.get(event.node);
+      const isBroadcast = previous?.at === event.at && previous.kind.type === event.kind.type;
+      const isToAnotherNode = event.dest !== null && event.dest !== previous?.dest && isNode(event.dest);
+      return isBroadcast && isToAnotherNode && restartByChance(event);
+    });
   }
 
   triggers.arm(AFTER_ANY_SEND, (event) => {
-    lastSendTimes.set(event.node, event.at);
+    lastSends.set(event.node, event);
     if (!isSuccessfulReply(event) || random.integer(repliesPerRestart) !== 0) return false;
-    if (random.float() < BEFORE_SAVE_SHARE) armBetweenSendAndSave();
+    if (random.float() < BROADCAST_SHARE) armDuringBroadcast();
     else armAtRandomEvent();
     return false;
   });

@@ -207,7 +207,7 @@ export class Swarm {
     // Use a separate random stream, so that choosing the options does not affect the run's own random
     // numbers.
     const random = Random.fromSeed(seed).split(attempt === 0 ? "swarm" : `swarm ${attempt}`);
-    if (this.hasBriefFaults(seed)) return this.#drawBriefRun(random);
+    if (this.hasBriefFaults(seed)) return this.#drawBriefRun(seed, random);
     const movingCut = this.#drawMovingCut(seed);
     if (movingCut && this.#drawsOwnKeys(MOVING_CUT_OWN_KEYS_SHARE, Random.fromSeed(seed))) {
       return { ...this.#drawBusyRun(new Set(["partition"]), true, random), movingCut };
@@ -291,8 +291,8 @@ export class Swarm {
     return this.#range.workload === "lin-kv" && random.split("busy own keys").float() < probability;
   }
 
-  #drawBriefRun(random: Random): TestOptions {
-    const faults = drawBriefFaults(this.#range, random);
+  #drawBriefRun(seed: number, random: Random): TestOptions {
+    const faults = drawBriefFaults(this.#range, seed, random);
     const ownKeys = this.#drawsOwnKeys(BRIEF_OWN_KEYS_SHARE, random);
     return { ...this.#drawBusyRun(faults, ownKeys, random), briefFaults: true };
   }
@@ -405,15 +405,17 @@ function drawFaults(
 }
 
 /** Picks the faults of a run with `--brief-faults`. Omits `reorder` and `slow`, which slow down every round. */
-function drawBriefFaults({ faults }: SweepRange, swarm: Random): Set<SweepFault> {
+function drawBriefFaults({ faults }: SweepRange, seed: number, swarm: Random): Set<SweepFault> {
   const drawn = new Set<SweepFault>();
   function addOneOf(group: readonly SweepFault[], probability: number): void {
     const random = swarm.split(group.join());
     const allowed = group.filter((fault) => faults.includes(fault));
     if (allowed.length > 0 && random.float() < probability) drawn.add(random.choice(allowed));
   }
-  addOneOf(["straggle"], 1);
-  addOneOf(["kill", "power-loss"], drawn.size === 0 ? 1 : 0.5);
+  addOneOf(["kill", "power-loss"], faults.includes("straggle") ? 0.5 : 1);
+  // Most runs with restarts have no stragglers, which would leave fewer successful rounds to interrupt.
+  const needsStragglers = drawn.size === 0 || drawMainFault(faults, seed) === "straggle";
+  addOneOf(["straggle"], needsStragglers ? 1 : FURTHER_FAULT_PROBABILITY);
   // Some runs add an outage or loss, so that late messages also arrive during elections and retries.
   addOneOf(["partition", "one-way", "pause", "loss"], FURTHER_FAULT_PROBABILITY);
   addOneOf(["duplicate"], 0.5);
