@@ -85,3 +85,13 @@ test("a missing record is the same bug if it is the only one, however often it i
   const alone = new LogRun().send("n0", FIRST).poll("n0", []).poll("n0", []).poll("n0", []);
   expect(hasSameDiagnosis(diagnoseLog(amongOthers), diagnoseLog(alone))).toBe(true);
 });
+
+test("a model finding is identified by its symptom, whatever its headline", () => {
+  const symptom = { type: "operation", f: "read", outcome: "ok", error: null } as const;
+  const shared = diagnoseLog(
+    new LogRun().send("n0", FIRST).send("n0", { value: 2, offset: 0 }).poll("n0", [FIRST]),
+  );
+  const { story } = diagnoseLog(new LogRun().send("n0", FIRST).poll("n0", []));
+  expect(hasSameDiagnosis(shared, { ...shared, story })).toBe(false);
+  expect(hasSameDiagnosis({ ...shared, symptom }, { ...shared, story, symptom })).toBe(true);
+});

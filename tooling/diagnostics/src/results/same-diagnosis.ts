@@ -21,9 +21,9 @@ export function hasSameDiagnosis(original: Finding, candidate: Finding): boolean
 }
 
 /**
- * Returns a key for comparing symptoms. The headline id alone is not enough, because model findings use the
- * same headlines for all bugs.
+ * Returns a key for comparing symptoms. A model finding's headline does not identify its bug: it only
+ * depends on whether we can list the outcomes that the model allows. Such findings have a `symptom` instead.
  */
 function identifySymptom({ story, symptom }: Finding): string {
-  return JSON.stringify([story.phrases.headline.id, symptom]);
+  return JSON.stringify(symptom ?? story.phrases.headline.id);
 }

@@ -7,6 +7,7 @@ import {
   type BaselineSend,
   type MessageScheduler,
   type Observer,
+  PIN_REACH_NS,
   PinMatcher,
   Random,
   SimulatedNetwork,
@@ -124,6 +125,8 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     rate: options.rate,
     timeLimit: seconds(options.timeLimitSeconds),
     ...buildFaultConfig(options),
+    // If the shrinker removes the operation that triggered a kill, the kill must not hit a later operation.
+    ...(options.pinnedNetwork && { maxTriggerWait: PIN_REACH_NS }),
     maxDown: resolveMaxDown(options),
     ...(hasFinalPhase && { finalPhase: finalPhase.listStages(options) }),
     keepsLatency: options.officialFigures,

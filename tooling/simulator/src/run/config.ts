@@ -49,6 +49,8 @@ export interface SimulationConfig {
   readonly impairment?: Impairment;
   /** Faults, and optionally operations, at fixed times. */
   readonly script?: Script;
+  /** A scripted kill is skipped if its event does not occur within this time. By default, it keeps waiting. */
+  readonly maxTriggerWait?: Nanoseconds;
   /** The quiet period before the final operations. Defaults to Maelstrom's 10 s. */
   readonly recovery?: Nanoseconds;
   /** Ends the recovery early, once it returns true. */

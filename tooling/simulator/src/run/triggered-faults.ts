@@ -44,7 +44,7 @@ export function startTriggeredFaults(
     nodeRecorder.watchDisks(null);
   };
   triggers.runAfter(config.timeLimit, stop);
-  for (const fault of scripted) armScriptedCrash(fault, triggers);
+  for (const fault of scripted) armScriptedCrash(fault, triggers, config);
   const mayDuplicate = (config.impairment?.duplicate ?? 0) > 0;
   for (const { kind, interval } of aimed) {
     const random = config.random.split("aimed faults").split(kind);
@@ -57,13 +57,18 @@ export function startTriggeredFaults(
   return stop;
 }
 
-function armScriptedCrash({ verb, point, targets, from, to }: ScriptedFault, triggers: Triggers): void {
+function armScriptedCrash(
+  { verb, point, targets, from, to }: ScriptedFault,
+  triggers: Triggers,
+  { clock, maxTriggerWait = Number.POSITIVE_INFINITY }: SimulationConfig,
+): void {
   if (point === undefined || (verb !== "kill" && verb !== "power-loss")) return;
   const { occurrence, ...kind } = point;
+  const deadline = clock.now() + from + maxTriggerWait;
   for (const target of targets) {
     let count = 0;
     const crashIfDue = (event: NodeEvent): boolean => {
-      if (event.node !== target) return false;
+      if (event.node !== target || event.at > deadline) return false;
       count += 1;
       return count >= occurrence && triggers.crash(verb, event, to - from);
     };

@@ -6,14 +6,7 @@
  * arrived, and a partition starts when the last message has crossed it.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
-import {
-  getOrAdd,
-  groupBy,
-  involvesClient,
-  type Nanoseconds,
-  NS_PER_MS,
-  type Run,
-} from "@gossip-glomers/history";
+import { getOrAdd, involvesClient, type Nanoseconds, NS_PER_MS, type Run } from "@gossip-glomers/history";
 import {
   createPin,
   type Delays,
@@ -24,6 +17,7 @@ import {
   type ScriptedOperation,
 } from "@gossip-glomers/simulator";
 import { getScript } from "./changes.ts";
+import { findCompletions } from "./extract-script.ts";
 
 interface Arrivals {
   readonly script: Script;
@@ -128,11 +122,9 @@ function postponeOperations(
   options: TestOptions,
   transits: ReadonlyMap<number, Transit>,
 ): readonly ScriptedOperation[] {
-  const completions = run.history.filter(({ type, process }) => type !== "invoke" && process !== "nemesis");
-  const byThread = groupBy(completions, ({ process }) => Number(process) % options.concurrency);
-  const operations = getScript(options).operations.toSorted((a, b) => a.at - b.at);
-  return operations.map((operation) => {
-    const completion = byThread.get(operation.thread)?.shift();
+  const completions = findCompletions(run, options);
+  return getScript(options).operations.map((operation) => {
+    const completion = completions.get(operation);
     const request = completion && run.operationEvents.get(completion.index)?.request;
     const arrival = request === undefined ? undefined : transits.get(request)?.arrivals[0];
     return { ...operation, at: arrival ?? operation.at };

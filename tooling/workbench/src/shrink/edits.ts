@@ -21,7 +21,7 @@ import {
   withScript,
   withShorterGaps,
 } from "./changes.ts";
-import { findCitedTimes, findFailureTime, getRun } from "./extract-script.ts";
+import { findCitedTimes, findCompletions, findFailureTime, getRun } from "./extract-script.ts";
 
 export type Edit = (options: TestOptions) => TestOptions;
 
@@ -103,14 +103,6 @@ export function listRemovals(run: CompletedRun): readonly Edit[] {
   ];
 }
 
-/** Lists only the removals of script lines, which leave the network and the times of other lines alone. */
-export function listLineRemovals(run: CompletedRun): readonly Edit[] {
-  const faultLevels = listChunkLevels(getScript(run.options).faults).map((chunks) =>
-    chunks.map(removeFaults),
-  );
-  return interleaveLevels([listOperationLevels(run), faultLevels]);
-}
-
 /** Orders several kinds of edit by chunk size, so that all large chunks are tried before any small one. */
 function interleaveLevels(levelsByKind: readonly (readonly (readonly Edit[])[])[]): readonly Edit[] {
   const depth = Math.max(...levelsByKind.map(({ length }) => length));
@@ -131,6 +123,19 @@ export function removeIdleFaults({ outcome, options }: CompletedRun): Edit {
   return removeFaults(
     getScript(options).faults.filter((fault) => LINK_VERBS.has(fault.verb) && !hasTraffic(fault)),
   );
+}
+
+/**
+ * Removes only faults. First tries the link faults that were active while no operation was in progress, because
+ * those mostly affect background traffic, such as heartbeats.
+ */
+export function listFaultRemovals({ outcome, options }: CompletedRun): readonly Edit[] {
+  const { faults } = getScript(options);
+  const completions = [...findCompletions(getRun(outcome), options)];
+  const overlapsOperation = ({ from, to }: ScriptedFault): boolean =>
+    completions.some(([{ at }, completion]) => at < to && from <= (completion?.time ?? at));
+  const background = faults.filter((fault) => LINK_VERBS.has(fault.verb) && !overlapsOperation(fault));
+  return [background, ...listChunkLevels(faults).flat()].map(removeFaults);
 }
 
 export function listOperationRemovals(run: CompletedRun): readonly Edit[] {
@@ -176,7 +181,9 @@ function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
   return levels.map((chunks) => chunks.map(removeOperations));
 }
 
-function partitionOperations(run: CompletedRun): Record<"cited" | "others", readonly ScriptedOperation[]> {
+export function partitionOperations(
+  run: CompletedRun,
+): Record<"cited" | "others", readonly ScriptedOperation[]> {
   const { operations } = getScript(run.options);
   const citedTimes = findCitedTimes(run);
   return {
@@ -242,7 +249,7 @@ function splitInHalves<T>(items: readonly T[]): readonly (readonly T[])[] {
   return [items.slice(middle), items.slice(0, middle)];
 }
 
-function removeOperations(chunk: readonly ScriptedOperation[]): Edit {
+export function removeOperations(chunk: readonly ScriptedOperation[]): Edit {
   const removed = new Set(chunk);
   return (options) => {
     const { faults, operations } = getScript(options);

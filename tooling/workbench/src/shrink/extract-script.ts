@@ -12,7 +12,13 @@ import {
   runOfEvents,
   summarizePartition,
 } from "@gossip-glomers/history";
-import { milliseconds, type Script, type ScriptedFault, seconds } from "@gossip-glomers/simulator";
+import {
+  milliseconds,
+  type Script,
+  type ScriptedFault,
+  type ScriptedOperation,
+  seconds,
+} from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
 
 /** A run that crashed has no verdict, but it has events like any other. */
@@ -67,11 +73,38 @@ export function extractScript(
   };
 }
 
+/**
+ * Moves each scripted kill that waits for an event to the time at which it struck in `run`, and drops those
+ * that never struck.
+ */
+export function withActualKills(run: Run, options: TestOptions): TestOptions {
+  const { script } = options;
+  const waitsForEvent = ({ point }: ScriptedFault): boolean => point !== undefined;
+  if (script === null || !script.faults.some(waitsForEvent)) return options;
+  const timed = script.faults.filter((fault) => !waitsForEvent(fault));
+  const struck = extractScript(run, options).faults.filter(waitsForEvent);
+  return {
+    ...options,
+    script: { ...script, faults: [...timed, ...struck].toSorted((a, b) => a.from - b.from) },
+  };
+}
+
 function extractOperations(mainPhase: readonly Operation[], concurrency: number): Script["operations"] {
   return mainPhase.flatMap(({ type, process, time, f, value }) => {
     if (type !== "invoke" || process === "nemesis") return [];
     return [{ at: time, thread: process % concurrency, f, value }];
   });
+}
+
+/** Maps each scripted operation to its completion in the history, by its position among its client's operations. */
+export function findCompletions(
+  run: Run,
+  { script, concurrency }: TestOptions,
+): ReadonlyMap<ScriptedOperation, Operation | undefined> {
+  const completions = run.history.filter(({ type, process }) => type !== "invoke" && process !== "nemesis");
+  const byThread = groupBy(completions, ({ process }) => Number(process) % concurrency);
+  const operations = (script?.operations ?? []).toSorted((a, b) => a.at - b.at);
+  return new Map(operations.map((operation) => [operation, byThread.get(operation.thread)?.shift()]));
 }
 
 /** Returns when the failure was complete: the time of the last thing that its report cites. */

@@ -16,11 +16,15 @@ import { involvesClient, type Run } from "@gossip-glomers/history";
 import { createPin } from "@gossip-glomers/simulator";
 import { recordArrivals } from "./arrivals.ts";
 import { withLatency, withScript } from "./changes.ts";
+import { withActualKills } from "./extract-script.ts";
 
 /** @param options - the options of `run`, which may have been converted to a script */
 export function pinDraws(run: Run, options: TestOptions): TestOptions {
   const messages = [...run.messages.values()].filter((message) => !involvesClient(message));
-  return { ...options, pinnedNetwork: { kind: "draws", pins: messages.map(createPin) } };
+  return {
+    ...withActualKills(run, options),
+    pinnedNetwork: { kind: "draws", pins: messages.map(createPin) },
+  };
 }
 
 /**
@@ -30,7 +34,7 @@ export function pinDraws(run: Run, options: TestOptions): TestOptions {
  * @param options - the options of `run`, converted to a script
  */
 export function pinArrivals(run: Run, options: TestOptions): TestOptions {
-  const { script, pins } = recordArrivals(run, options, { breaksTies: true });
+  const { script, pins } = recordArrivals(run, withActualKills(run, options), { breaksTies: true });
   return {
     ...withScript(withLatency(options, 0), script),
     pinnedNetwork: { kind: "arrivals", pins, defaultDelayMs: options.latencyMs },

@@ -40,8 +40,13 @@ export function listScriptedNetworks(
     const { faults, operations } = baseMs === 0 ? script : getScript(options);
     return withScript(withLatency(reliable, baseMs), { operations, faults: [...faults, ...added] });
   };
+  const withMeanLatency = convert(latencyMs, false, "first");
+  const { faults, operations } = getScript(withMeanLatency);
+  const given = new Set(getScript(options).faults);
+  const withoutJitter = faults.filter((fault) => given.has(fault) || fault.verb !== "delay");
   return [
-    convert(latencyMs, false, "first"),
+    withScript(withMeanLatency, { faults: withoutJitter, operations }),
+    withMeanLatency,
     convert(0, false, "first"),
     convert(0, true, "first"),
     convert(0, true, "last"),

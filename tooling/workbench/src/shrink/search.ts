@@ -83,8 +83,8 @@ export class Search {
   }
 
   /** Keeps the first edit after which the run still fails, and returns whether there was one. */
-  async applyFirst(edits: readonly Edit[]): Promise<boolean> {
-    const queue = listAttempts(edits, 1);
+  async applyFirst(edits: readonly Edit[], seeds = 1): Promise<boolean> {
+    const queue = listAttempts(edits, seeds);
     while (queue.length > 0) {
       const [first] = await this.#tryBatch(queue);
       if (first === undefined) continue;

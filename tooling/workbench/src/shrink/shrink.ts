@@ -16,7 +16,7 @@ import { findSmallFailures } from "./small-runs.ts";
 import type { Trials } from "./trials.ts";
 
 /** The share of the budget for simplifying the original run, before other starting points get their turn. */
-const ORIGINAL_RUN_SHARE = 0.8;
+const ORIGINAL_RUN_SHARE = 0.9;
 
 /** The number of small failing runs to simplify. */
 const MAX_STARTING_RUNS = 8;

@@ -9,8 +9,8 @@
  * 2. Replace the random operations and faults by a script of those that occurred.
  * 3. Take the randomness out of the network.
  * 4. Keep only the operations that the report cites. If that works, all later trials are cheap.
- * 5. Remove and merge faults, and remove operations and nodes, on a pinned network if it is still random
- *    (pin-network.ts).
+ * 5. Remove and merge faults, and remove operations and nodes. If the network is still random, or a run with
+ *    faults is still long, first remove operations on a pinned network (pin-network.ts).
  * 6. Round the times, and make the values distinct (distinct-values.ts).
  * 7. Narrow the delays and repeats to the messages that matter (narrow-faults.ts).
  *
@@ -39,7 +39,7 @@ import { withDistinctValues } from "./distinct-values.ts";
 import {
   cutTime,
   type Edit,
-  listLineRemovals,
+  listFaultRemovals,
   listNetworkEdits,
   listOperationRemovals,
   listRemovals,
@@ -48,8 +48,9 @@ import {
   removeIdleFaults,
   TIDYING_EDITS,
 } from "./edits.ts";
-import { extractScript, getRun } from "./extract-script.ts";
+import { extractScript, findFailureTime, getRun, withActualKills } from "./extract-script.ts";
 import { narrowFaults } from "./narrow-faults.ts";
+import { listNeighbourEdits } from "./neighbours.ts";
 import { pinArrivals, pinDraws } from "./pin-network.ts";
 import { listScriptedNetworks } from "./script-network.ts";
 import { formatCommand, measureSize, Search } from "./search.ts";
@@ -74,14 +75,17 @@ const WARM_UP_SECONDS = 1;
 /** With this many seeds, a given node out of three has a 90% chance of winning at least one election. */
 const SEEDS_PER_EDIT = 6;
 
+/** Early trials repeat most of the run, which is costly. Each early step gets this share of the remaining budget. */
+const SHORTCUT_SHARE = 0.1;
+
 /** Removals can use up any budget. They get this share of what is left, so that the last steps are reached. */
-const REMOVAL_SHARE = 0.85;
+const REMOVAL_SHARE = 0.9;
 
 /** The share of the remaining budget for trying other seeds. */
 const RESEEDING_SHARE = 0.7;
 
 /** The share of the removals' budget for a pinned network. The rest is for the script that replaces it. */
-const PINNED_SHARE = 0.6;
+const PINNED_SHARE = 0.9;
 
 /** The share of the remaining budget for removals on a random network, once a script is known to fail too. */
 const RANDOM_NETWORK_SHARE = 0.3;
@@ -106,10 +110,10 @@ export async function simplify(
   await search.applyFirst(listFirstCuts(found));
   const unscripted = search.best;
   if (!(await convertToScript(search))) return unscripted;
-  await search.applyEach(listNetworkEdits());
-  await search.applyFirst(listWitnessEdits(search.best));
+  await trials.runShortcut(SHORTCUT_SHARE, () => search.applyEach(listNetworkEdits()));
+  await trials.runShortcut(SHORTCUT_SHARE, () => search.applyFirst(listWitnessEdits(search.best)));
   await trials.runWithShare(REMOVAL_SHARE, async () => {
-    await replaceRandomNetwork(search, trials, limit);
+    await tryPinnedNetwork(search, trials, limit);
     await search.repeatUntilMinimal(listReductions);
   });
   if (!isSmallEnough(search.best)) {
@@ -117,6 +121,7 @@ export async function simplify(
       search.repeatUntilMinimal(listReductions, SEEDS_PER_EDIT),
     );
   }
+  if (mayDropFinalPhase(found)) await search.applyFirst([withoutFinalPhase]);
   const untidy = search.best;
   await search.applyFirst([withDistinctValues]);
   await search.applyFirst(listTimeCuts(search.best));
@@ -125,7 +130,7 @@ export async function simplify(
   if (hasRandomNetwork(search.best.options)) {
     if (search.best.options.latencyMs === 0)
       await search.applyFirst([(options) => withLatency(options, SMALL_LATENCY_MS)]);
-    await replaceRandomNetwork(search, trials, limit);
+    await tryPinnedNetwork(search, trials, limit);
   }
   for (const edits of TIDYING_EDITS) await search.applyFirst(edits);
   await narrowFaults(search);
@@ -164,7 +169,9 @@ function listReductions(run: CompletedRun): readonly Edit[] {
 
 function listFirstCuts(found: CompletedRun): readonly Edit[] {
   const cuts = listTimeCuts(found);
-  if (!mayDropFinalPhase(found)) return cuts;
+  const firstFinal = getRun(found.outcome).history.find(({ final }) => final === true);
+  const showsInFinalPhase = firstFinal !== undefined && findFailureTime(found) >= firstFinal.time;
+  if (!mayDropFinalPhase(found) || showsInFinalPhase) return cuts;
   const cutsWithoutFinalPhase = cuts.map(
     (cut): Edit =>
       (options) =>
@@ -210,25 +217,27 @@ function startAfterInstant(fault: ScriptedFault): ScriptedFault {
 }
 
 /**
- * Removes script lines on a pinned network, converts that network to scripted faults, and minimises those.
+ * Removes operations on a pinned network, converts that network to scripted faults, and minimises those.
  * Returns null if the failure is lost on the way.
  */
 async function reduceWithPinnedNetwork(start: CompletedRun, trials: Trials): Promise<CompletedRun | null> {
   const search = new Search(start, trials);
   await trials.runWithShare(PINNED_SHARE, async () => {
-    if (!(await tryPinning(search, pinArrivals))) {
-      if (!(await tryPinning(search, pinDraws))) return;
-      await removeLines(search);
-      if (!(await tryPinning(search, pinArrivals))) return;
-    }
-    await removeLines(search);
+    const hasArrivals = await tryPinning(search, pinArrivals);
+    if (!hasArrivals && !(await tryPinning(search, pinDraws))) return;
+    // Removals can change which writes a power loss destroys, so try a second seed. Pinned arrivals allow that.
+    const hasPowerLoss = getScript(start.options).faults.some(({ verb }) => verb === "power-loss");
+    await search.applyFirst(listNeighbourEdits(search.best), hasArrivals && hasPowerLoss ? 2 : 1);
+    if (!hasArrivals) await tryPinning(search, pinArrivals);
+    await search.applyFirst([removeIdleFaults(search.best)]);
+    await search.repeatUntilMinimal((run) => [...listOperationRemovals(run), cutTime(run, 1)]);
+    await search.applyFirst([removeIdleFaults(search.best)]);
   });
-  const { outcome, options } = search.best;
-  const scripts = listScriptedNetworks(getRun(outcome), options, start.options.latencyMs)
-    .flatMap((script) => [withRoundedDelays(script), script])
-    .filter((script) => countLines(script) <= MAX_CONVERTED_LINES);
-  if (!(await search.applyFirst(scripts.map((script) => () => script)))) return null;
-  await search.repeatUntilMinimal(listReductions);
+  if (!(await convertNetworkToScript(search, start))) return null;
+  await trials.runWithShare(REMOVAL_SHARE, async () => {
+    await search.applyEach(listFaultRemovals(search.best));
+    await search.repeatUntilMinimal(listReductions);
+  });
   return search.best;
 }
 
@@ -236,32 +245,40 @@ function tryPinning(search: Search, pin: (run: Run, options: TestOptions) => Tes
   return search.applyFirst([(options) => pin(getRun(search.best.outcome), options)]);
 }
 
-async function removeLines(search: Search): Promise<void> {
-  await search.applyFirst(listWitnessEdits(search.best));
-  await search.repeatUntilMinimal((run) => [
-    cutTime(run, 1),
-    removeIdleFaults(run),
-    ...listLineRemovals(run),
-  ]);
+/** Returns whether a script reproduces the failure without the pins. */
+function convertNetworkToScript(search: Search, unpinned: CompletedRun): Promise<boolean> {
+  const run = getRun(search.best.outcome);
+  const scripts = listScriptedNetworks(
+    run,
+    withActualKills(run, search.best.options),
+    unpinned.options.latencyMs,
+  )
+    .flatMap((script) => [withRoundedDelays(script), script])
+    .filter((script) => countLines(script) <= MAX_CONVERTED_LINES);
+  return search.applyFirst(scripts.map((script) => () => script));
 }
 
 /**
- * Tries to replace a random network by scripted faults. Keeps the result only if it is smaller, because "5 %
- * are lost" is easier to understand than twenty lost messages.
+ * Reduces the run on a pinned network, unless removals are likely to work without one. Keeps the result only if
+ * it is simpler, because "5 % are lost" is easier to understand than twenty lost messages.
  */
-async function replaceRandomNetwork(search: Search, trials: Trials, limit: RunSize): Promise<void> {
-  if (!hasRandomNetwork(search.best.options)) return;
+async function tryPinnedNetwork(search: Search, trials: Trials, limit: RunSize): Promise<void> {
+  // Even with a constant latency, a removal changes how long requests queue, and which messages a fault hits.
+  const isLongWithFaults = !isReadable(search.best) && getScript(search.best.options).faults.length > 0;
+  if (!hasRandomNetwork(search.best.options) && !isLongWithFaults) return;
   const scripted = await reduceWithPinnedNetwork(search.best, trials);
   if (scripted === null || !isWithinSize(scripted, limit)) return;
   const addsFaults = measureRun(getRun(scripted.outcome), scripted.options).faults > limit.faults;
   if (addsFaults) {
     // Accept more faults than the original had only if the random network needs too many operations.
-    await trials.runWithShare(RANDOM_NETWORK_SHARE, () => search.repeatUntilMinimal(listReductions));
-    if (countOperations(search.best) <= MAX_READABLE_OPERATIONS) return;
+    await trials.runShortcut(RANDOM_NETWORK_SHARE, () => search.repeatUntilMinimal(listReductions));
+    if (isReadable(search.best)) return;
   }
-  if (measureSize(scripted.options) < measureSize(search.best.options)) search.accept(scripted);
+  const becomesReadable = isReadable(scripted) && !isReadable(search.best);
+  if (becomesReadable || measureSize(scripted.options) < measureSize(search.best.options))
+    search.accept(scripted);
 }
 
-function countOperations({ options }: CompletedRun): number {
-  return getScript(options).operations.length;
+function isReadable({ options }: CompletedRun): boolean {
+  return getScript(options).operations.length <= MAX_READABLE_OPERATIONS;
 }

@@ -83,13 +83,13 @@ export class Trials {
 
   /** Whether the search must stop. Ask only if there is more to try, because this sets `hasRunOutOfTime`. */
   mustStop(): boolean {
-    const isOverdue = this.#isOverdue;
-    if (isOverdue) this.hasRunOutOfTime = true;
-    return this.isInterrupted || isOverdue;
+    return this.#mustStopAt(this.#deadlineFraction);
   }
 
-  get #isOverdue(): boolean {
-    return this.budgetUsed > this.#deadlineFraction || readClock() - this.#start > this.#budget.ms;
+  #mustStopAt(fraction: number): boolean {
+    const isOverdue = this.budgetUsed > fraction || readClock() - this.#start > this.#budget.ms;
+    if (isOverdue) this.hasRunOutOfTime = true;
+    return this.isInterrupted || isOverdue;
   }
 
   /**
@@ -104,6 +104,13 @@ export class Trials {
     } finally {
       this.#deadlineFraction = outer;
     }
+  }
+
+  /** Like `runWithShare`, for a step whose edits are tried again later, so that stopping it early loses nothing. */
+  async runShortcut(share: number, step: () => Promise<unknown>): Promise<void> {
+    const { hasRunOutOfTime } = this;
+    await this.runWithShare(share, step);
+    this.hasRunOutOfTime = hasRunOutOfTime;
   }
 
   /** The fraction of the budget that is used up. */
@@ -148,12 +155,14 @@ export class Trials {
   /** Aborts a run that overruns the budget, which a single candidate can do if its nodes flood each other. */
   async #runWithinBudget(test: Test): Promise<CompletedRun | null> {
     this.#eventCount += EVENTS_PER_NODE * test.options.nodes.length;
+    // A run may exceed its step's share, or its work would be wasted. But later steps keep half of their budget.
+    const abortFraction = (this.#deadlineFraction + 1) / 2;
     const overrun = new AbortController();
     const signal = AbortSignal.any(
       [overrun.signal, this.#controls.signal].filter((each) => each !== undefined),
     );
     const abortIfOverdue = (): void => {
-      if (this.mustStop()) overrun.abort();
+      if (this.#mustStopAt(abortFraction)) overrun.abort();
     };
     const write = (event: TraceEvent): void => {
       // How many events follow the abort depends on the machine, so they do not count.
@@ -165,7 +174,7 @@ export class Trials {
       // One turn of the event loop delivers any signal that has arrived.
       await setImmediate();
       signal.throwIfAborted();
-      return { aborted: () => this.mustStop() };
+      return { aborted: () => this.#mustStopAt(abortFraction) };
     };
     const timer = setInterval(abortIfOverdue, BUDGET_CHECK_INTERVAL_MS);
     try {

@@ -1,6 +1,6 @@
 /** The shrinker pins the network, so that an edit does not change the fates of other messages. */
 import { parseTestArguments, type TestOptions, toTestArguments } from "@gossip-glomers/engine";
-import { involvesClient, type Run } from "@gossip-glomers/history";
+import { involvesClient, listFaults, type Run } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
@@ -75,7 +75,7 @@ const faultFlags = fc
     fc.constantFrom("constant", "uniform", "exponential"),
     fc.constantFrom("--reorder 0", "--reorder 30", "--fifo"),
     fc.subarray(["partition", "one-way", "pause", "kill", "straggle"], { minLength: 1 }),
-    fc.subarray(["--loss 0.1", "--duplicate 0.2", "--slow n1=20", "--aim"]),
+    fc.subarray(["--loss 0.1", "--duplicate 0.2", "--slow n1=20", "--aim", "--brief-faults"]),
   )
   .map(([latency, distribution, order, faults, others]) =>
     [`--latency ${latency} --latency-dist ${distribution}`, order, `--faults ${faults}`, ...others].join(" "),
@@ -102,6 +102,17 @@ test("with pinned arrivals, writes complete at the same times after concurrent r
   const writes = listWrites(await rerun(original, withScript(pinned, { faults: [], operations })));
   expect(writes.length).toBeGreaterThan(5);
   expect(writes).toEqual(listWrites(getRun(original.outcome)));
+});
+
+test("on a pinned network, a kill does not move to a later operation when its own is removed", async () => {
+  const lines = ["0.5-0.6s kill n0 after send query", "1s n0 read [0 nil]", "3s n0 read [0 nil]"];
+  const options = parseTestArguments([...REGISTER, ...lines.flatMap((line) => ["--at", line])]);
+  const original = await runForVerdict(createBuiltInTest(register, options, 1));
+  const pinned = pinDraws(getRun(original.outcome), original.options);
+  const { faults, operations } = getScript(pinned);
+  const withoutFirst = withScript(pinned, { faults, operations: operations.slice(1) });
+  expect(listFaults(await rerun(original, pinned))).toMatchObject([{ kind: "kill", from: 1e9 }]);
+  expect(listFaults(await rerun(original, withoutFirst))).toEqual([]);
 });
 
 test("a race under random latency and loss shrinks to a command with a few operations", async () => {

@@ -1,5 +1,5 @@
 /** The shrinker's mechanisms, one at a time. Most failures here are patterns of messages, which a test can choose freely. */
-import { parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
+import { formatScript, parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
 import { involvesClient, type Run } from "@gossip-glomers/history";
 import { expect, test, vi } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
@@ -9,6 +9,7 @@ import { getScript, withScript } from "../../src/shrink/changes.ts";
 import { listOperationRemovals, listWitnessEdits } from "../../src/shrink/edits.ts";
 import { getRun } from "../../src/shrink/extract-script.ts";
 import { narrowFaults } from "../../src/shrink/narrow-faults.ts";
+import { listNeighbourEdits } from "../../src/shrink/neighbours.ts";
 import { Search } from "../../src/shrink/search.ts";
 import { simplify } from "../../src/shrink/simplify.ts";
 import { measureRun } from "../../src/shrink/size.ts";
@@ -56,6 +57,16 @@ test("one edit leaves only the operations that the report cites", async () => {
   const { found } = await prepare(SEND_ONCE, lines, (run) => spellFates(run).includes("x"));
   const [boldest] = listWitnessEdits(found).map((edit) => getScript(edit(found.options)));
   expect(boldest?.operations.map(({ value }) => value)).toEqual([4]);
+});
+
+test("one edit drops the reads and the failed updates", async () => {
+  const args = ["-w", "lin-kv", "--module", fixture("wal-store.mjs"), "--node-count", "1"];
+  const lines = ["1s n0 write [0 1]", "2s n0 read [0 nil]", "3s n0 cas [0 [4 3]]", "4s n0 cas [0 [1 2]]"];
+  const { found } = await prepare(args, lines, () => true);
+  const guesses = listNeighbourEdits(found).map((edit) =>
+    formatScript(getScript(edit(found.options)), ["n0"]),
+  );
+  expect(guesses).toContainEqual(["1s n0 write [0 1]", "4s n0 cas [0 [1 2]]"]);
 });
 
 test("delays that are all needed become one fault", async () => {

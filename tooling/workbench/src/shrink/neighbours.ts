@@ -1,0 +1,60 @@
+/**
+ * Guesses which operations a failure needs besides those that its finding cites. A right guess saves the many
+ * long runs that delta debugging would need to get there.
+ */
+
+import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";
+import type { ScriptedOperation } from "@gossip-glomers/simulator";
+import type { CompletedRun } from "../run/run-test.ts";
+import { type Edit, partitionOperations, removeOperations } from "./edits.ts";
+import { findCompletions, getRun } from "./extract-script.ts";
+
+/** How many operations to keep around the cited ones. */
+const NEIGHBOUR_COUNTS = [8, 32];
+
+/**
+ * Lists edits that keep the cited operations and ever more of those that started around the same time. For
+ * each count, we try updates of a cited key, then any operations, and then those updates together with the
+ * updates whose outcome is unknown, which a fault has probably left half done.
+ */
+export function listNeighbourEdits(run: CompletedRun): readonly Edit[] {
+  const { cited, others } = partitionOperations(run);
+  const { history } = getRun(run.outcome);
+  const completions = findCompletions(getRun(run.outcome), run.options);
+  // If the finding cites only final reads, which are not in the script, take their keys from the history.
+  const citedIndices =
+    run.outcome.kind === "judged" ? (run.outcome.judged.findings[0]?.operations ?? []) : [];
+  const citedValues = cited.length > 0 ? cited : history.filter(({ index }) => citedIndices.includes(index));
+  const citedKeys = new Set(citedValues.flatMap(({ value }) => guessKeys(value)));
+  const mayUpdate = (operation: ScriptedOperation): boolean =>
+    operation.f !== "read" && completions.get(operation)?.type !== "fail";
+  const isRelated = (operation: ScriptedOperation): boolean =>
+    mayUpdate(operation) &&
+    (citedKeys.size === 0 || guessKeys(operation.value).some((key) => citedKeys.has(key)));
+
+  const times = cited.length > 0 ? cited.map(({ at }) => at) : [others.at(-1)?.at ?? 0];
+  const measureDistance = ({ at }: ScriptedOperation): number =>
+    Math.min(...times.map((time) => Math.abs(time - at)));
+  const nearestFirst = others.toSorted((a, b) => measureDistance(a) - measureDistance(b));
+  const related = nearestFirst.filter(isRelated);
+  const unknown = nearestFirst.filter(
+    (operation) => mayUpdate(operation) && completions.get(operation)?.type === "info",
+  );
+  const keepOnly = (kept: readonly ScriptedOperation[]): Edit =>
+    removeOperations(others.filter((operation) => !kept.includes(operation)));
+  const guesses = NEIGHBOUR_COUNTS.flatMap((count) => [
+    related.slice(0, count),
+    nearestFirst.slice(0, count),
+    [...related.slice(0, count), ...unknown.slice(0, count)],
+  ]);
+  return [[], ...guesses, others.filter(mayUpdate)].map(keepOnly);
+}
+
+/** Recognises `{:key k}`, `[k v]` and transactions such as `[[:r k nil]]`. A wrong guess only wastes a run. */
+function guessKeys(value: Datum): readonly string[] {
+  if (isRecord(value) && value.key !== undefined) return [printEdn(value.key)];
+  if (!isVector(value)) return [];
+  const microOps = value.filter(isVector);
+  const keys = microOps.length === value.length ? microOps.map(([, key = null]) => key) : value.slice(0, 1);
+  return keys.map((key) => printEdn(key));
+}
