@@ -226,7 +226,7 @@ createInterface({ input: process.stdin }).on("line", (line) => {
     expect(code).toBe(exitCode.invalid);
     const commands = out.match(/^Again .*$/gm) ?? [];
     expect(commands.map((command) => command.includes(" --final-phase "))).toEqual([true, true]);
-    const stores = [...out.matchAll(/^Store +(.*)$/gm)];
+    const stores = [...out.matchAll(/^(?:Store|More +glomers check) +(.*)$/gm)];
     expect(stores).toHaveLength(2);
     for (const [, store = ""] of stores) {
       const checked = await glomers(path, "check", store, "--json");
