@@ -172,14 +172,14 @@ describe("all claims hold in JavaScript", () => {
   // Each sweep starts at a seed that fails. No sweep has shown counts-old-votes.
   test.each([
     ["votes-twice", 1017],
-    ["longest-log-wins", 55],
-    ["ignores-previous-term", 31],
+    ["longest-log-wins", 27],
+    ["ignores-previous-term", 27],
     ["always-truncates", 5],
-    ["commits-old-terms", 93],
+    ["commits-old-terms", 57],
     ["confirms-unsent-entries", 5],
     ["leader-reads-locally", 2],
     ["forgets-vote", 19],
-    ["never-syncs", 19],
+    ["never-syncs", 17],
   ] as const)("about the Raft with %s", (bug, seed) => {
     const program = plantBug(RAFT_BUGS[bug], join(createDirectory().path, "raft"));
     return verifySweep({ kind: "module", file: program, args: [] }, {}, seed);
