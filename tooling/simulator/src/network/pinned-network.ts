@@ -100,7 +100,7 @@ export class PinMatcher {
   }
 }
 
-function readType(body: unknown): string {
+function readType(body: Envelope["body"]): string {
   return isExactRecord(body) && typeof body.type === "string" ? body.type : "";
 }
 
