@@ -171,7 +171,7 @@ describe("all claims hold in JavaScript", () => {
 
   // Each sweep starts at a seed that fails. No sweep has shown counts-old-votes.
   test.each([
-    ["votes-twice", 1017],
+    ["votes-twice", 1023],
     ["longest-log-wins", 27],
     ["ignores-previous-term", 27],
     ["always-truncates", 5],
