@@ -59,6 +59,38 @@ export const SYSTEMS: readonly System[] = [
           "2s n1 read {:key 0}",
         ],
       },
+      // Nothing breaks the tie between concurrent writes, so the replicas disagree about their order.
+      {
+        name: "ignores-writer-id",
+        correct: "if (a.counter === b.counter) return a.writer > b.writer;",
+        wrong: "",
+        script: [
+          "1s n0 write {:key 0, :value 1}",
+          "1s n1 write {:key 0, :value 2}",
+          "1.5s n0 read {:key 0}",
+          "2s n1 read {:key 0}",
+        ],
+      },
+      // A writer sends a version before saving it. After a crash, it gives another value the same timestamp.
+      // The patch waits for `setImmediate`, because the library buffers outgoing messages until then.
+      {
+        name: "reuses-timestamp",
+        correct: "save(written);\n    await replicate(written);",
+        wrong: `versions.set(key, written);
+          const stored = replicate(written);
+          await new Promise((resolve) => setImmediate(resolve));
+          save(getVersion(key));
+          await stored;`,
+        script: [
+          "0.9-1s kill n0 before write",
+          "1s n0 write {:key 0, :value 1}",
+          "1-1.1s cut n2",
+          "1.2-1.5s cut n1",
+          "1.3s n0/2 write {:key 0, :value 2}",
+          "2s n1 read {:key 0}",
+          "2.5s n2 read {:key 0}",
+        ],
+      },
     ],
   },
   {
@@ -84,6 +116,19 @@ export const SYSTEMS: readonly System[] = [
           "2s n2 write [1 3]",
           "2.3-4s cut n2",
           "3.5s n0 read [1 nil]",
+        ],
+      },
+      // A node recovers its view from its snapshot, and so forgets a view change that it has agreed to.
+      {
+        name: "forgets-view-change",
+        correct: "function observeView(",
+        wrong: "view = snapshot.view;\n\n  function observeView(",
+        script: [
+          "1.1-3s cut n1->n2 n2->n1",
+          "1.615-1.9s cut n2->n0",
+          "1.63-1.65s kill n0",
+          "1.7s n1 write [0 1]",
+          "2.5s n2 read [0 nil]",
         ],
       },
       // The primary does not detect duplicate requests, so a write can take effect twice.
@@ -114,6 +159,17 @@ export const SYSTEMS: readonly System[] = [
             saveCommit(id);`,
         script: [
           "0.9-1s kill n0 after send decide",
+          "1s n0 txn [[:append 1 1] [:append 2 1]]",
+          "3s n1 txn [[:r 1 nil] [:r 2 nil]]",
+        ],
+      },
+      // The coordinator answers an inquiry with an abort while it is still collecting votes, and then commits.
+      {
+        name: "presumes-abort-early",
+        correct: "if (voting.has(id)) return;",
+        wrong: "",
+        script: [
+          "0.9-1.1s delay n0->n2 700ms",
           "1s n0 txn [[:append 1 1] [:append 2 1]]",
           "3s n1 txn [[:r 1 nil] [:r 2 nil]]",
         ],
