@@ -57,8 +57,8 @@ export function isUnicodeSpace(bytes: Uint8Array, start: number): boolean {
 const CARRIAGE_RETURN = 0x0d;
 
 /**
- * Converts a text whose lines end in a bare carriage return, in a copy. Otherwise it would be one line, and
- * its first comment would hide all the operations after it.
+ * If lines end in bare carriage returns, returns a copy with newlines instead. The parser would otherwise see
+ * a single line, and the first comment would hide all later operations.
  */
 export function normalizeLineEnds(bytes: Uint8Array): Uint8Array {
   const firstNewline = bytes.indexOf(NEWLINE);

@@ -36,7 +36,10 @@ export type PageData = {
 };
 
 export type PartVerdict = {
-  /** For example "Challenge 3c failed". It replaces the verdict on the run, which may be valid. */
+  /**
+   * For example "Challenge 3c failed". Shown instead of the run's verdict, because a valid run can still fail
+   * a challenge.
+   */
   readonly label: string;
   /**
    * Whether the first finding explains why the part failed. If not, the findings are only warnings, and

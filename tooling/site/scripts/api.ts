@@ -60,7 +60,8 @@ export async function writeApi(folder: string): Promise<void> {
     useHTMLAnchors: true,
     anchorPrefix: "api-",
     blockTagsPreserveOrder: ["@example"],
-    // `Node` has `@category none` and its methods `@group none`, which puts them first, and into the page's outline.
+    // `Node` is tagged `@category none`, and its methods `@group none`. These tags list them first and add
+    // them to the page outline.
     categoryOrder: CATEGORIES,
     defaultCategory: "Utilities",
     groupOrder: ["Functions", "Classes", "Accessors", "Properties", "Constructors", "Methods", "*"],

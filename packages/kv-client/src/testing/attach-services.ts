@@ -16,7 +16,10 @@ import {
 export interface ServicesOptions {
   /** Seeds the services' random choices. Default: 0. */
   readonly seed?: number;
-  /** Which state seq-kv serves in place of one that it has dropped. Default: `wrapping`, as in Maelstrom. */
+  /**
+   * What seq-kv does when it picks an old state that it no longer stores. Default: `wrapping`, as in
+   * Maelstrom.
+   */
   readonly lostStates?: LostStates;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Reports the failure of an `rpc` or a `quorum` that nobody awaits, as `send` would: an invalid argument as an
- * exception, and an error reply as a warning. Timeouts and aborts are routine, and go unreported.
+ * Reports failed `rpc` and `quorum` calls that nobody awaits. As with `send`, an invalid argument is reported
+ * as an exception, and an error reply as a warning. Timeouts and aborts are routine, so they are not
+ * reported.
  */
 import { isRpcError } from "../error/rpc-error.ts";
 import type { Logger } from "../log/logger.ts";
@@ -17,7 +18,10 @@ interface CallFailure {
   /** The `type` of the request. */
   readonly type: string;
   readonly error: unknown;
-  /** Absent if the promise has resolved in spite of the error, so that no caller can catch it. */
+  /**
+   * The rejected promise. Absent if the call succeeded despite the error. In that case, the caller never sees
+   * the error.
+   */
   readonly promise?: CallPromise<unknown>;
 }
 

@@ -1,8 +1,9 @@
 /**
  * `unseen-at-end`: an acknowledged message that the final polls of some consumer lack.
  *
- * A run ends with a consumer on every node that reads all logs from the beginning. Jepsen's `unseen` is
- * satisfied if any poll ever returned a message, so it misses a node that never learns of it, or has lost it.
+ * At the end of a run, one consumer per node reads all logs from the beginning. Jepsen's `unseen` check only
+ * requires that some poll returned each message. That check still passes if one node never receives the
+ * message, or loses it.
  *
  * A poll may return any number of messages, so a slow consumer may simply run out of time. A message therefore
  * counts only if the consumer got past its offset, or has stalled.
@@ -33,7 +34,7 @@ interface Consumer {
 /** The messages of one key that a consumer got. */
 interface Progress {
   readonly values: Set<Identity>;
-  /** The highest offset among them. */
+  /** The highest offset that the consumer received. */
   offset: number;
 }
 
@@ -57,8 +58,8 @@ function listFinalConsumers({ history, logOperationAt }: LogAnalysis): readonly 
     } else if (type === "ok" && f === "poll" && poll !== undefined && !lacksPollResult(operation)) {
       consumers.get(process)?.polls.push(poll);
     } else {
-      // Stop tracking the consumer: a poll whose commit failed moves it past messages that the history does
-      // not show.
+      // Stop tracking the consumer. If a poll's commit fails, the consumer still advances, but the history
+      // does not show which messages it received.
       consumers.delete(process);
     }
   }

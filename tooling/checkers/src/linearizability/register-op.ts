@@ -26,8 +26,8 @@ export interface RegisterOp extends RegisterEffect {
 }
 
 /**
- * Returns the effect of a successful read, write or cas, and null for any other function. A read of nil has
- * no precondition here, because nil is also the value of a read that has not completed.
+ * Returns the effect of a successful read, write or cas, or null for any other `f`. Incomplete reads have the
+ * value nil, so a read of nil gets no precondition here.
  */
 export function effectOf(f: string, value: Datum): RegisterEffect | null {
   if (f === "read") return { expected: value ?? undefined, written: undefined };

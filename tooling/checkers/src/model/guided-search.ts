@@ -59,7 +59,7 @@ export function createGuidedSearch(model: AnyModel, entries: readonly ModelEntry
   return new ModelSearch(new StateMachine(model), guided, Number.POSITIVE_INFINITY, mustFollow);
 }
 
-/** Maps each argument value that is unique to one update to that update. */
+/** Maps each argument value to the update that supplied it. Omits values that occur in several updates. */
 function findProducers(entries: readonly ModelEntry[]): ReadonlyMap<Scalar, ModelEntry> {
   const producers = new Map<Scalar, ModelEntry>();
   const shared = new Set<Scalar>();

@@ -1,6 +1,7 @@
 /**
- * Explains why a read lacks a write, in the workloads in which a value is written to its key only once: logs and
- * transactions. Either a service gave the reader an old value, or the write did not get from node to node.
+ * Explains why a read missed a write. Either a service returned a stale value, or the write was not
+ * replicated between nodes. Applies to the log and transaction workloads, where clients never write the same
+ * value to a key twice.
  */
 import { type Datum, Journal, type Operation, type Run } from "@gossip-glomers/history";
 import { mayCarry } from "../evidence/carriers.ts";
@@ -46,7 +47,10 @@ function mayBeInService(run: Run, value: Datum, writing: Handling): boolean {
   );
 }
 
-/** Says that a service gave the handler of a wrong read an old value, or that the handler did not ask it. */
+/**
+ * Explains a wrong read in one of two ways: a service returned a stale value, or the handler never called the
+ * service.
+ */
 export function explainReadOfService(run: Run, read: Operation, key: string): Cause | undefined {
   if (findHandling(run, read) === null) return undefined;
   return explainStaleInput(run, read, key) ?? explainReadWithoutServiceCall(run, read);
@@ -67,7 +71,7 @@ function explainFate(
   const askedAt = Journal.of(run).arrivalPosition(reading.request);
   const asked = listRoundTripPeers(run, reading.node, askedAt, reading.handlerReplyPosition);
   if (asked.includes(writing.node)) return undefined;
-  // A node that was still executing the write need not have applied it.
+  // The read arrived while the same node was still handling the write, so the read may miss the write.
   if (writing.node === reading.node && askedAt < writing.handlerReplyPosition) return undefined;
 
   const carriers = flow.findCarriersTo(reading.node, written);

@@ -38,7 +38,10 @@ export interface ConversationRow {
   readonly sent: number;
   /** The messages that never arrived because a fault dropped them. */
   readonly lost: number;
-  /** The other messages that never arrived, in a Maelstrom run with partitions. They were dropped or still queued. */
+  /**
+   * Undelivered messages that may have been dropped or may still have been queued. Excludes `lost`. Set only
+   * for Maelstrom runs with partitions.
+   */
   readonly possiblyLost?: number;
   /** The messages that the network delivered twice. */
   readonly repeated: number;
@@ -51,7 +54,7 @@ export interface ConversationRow {
   readonly answered: number;
   /** The requests that got no reply, although the receiver had time to send one. */
   readonly ignored: number;
-  /** The number of error replies for each `code`, as JSON. */
+  /** Counts error replies by their JSON-encoded `code`. */
   readonly refused: ReadonlyMap<string, number>;
 }
 
@@ -156,7 +159,7 @@ export function findMixedRow(run: Run, message: SendEvent): ConversationRow | un
   return listMixedRows(run).find(({ type }) => type === typeOf(message));
 }
 
-/** Says how a request failed, if others of its type fared differently. */
+/** Returns how a request failed, but only if requests of this type had mixed outcomes. */
 export function findOddOutcome(run: Run, message: SendEvent): "refused" | "ignored" | undefined {
   if (findMixedRow(run, message) === undefined) return undefined;
   const { kind, reply } = findOutcome(run, message);

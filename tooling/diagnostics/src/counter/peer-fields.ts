@@ -1,4 +1,7 @@
-/** The fields in which nodes may send each other counts. Their names do not matter: each one is tried. */
+/**
+ * Lists the message fields that may carry counts between nodes. Every field is a candidate, whatever its
+ * name.
+ */
 
 import {
   bodyField,

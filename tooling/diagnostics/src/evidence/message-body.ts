@@ -41,7 +41,10 @@ export function fingerprintFields({ body }: SendEvent): string {
   return printExactJson(sortFields(body, ENVELOPE_FIELDS));
 }
 
-/** Maps the path of each field of some messages, at any depth, to its JSON. A list counts as one field. */
+/**
+ * Flattens message bodies into a map from field path to JSON value. Recurses into objects, but not into
+ * lists.
+ */
 export function flattenFields(messages: readonly Pick<SendEvent, "body">[]): ReadonlyMap<string, string> {
   const fields = new Map<string, string>();
   function visit(path: string, value: ExactJson): void {
@@ -78,8 +81,8 @@ export function mentions({ body }: Pick<SendEvent, "body">, wanted: string | num
 }
 
 /**
- * Whether a body is an error, or has one in a nested object. Lists are not searched. A numeric `code` counts
- * as an error, because a node that relays one may pass on only that.
+ * Whether the body or a nested object is an error. Lists are not searched. Any object with a numeric `code`
+ * counts, because a node may forward only the error code.
  */
 export function containsError(body: ExactJson | undefined): boolean {
   if (!isExactRecord(body)) return false;
@@ -114,7 +117,10 @@ export function parsePackedNumbers(value: ExactJson): ExactJson {
 /** A word such as `append_entries`, or the name of a node or a client. */
 const PLAIN_NAME = /^([a-z_-]*|[nc]\d+)$/;
 
-/** Whether the value contains a string that may be encoded data: anything but a type, a name or numbers. */
+/**
+ * Whether the value contains a string that may be encoded data. Message types, plain names and lists of
+ * integers do not count.
+ */
 export function hasOpaqueText(part: ExactJson | undefined): boolean {
   if (typeof part === "string") return !PLAIN_NAME.test(part) && !isPackedIntegers(part);
   if (isExactList(part)) return part.some(hasOpaqueText);

@@ -1,5 +1,6 @@
 /**
- * Infers which number in the name of a service's key is the clients' key.
+ * Nodes often embed a client's key in the name of a service key. This file infers which number in the name is
+ * the client's key.
  *
  * A node that stores each record by itself uses names such as `entry_8_3`. That may be offset 3 of key 8, or
  * offset 8 of key 3. But the node writes the entry when a client has just sent something to that key:
@@ -35,12 +36,13 @@ const MIN_MATCHING_SHARE = 0.9;
 /** A write or cas that a node sent to a service. */
 interface Update {
   readonly template: string;
-  /** For each number in the name, whether it equals some client's most recent key. */
+  /** One flag per number in the service key. True if the number is the last key that some client used. */
   readonly matches: readonly boolean[];
 }
 
 /**
- * Like `mayStoreKey`, but also rules out names with several numbers, if the run shows which one is the key.
+ * A stricter `mayStoreKey`. A name such as `entry_8_3` contains several numbers. If the run shows which
+ * number is the client's key, only that number is compared.
  *
  * @param serviceKey as JSON
  */

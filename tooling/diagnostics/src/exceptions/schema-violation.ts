@@ -36,7 +36,7 @@ export interface InvalidReply {
   readonly violation: SchemaViolation;
   /** The fields that the reply should have. */
   readonly shape: ReplyShape;
-  /** An extra field that the reply has in addition to `violation`, which is then about another field. */
+  /** The name of an unexpected field in the reply. Set only if `violation` concerns a different field. */
   readonly additionalExtraField?: string;
 }
 

@@ -37,8 +37,8 @@ export function renderStory(story: Story, options: RenderOptions): Story {
 }
 
 /**
- * Drops the phrases that an empty override leaves out. Callers pair lines with their phrases by index, so a
- * phrase must go together with its line.
+ * Drops phrases whose text was overridden with an empty string. Callers match lines to phrases by index, so
+ * omitting a line also requires omitting its phrase.
  */
 function dropOmitted(phrases: readonly Phrase[], options: RenderOptions): readonly Phrase[] {
   return phrases.filter((phrase) => render(phrase, options) !== "");

@@ -76,7 +76,7 @@ function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: C
   if (until < Number.POSITIVE_INFINITY) {
     const timeout = until - request.at;
     facts.push(phrase("client-timed-out", { client: request.src, timeout }));
-    // Mention the transit time if the node replied within the timeout as measured from the request's arrival.
+    // Mention the request's transit time if the node's handling time alone was within the timeout.
     const arrivedAt = run.deliveries.get(request.id);
     if (arrivedAt !== undefined && at - arrivedAt < timeout) {
       facts.push(

@@ -18,7 +18,9 @@ export interface LogRecord {
 }
 
 export interface SentRecord extends LogRecord {
-  /** The offset that the send returned or, if its outcome is unknown, the one at which polls show it. */
+  /**
+   * The offset from the send's reply. If the send's outcome is unknown, the offset comes from polls instead.
+   */
   readonly offset: number;
   /** The completion of the send. */
   readonly send: Operation;
@@ -56,8 +58,8 @@ export function keyParam(key: Identity): string {
 }
 
 /**
- * A number is abbreviated. The renderer prints any other value in its own notation, so a string keeps its
- * quotation marks: a node that returns "15" for 15 must not look right.
+ * Abbreviates numbers, and leaves other values for the renderer to format. Strings keep their quotation
+ * marks, so the user can see that a node returned "15" instead of 15.
  */
 export function valueParam(value: Identity): Operand {
   const datum = datumOf(value);

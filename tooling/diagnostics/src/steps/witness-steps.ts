@@ -1,9 +1,10 @@
 /**
  * Builds the steps of a story from a witness, for every workload.
  *
- * A workload supplies the operations that contradict each other, optionally in its own terms. This module
- * adds how each was forwarded, and the messages and faults that the cause cites. Crashes, storms and races
- * supply messages and events instead of operations. complete-story.ts then adds what the handlers sent.
+ * A workload supplies the conflicting operations, optionally with custom wording. This module adds steps for
+ * forwarded requests, and for the messages and faults cited by the cause. A witness for a crash, storm or
+ * race has messages and events instead of operations. Afterwards, complete-story.ts adds the messages that
+ * the handlers sent.
  */
 
 import { exchangeOf, isClient, Journal, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
@@ -25,7 +26,7 @@ export interface Witness {
   readonly operations?: readonly WitnessOperation[];
   /** Events inside a node, which no message shows. Simultaneous ones keep their order. */
   readonly events?: readonly Step[];
-  /** The wrong message or event, unless it is a reply to one of `operations`. */
+  /** The message or event to mark as wrong. Omit this if the symptom is a reply to one of `operations`. */
   readonly symptom?: SendEvent | Step | undefined;
   readonly cause?: CauseWithFaults | undefined;
   /** Further messages, which are shown if there is room. */
@@ -34,7 +35,7 @@ export interface Witness {
   readonly rootCause?: SendEvent | undefined;
   /** The key that the story is about. A long object in a message is abbreviated to that field. */
   readonly key?: string | undefined;
-  /** Says how to show a message. Without a focus, it is quoted. */
+  /** Customizes how a message is shown. If the result has no `focus`, the step quotes the message. */
   readonly viewMessage?: (message: SendEvent) => MessageView;
 }
 
@@ -96,8 +97,8 @@ function listOperationSteps(
 }
 
 /**
- * Picks the message to mark as guilty. A client is never at fault, so its request is replaced by the
- * handler's reply.
+ * Picks the message to mark as the root cause. Clients are never at fault, so for a client request this picks
+ * the node's reply instead.
  */
 function findRootCause(run: Run, { cause, rootCause }: Witness, cited: readonly SendEvent[]) {
   const blamed = rootCause ?? (cause?.isInternal ? undefined : cited.at(-1));

@@ -16,7 +16,10 @@ import { replyStep, requestStep } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 
-/** Warns about models that Elle knows by name but has no anomalies for, so that it accepts every history. */
+/**
+ * Warns about models that Elle recognises but does not check. Elle defines no anomalies for these models, so
+ * every history passes.
+ */
 export function explainUncheckedModels(run: Run, models: readonly string[]): readonly Finding[] {
   if (models.length === 0) return [];
   return buildFindings(run, "unchecked-model", "warning", [

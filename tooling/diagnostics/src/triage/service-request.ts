@@ -4,8 +4,9 @@
  *     n0 → seq-kv   {"type":"compare_and_swap", …}     gets no reply
  *     n0 → seq-kv   {"type":"write","key":1,"val":5}   stores null
  *
- * Requests are compared with the protocol's reference. Further fields and the types of values do not count,
- * because the services accept them, and libraries that use one struct for all requests send them.
+ * Requests are checked against the protocol reference. The check ignores extra fields and value types,
+ * because the services accept them. Libraries send such requests when they use one struct for every request
+ * type.
  */
 import {
   bodyField,
@@ -114,9 +115,8 @@ function wasKeyMissing(run: Run, request: SendEvent): boolean {
 }
 
 /**
- * Guesses which RPC the node meant. Each required field that the body has raises an RPC's score. The score is
- * lowered if the body's unknown fields differ in number from the missing ones, since they are probably
- * misspellings.
+ * Guesses which RPC the node meant. An RPC scores a point for each required field in the body. Unknown fields
+ * are probably misspellings of missing fields, so the RPC loses points if those two counts differ.
  */
 function findClosestRpc(rpcs: readonly RpcReference[], body: ExactRecord): RpcReference | undefined {
   const score = (rpc: RpcReference): number => {

@@ -1,5 +1,5 @@
 /**
- * Finds the requests that a running node never replied to, and for which only that node can be to blame.
+ * Finds unanswered client requests that can only be the receiving node's fault.
  *
  * Network faults do not affect clients. But a node may have been down or paused, or have waited for a
  * partitioned peer or a slow service. Requests with any such possible excuse are omitted, because missing a
@@ -60,7 +60,7 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
       return isAfterLastReply && !isInterrupted && journal.isRequest(request);
     });
     const [first] = requests;
-    // Unless a client timed out, the run may simply have ended while the node was at work.
+    // Require a client timeout. Otherwise the node may just have been busy when the run ended.
     if (first === undefined || !requests.some((request) => request.hasTimedOut)) continue;
     // Skip a silence that begins only when the final phase retries unanswered requests. Only the request
     // types that hang are retried, so the node may still answer other types.
@@ -88,7 +88,8 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
 }
 
 /**
- * Whether the node's call for this request was lost or delayed, or the node kept sending after a later loss.
+ * Whether the network may explain the missing reply. Either an RPC for this request was lost or delayed, or
+ * the node kept sending after a later message to or from it was dropped.
  */
 function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean {
   if (listReactions(run, request).some((call) => wasHindered(findOutcome(run, call)))) return true;
@@ -171,8 +172,9 @@ function wasStopped(run: Run, request: ClientRequest): boolean {
 }
 
 /**
- * Whether the node talked to peers or services around the time of the request, and something went wrong then
- * anywhere in the cluster. Which of its messages served this request is not known, so any of them counts.
+ * Whether the node may have been waiting for a peer or service. True if it sent them messages around the time
+ * of the request, while something went wrong anywhere in the cluster. All such messages count, because we
+ * cannot tell which belong to this request.
  */
 function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
   const journal = Journal.of(run);

@@ -71,9 +71,9 @@ const FREQUENT_ASSIGN_SHARE = 1 / 8;
 const SLOW_NODE_DELAY_MS = 50;
 
 /**
- * Ends with a successful add on n0, so that the other nodes are stale. Random adds cannot guarantee that,
- * because even a rejected cas brings a node up to date in seq-kv. n0 gets two adds, in case it gives up on
- * the first after a rejected cas.
+ * This script ends with a successful add on n0, leaving the other nodes stale. Random adds cannot guarantee
+ * staleness, because even a rejected cas refreshes a node's view of seq-kv. n0 gets a second add in case it
+ * abandons the first after a rejected cas.
  */
 const LAST_ADDS = ["0s n0 add 1", "0.1s n1 add 2", "0.2s n2 add 3", "0.3s n0 add 4", "0.4s n0 add 4"];
 
@@ -87,8 +87,8 @@ const ROLLING_RATE = 130;
 const TURN_MS = 370;
 
 /**
- * A longer turn for sides with several nodes, so that a value can spread: one tick of a 1 s timer, or two of
- * a 0.5 s timer.
+ * A longer turn, so that a value can spread among several nodes on one side of the cut. It covers one tick of
+ * a 1 s timer, or two ticks of a 0.5 s timer.
  */
 const LONG_TURN_MS = 1_130;
 
@@ -98,9 +98,7 @@ const LONG_TURN_MS = 1_130;
  */
 const LOAD_PER_TURN_MS = 400;
 
-/**
- * The delay between the start of a turn and its scripted broadcasts, so that the new cut is already in place.
- */
+/** Scripted broadcasts are sent this long after a turn starts, so that the new cut is already in place. */
 const VALUE_DELAY_MS = 10;
 
 /**
@@ -112,9 +110,9 @@ const PAST_TIMEOUT_SECONDS = 7;
 const SHORT_PARTITION_RUN_SECONDS = 3;
 
 /**
- * The duration of the cut at the start of a run. Maelstrom's first partition also covers the first requests,
- * on which a node may initialise itself. The cut is long enough that a request from the first second times
- * out if the node waits for the heal.
+ * The duration of the cut at the start of a run. A node may initialise itself on its first request, and
+ * Maelstrom's first partition is active at that point too. If a node waits for this cut to heal, requests
+ * sent in the first second time out.
  */
 const OPENING_CUT_SECONDS = 6;
 
@@ -122,8 +120,8 @@ const OPENING_CUT_SECONDS = 6;
 const HEALED_SECONDS = 0.5;
 
 /**
- * Lets some messages through first, lasts long enough to drop a batch, and leaves 1.7 s for a node's timeout
- * to expire.
+ * This cut starts after some messages have arrived, and lasts long enough to drop a batch. It leaves 1.7 s
+ * for a node's timeout to expire.
  */
 const PROCESS_RUN_CUT = "0.3-1s cut n0";
 
@@ -309,8 +307,8 @@ function hasRollingPartition(official: TestOptions, part: Part): boolean {
 }
 
 /**
- * Whether the healed partition test starts with the long opening cut. For broadcast, the rolling partition
- * test does so instead. Most buggy broadcast nodes fail the healed partition test, so it should stay short.
+ * Whether the "healed partition" test starts with the long opening cut. Most buggy broadcast nodes fail that
+ * test, so we keep it short for broadcast, and put the opening cut in the "rolling partition" test instead.
  */
 function needsOpeningCut(official: TestOptions, part: Part): boolean {
   return hasPartitions(official) && !hasRollingPartition(official, part);
@@ -345,7 +343,8 @@ function addLatency({ latencyMs }: TestOptions): Changes {
 }
 
 /**
- * Extends the recovery after a burst, so that a node gets as long for these requests as in the official test.
+ * Extends the recovery period after a burst. Nodes then get as much time as the official test allows for the
+ * same number of requests.
  */
 function addDrainTime(official: TestOptions, { rate, seconds }: Plan): Changes {
   const drainSeconds = Math.ceil((rate * seconds) / official.rate - seconds);
@@ -362,7 +361,8 @@ function addDrainTime(official: TestOptions, { rate, seconds }: Plan): Changes {
  */
 function planFinalPartition(official: TestOptions): Plan {
   const seconds = hasPartitions(official) ? PAST_TIMEOUT_SECONDS : SHORT_PARTITION_RUN_SECONDS;
-  // A node that leases ids or flushes adds in blocks needs its peers only once per block, so send it enough requests.
+  // A node may lease ids or flush adds in batches, and contact its peers only once per batch. Send enough
+  // requests to complete a batch.
   const mayUseBlocks = official.workload === "unique-ids" || official.workload === "g-counter";
   const rate = mayUseBlocks ? official.rate : CALM_RATE;
   return { ...planPartition(official, seconds, [`1-${seconds}s cut n1`]), rate };
@@ -391,9 +391,9 @@ function planPartition(official: TestOptions, seconds: number, script: readonly 
  * Cuts and heals every link while clients send values, because any link may be the only path in the nodes'
  * overlay.
  *
- * This targets two bugs. A retry queue that drops the wrong entry loses a value only if it holds a lost
- * message when another is acknowledged, and no second path delivers the value. A node that mixes up its peers
- * loses a value only while it can reach just some of them.
+ * This targets two bugs. First, a retry queue may remove the wrong entry on an acknowledgement. That loses a
+ * value only if a lost message is queued at the time, and no other path delivers the value. Second, a node
+ * may mix up its peers. That loses a value only while some peers are reachable and others are not.
  */
 function planRollingPartition(official: TestOptions): Plan {
   const { nodes } = official;
@@ -453,9 +453,10 @@ function scriptBroadcasts(timesMs: readonly number[], nodes: readonly string[]):
 }
 
 /**
- * Interrupts a send at n0 after its first, second and third request to a service or peer, each time with a
- * send and a poll of the same key at n1. This catches polls that skip an offset which is reserved but not yet
- * written. Random operations need thousands of tries for that, because clients seldom poll the right key.
+ * Scripts three sends at n0, and interrupts them after n0's first, second or third request to a service or
+ * peer. During each interruption, n1 handles a send and a poll of the same key. This catches polls that skip
+ * a reserved but unwritten offset. Random operations would need thousands of tries, because clients seldom
+ * poll the right key.
  */
 function scriptOvertakenSends(): readonly string[] {
   const lines: string[] = [];
@@ -466,10 +467,10 @@ function scriptOvertakenSends(): readonly string[] {
 
   send(0, "n1");
   add(0, 'n1 assign ["0"]');
-  // A send that is interrupted after its first request starts over, and takes longest. So it comes last.
+  // Put the one-request case last. It takes longest, because the interrupted send has to start over.
   for (const [round, requests] of [2, 3, 1].entries()) {
     const startMs = (2 + 5 * round) * roundTripMs;
-    // n0's last request has arrived 10 ms earlier, and its next one is almost a round trip away.
+    // Interrupt 10 ms after n0's latest request arrives. n0's next request arrives almost a round trip later.
     const interruptionMs = startMs + requests * roundTripMs - SLOW_NODE_DELAY_MS + 10;
     send(startMs, "n0");
     send(interruptionMs, "n1");

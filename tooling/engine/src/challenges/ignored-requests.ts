@@ -15,8 +15,8 @@ import {
 import type { LabelledViolation } from "./requirement-violation.ts";
 
 /**
- * Tolerates one ignored request, which a node may drop while it starts. The client sends the next after a 5 s
- * timeout.
+ * A single ignored request is tolerated, because a node may drop a request during startup. The client sends
+ * its next request after a 5 s timeout.
  */
 const MIN_IGNORED_REQUESTS = 2;
 

@@ -55,9 +55,9 @@ const NEGLIGIBLE_FRACTION = 0.1;
 const NEGLIGIBLE_MS = 25;
 
 /**
- * The most by which CPU load can multiply the messages per operation: clients make fewer operations, and
- * nodes resend what was acknowledged late. A larger excess is the nodes' fault. We cannot derive this bound
- * from the measured wait, because the number of resends depends on the nodes' timeouts.
+ * CPU load can inflate messages per operation by at most this factor. Anything higher is the nodes' fault.
+ * Under load, clients make fewer operations, and late acknowledgements trigger resends. We cannot derive the
+ * factor from the measured wait, because resends depend on the nodes' timeouts.
  */
 const MAX_TRAFFIC_FACTOR = 3;
 
@@ -70,7 +70,7 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
   const silences = findings.filter(({ kind }) => kind === "unresponsive");
   function isSilentForGood({ node, at = 0 }: Symptom): boolean {
     const mayHaveBacklog = at > mainPhaseEnd;
-    // Check the trace for activity, because a node that catches up by exchanging messages uses almost no CPU.
+    // A node may use almost no CPU while it clears a backlog, so also check whether it still sends messages.
     if (mayHaveBacklog && sendsAfter(run, node, at + CLIENT_TIMEOUT_MS * NS_PER_MS)) return false;
     return couldHaveReplied(samplesSince(at), node, mayHaveBacklog);
   }
@@ -79,14 +79,15 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
   if (hasFallenSilent) return { hasFallenSilent };
   if (findings.some(isNoDelay) || (valid === true && !operations.some(hasTimedOut))) return {};
 
-  // Ignore earlier waits: all requests succeeded then, and updates still had the whole recovery to spread.
+  // Count CPU waits only from the first failed request or the end of the main phase. Earlier waits were
+  // harmless: requests succeeded, and updates had the whole recovery period to spread.
   const samples = samplesSince(Math.min(mainPhaseEnd, findFirstFailedRequest(run)));
   return { excusingWait: excuseTimeout(samples, measureDelay) };
 }
 
 /**
- * Returns a CPU wait that can explain a setup timeout. Only waits near the end count, because nodes that were
- * asleep by then were not starved.
+ * Returns a CPU wait that can explain a setup timeout. Only waits shortly before the timeout count. A node
+ * that was idle by then had already received enough CPU time.
  */
 export function excuseStart(load: MachineLoad | null): Wait | null {
   if (load === null) return null;
@@ -94,7 +95,7 @@ export function excuseStart(load: MachineLoad | null): Wait | null {
   return fromMs < 0 ? null : excuseTimeout(listSamples(load, fromMs), measureDelay);
 }
 
-/** Whether a setup timed out while no processor was idle, and some node was at work until the end. */
+/** Whether all CPUs were busy during a timed-out setup, and some node was still working at the end. */
 export function wasStartCrowded(load: MachineLoad | null): boolean {
   if (load === null || load.starvedSeconds < load.seconds - 1) return false;
   const fromMs = sumDurations(listSamples(load)) - CLIENT_TIMEOUT_MS;
@@ -105,7 +106,10 @@ export function wasStartCrowded(load: MachineLoad | null): boolean {
   return fromMs >= 0 && busy.length > samples.length / 2;
 }
 
-/** Returns a CPU wait, but only if waits can explain every missed limit. */
+/**
+ * Returns a CPU wait that explains a missed limit. Returns null unless CPU load explains all the missed
+ * limits.
+ */
 export function excuseMisses(
   load: MachineLoad | null,
   missed: readonly Requirement[],
@@ -142,10 +146,10 @@ function excuseMiss(samples: readonly LoadSample[], requirement: Requirement, me
 }
 
 /**
- * Whether a silent node was free to reply for at least one client timeout.
+ * Whether a silent node had at least a full client timeout in which it could have replied.
  *
- * @param mayHaveBacklog - whether it fell silent only after the main phase. Its busy time then does not count
- * as free, because it may be catching up, and a longer recovery would let it finish.
+ * @param mayHaveBacklog - whether the node fell silent only after the main phase. If so, only its idle time
+ * counts. A busy node may be clearing a backlog, and could finish given a longer recovery.
  */
 function couldHaveReplied(
   samples: readonly LoadSample[],
@@ -161,7 +165,7 @@ function couldHaveReplied(
   return freeMs >= CLIENT_TIMEOUT_MS;
 }
 
-/** Whether a finding is of a kind that no delay can cause, whatever the measured CPU load. */
+/** Whether this kind of finding is unrelated to delays, so that CPU load never excuses it. */
 function isNoDelay(finding: Symptom): boolean {
   const { mayBeDueToLoad, absence } = getTraits(finding);
   return !mayBeDueToLoad && (finding.severity === "error" || absence === "reply");
@@ -210,8 +214,8 @@ function findLongestWait(samples: readonly LoadSample[], lengthMs: number, measu
 }
 
 /**
- * Returns the worst-case delay of one exchange, which may involve any node and hit the workbench's longest
- * stall.
+ * Returns the worst-case delay of one request and reply: the longest node wait in each sample, plus the
+ * workbench's longest stall.
  */
 function measureDelay(samples: readonly LoadSample[]): number {
   return sumNodeWaits(samples) + Math.max(...samples.map(({ stallMs }) => stallMs));

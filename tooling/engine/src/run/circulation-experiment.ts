@@ -43,8 +43,8 @@ export interface Repeat {
   /** The link, and the body without its ids. */
   readonly fingerprint: string;
   /**
-   * Whether the first copy arrived after the experiment began. Such repeats prove nothing, because client
-   * requests keep causing them.
+   * Whether the original message arrived after the experiment began. Repeats of such a message are no
+   * evidence of a loop, because new client requests keep producing them.
    */
   readonly isRecent: boolean;
   deliver(): void;
@@ -60,7 +60,7 @@ export class CirculationExperiment {
   readonly #hasBacklog: () => boolean;
   readonly #onEnd: (isCirculating: boolean) => void;
   readonly #held: Repeat[] = [];
-  /** Null while it waits for silence. */
+  /** Null while the experiment waits for the nodes to stop sending. */
   #round: Round | null = null;
   #successfulRounds = 0;
   #ticks = 0;

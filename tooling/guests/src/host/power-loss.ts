@@ -1,13 +1,13 @@
 /**
- * What a disk forgets when its machine loses power: any part of what was not synced.
+ * Simulates a power loss, in which a disk may lose any unsynced change.
  *
- * POSIX promises that `fsync` makes a file's content durable, and a directory's entries. It promises nothing
- * else: not that a new file exists once its content is synced, nor that a file has content once it is renamed
- * (Pillai et al., "All File Systems Are Not Created Equal", OSDI 2014).
+ * POSIX guarantees only that `fsync` makes a file's content or a directory's entries durable. A new file can
+ * vanish even though its content was synced, and a renamed file can end up empty (Pillai et al., "All File
+ * Systems Are Not Created Equal", OSDI 2014).
  *
- * Each file has a log of its unsynced changes, and all directories share one. A power loss undoes the end of
- * each log, independently of the others, and may tear the earliest write that it undoes. A rename is atomic.
- * Real disks can also reorder the writes to one file, so they are harsher than this one, and never gentler.
+ * Each file has a log of its unsynced changes, and all directories share one log. A power loss independently
+ * undoes a suffix of each log, and may tear the earliest undone write. A rename is atomic. Real disks can do
+ * all of this, and can also reorder the writes to one file.
  */
 import type { LostWrite } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";

@@ -5,7 +5,7 @@ export interface RustProgram {
   readonly language: "rust";
   /** Linked dynamically against glibc, for x86-64. It must not change while the command runs. */
   readonly executable: string;
-  /** The compiled shim, for `LD_PRELOAD`, which allows no space or colon in a path. */
+  /** The path of the compiled shim. `LD_PRELOAD` requires a path without spaces or colons. */
   readonly shim: string;
   /**
    * Whether the hooks were compiled in. Without them, no executed lines are listed and no thread is paused at

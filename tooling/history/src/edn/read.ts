@@ -105,8 +105,8 @@ function byteAt(bytes: Uint8Array, offset: number): number {
 }
 
 /**
- * Allows a message body nested 1,000 deep, the limit in our runs, inside an operation. This depth cannot
- * overflow the call stack.
+ * Our runs allow message bodies nested 1,000 deep, and the enclosing operation adds a few levels. This depth
+ * cannot overflow the call stack.
  */
 const MAX_DEPTH = 1_100;
 /** Integers of up to this many digits are exact in a double. */
@@ -174,7 +174,7 @@ export class EdnReader {
   /**
    * Consumes the bracket `close` if it comes next.
    *
-   * @param start - the result of `enter`, where a truncated collection is reported
+   * @param start - the offset that `enter` returned. The error for a truncated collection points there.
    */
   tryLeave(close: number, start: number): boolean {
     const byte = this.peek();

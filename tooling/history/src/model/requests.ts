@@ -22,7 +22,10 @@ export interface ClientRequest {
   readonly isInterrupted?: boolean;
 }
 
-/** Whether the event completes an operation whose client sent a request, and got no reply before it timed out or was interrupted. */
+/**
+ * Whether the event completes an operation that sent a request but got no reply. Covers both timeouts and
+ * interruptions.
+ */
 export function hasTimedOut({ op, request, reply }: OperationEvent): boolean {
   return op.type !== "invoke" && request !== undefined && reply === undefined;
 }

@@ -27,7 +27,10 @@ export class SpooledLogs {
   readonly #descriptors: Descriptors = new Map();
   #isDiscarded = false;
 
-  /** If the disk fails, the logs are discarded. The run goes on, and is stored with the lines of its trace. */
+  /**
+   * Discards all spooled logs if a write fails. The run continues, and only the log lines in its trace are
+   * stored.
+   */
   append(node: string, text: string): void {
     if (this.#isDiscarded) return;
     try {

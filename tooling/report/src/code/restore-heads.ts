@@ -1,4 +1,7 @@
-/** Repairs a folded execution, so that each line follows the visit of the condition or the call that led to it. */
+/**
+ * Restores context after loop folding, so that each listed line comes after the condition or call that led to
+ * it.
+ */
 import { type ExecutedLine, groupBy } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import type { Excerpt } from "./fold-loops.ts";
@@ -23,13 +26,16 @@ export function restoreHeads({ execution, lines }: Excerpt, outline: Outline): E
     for (const number of outline.locate(line).blocks) {
       const head = listEarlierVisits(line, number).findLast(opensBlock);
       if (head === undefined) continue;
-      // A long loop is recorded with gaps, so stop at a head that may belong to an earlier visit.
+      // Recordings of long loops have gaps. Stop if this block header may come from an earlier iteration.
       if (execution.omittedLineCount > 0 && previous && getPosition(previous) > getPosition(head)) return;
       restored.add(head);
     }
   }
 
-  /** In `for x in f()` and `if (f()) g()`, `f` runs between two visits of one line. This lists that line before `f`. */
+  /**
+   * Lists a calling line before the function it calls. In `for x in f()` or `if (f()) g()`, the line is
+   * recorded both before and after `f` runs.
+   */
   function moveAboveCallee(line: ExecutedLine): void {
     const start = opensStatement(line)
       ? undefined

@@ -27,7 +27,10 @@ interface ParsedFile {
 }
 
 const TRAILING_OPERATOR = /^([-+*/%=.&|^]|&&|\|\||=>)$/;
-/** These need a preceding space to be operators. Otherwise they end a label, a type, or Rust's `call()?`. */
+/**
+ * These tokens count as operators only after a space. Without a space, they end a label, a type, or Rust's
+ * `call()?`.
+ */
 const SPACED_TRAILING_OPERATOR = /^([?:<>]|in|instanceof|as)$/;
 const LEADING_OPERATOR = /^([-+*/%=.&|^?:<>]|&&|\|\||as)$/;
 const BLOCK_KEYWORD = {

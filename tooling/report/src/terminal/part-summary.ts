@@ -40,7 +40,7 @@ const OTHER_OUTCOMES: readonly (readonly [outcome: PartOutcome, label: string])[
 /**
  * `2 parts passed, 1 failed, 14 not solved yet.`
  *
- * @param noun - "row" in `--json`, which scripts read
+ * @param noun - `--json` passes "row", because scripts depend on that wording
  */
 export function renderResultsSummary(
   results: readonly PartSummary[],

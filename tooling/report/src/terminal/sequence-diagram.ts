@@ -61,8 +61,9 @@ export function renderSequenceDiagram(
 }
 
 /**
- * Renders a diagram in fewer rows. Omits operation numbers for faults and for steps that cite a message, and
- * narrows the lanes if that helps. An already cited source line never adds a row, unless its step is marked.
+ * Renders a diagram in fewer rows. Omits operation numbers from fault and message steps, and narrows the
+ * lanes if that saves rows. Omits a repeated source location if it needs an extra row, except on the root
+ * cause or a wrong result.
  */
 export function renderCompactDiagram(steps: readonly StoryStep[], style: Style): readonly string[] {
   const terse = steps.map((step) => {
@@ -157,7 +158,10 @@ function orderNodes(steps: readonly StoryStep[]): readonly string[] {
   return [...names].sort((a, b) => rank(a) - rank(b) || compareNodeNames(a, b));
 }
 
-/** Returns the widest lanes that fit, or none. The widest have room for the long names of services. */
+/**
+ * Picks the widest lanes that fit, starting with room for the longest service name. Returns no lanes if
+ * nothing fits.
+ */
 function fitLanes(nodes: readonly string[], availableColumns: number, isNarrow: boolean): Lanes {
   const longestName = Math.max(0, ...nodes.map(({ length }) => length));
   const candidates = [

@@ -58,7 +58,10 @@ export interface CommandSyntax {
   readonly help?: string;
   /** How to treat arguments that are neither options nor declared operands. The default is `reject`. */
   readonly extraArguments?: "reject" | "pass-to-program" | "pass-to-maelstrom";
-  /** Whether these options name a program that takes the arguments after `--`. If not, they are rejected. */
+  /**
+   * Whether arguments after `--` are allowed. They are rejected unless the options name a program that takes
+   * them.
+   */
   readonly acceptsProgramArgs?: (raw: RawOptions) => boolean;
 }
 

@@ -30,7 +30,7 @@ const OUTPUT_GRACE_MS = 500;
 /** The longest delay that `setTimeout` supports. It stands for "forever" under a debugger. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** Replays the transcript, kills the node, and returns the peers with what they observed. */
+/** Replays the transcript, then kills the node. Returns the mock peers, which hold the node's output. */
 export async function replay(
   name: string,
   transcript: readonly TranscriptLine[],

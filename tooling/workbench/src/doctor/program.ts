@@ -11,7 +11,10 @@ import { findPathError } from "../program/find/config/entry-path.ts";
 import { Folder } from "../program/find/folder.ts";
 import { resolveExecutable } from "../program/resolve-executable.ts";
 
-/** Returns a finding for each program that `glomers challenges` would run, and one for the parts that are unclear. */
+/**
+ * Returns a finding for each program that `glomers challenges` would run. Adds a warning if some parts have
+ * no clear program.
+ */
 export function examineFolder(context: Context): readonly Finding[] {
   try {
     return examineTable(new Folder(context), context.directory);

@@ -2,8 +2,9 @@
 import { hasTimedOut, type TraceEvent, type TraceSink } from "@gossip-glomers/history";
 
 /**
- * A setup counts as stalled after this many samples with an idle core (about 2 s), because the nodes are then
- * not short of CPU. Maelstrom would wait 10 s, which is too long just to confirm a failure from virtual time.
+ * Setup counts as stalled once this many samples (about 2 s) find an idle core. An idle core shows that the
+ * nodes have enough CPU. Maelstrom's 10 s timeout is too long for merely confirming a failure found in
+ * virtual time.
  */
 const MAX_IDLE_SAMPLES_IN_SETUP = 10;
 
@@ -12,14 +13,14 @@ const STALLED_SETUP = "stopped because a node did not start";
 export interface CrashWatch extends TraceSink {
   /** Is aborted when a node exits, does not start, or falls silent. */
   readonly signal: AbortSignal;
-  /** Whether it was aborted for a node that did not start, although a processor was idle. */
+  /** Whether the run was aborted because a node did not start despite an idle core. */
   hasSetupStalled(): boolean;
   stop(): void;
 }
 
 /** By default, only a node's exit ends the run. */
 interface CrashWatchOptions {
-  /** Samples whether a core is idle. If given, a node that does not start ends the run. */
+  /** Checks whether a core is idle. Pass this to also end the run when a node fails to start. */
   readonly hasIdleCore?: () => Promise<boolean>;
   /**
    * Whether an unanswered request ends the run. A timeout is the only symptom of a process in an endless

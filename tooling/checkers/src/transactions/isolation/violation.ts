@@ -27,8 +27,8 @@ export interface GarbageRead {
 }
 
 /**
- * The read returned a write of an aborted transaction (G1a), a write that its transaction followed with
- * another to the same key (G1b), or a write that comes later in the reader's own transaction.
+ * The read saw a write that should have been invisible. Either the writer aborted (G1a), the writer later
+ * wrote the same key again (G1b), or the write comes later in the reader's own transaction.
  */
 export interface ForbiddenRead {
   readonly kind: "G1a" | "G1b" | "future-read";

@@ -1,6 +1,7 @@
 /**
- * Explains why a node's last read lacks a value. Checks the value's route backwards, from the read to the
- * client, because a node that drops a value would otherwise be blamed only for not forwarding it.
+ * Explains why a node's last read lacks a value. Follows the value's route backwards, from the read to the
+ * client. Going forwards would report that a node did not forward the value, and miss that the node discarded
+ * it.
  */
 import { isClient, type SendEvent, senderOf, typeOf } from "@gossip-glomers/history";
 import { explainLoss } from "../../causes/lost-write.ts";
@@ -63,7 +64,8 @@ function listInputsBetween(
 }
 
 /**
- * Blames the first node that received the value but lacks it, since it may also have failed to forward it.
+ * Explains a value that reached some nodes but is missing from their reads. Blames the earliest receiver,
+ * because that node may also have failed to forward the value.
  */
 function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
   const { flow, losses } = missing;

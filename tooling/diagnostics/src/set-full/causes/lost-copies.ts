@@ -11,7 +11,7 @@ import { findLastReadWith, listHolders, type MissingValue } from "../missing-val
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
 /**
- * Adds kills to the cause, if the node was killed between last having the value and the read that lacks it.
+ * Adds kills to the cause if the node was killed after it last held the value and before the failing read.
  */
 export function addKills(
   missing: MissingValue,

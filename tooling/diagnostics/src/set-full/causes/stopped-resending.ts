@@ -5,9 +5,9 @@
  *     n1 → n0   gossip   msg_id 5   (lost, as its resend is)
  *     c1 → n1   read     msg_id 5   (marked: n1 never sends that gossip again)
  *
- * This applies only if the program retried some other message more often, while its receiver was still
- * unreachable. Otherwise the program may have no retries, may have used them up, or may retry only when it
- * hears from the receiver.
+ * We first need evidence that another retry was due: the program must have retried some other message more
+ * times while that message's receiver was unreachable. Without this evidence, the program may never retry,
+ * may have reached its retry limit, or may retry only after hearing from the receiver.
  *
  * A busy node receives related messages all the time. So a kind of message is ruled out if the sender ever resent after
  * receiving one. If two kinds remain that fit equally well, there is no explanation.
@@ -30,8 +30,9 @@ import type { Relation } from "../../wording/phrases/set-full.ts";
 import type { MissingValue } from "../missing-value.ts";
 
 /**
- * How a received message relates to the lost one. `same-receiver` means that the lost message's receiver
- * replied about another value. That is stronger evidence than the same reply from a third node.
+ * How a received message relates to the lost message. Suppose that a message to n0 was lost. `same-receiver`
+ * then means a reply from n0 about a different value. This is stronger evidence than such a reply from
+ * another node.
  */
 type InputKind = Relation | "same-receiver";
 
@@ -60,8 +61,8 @@ export function explainStoppedResending(
   const retries = series.find(isLongerRetry);
   if (lost === undefined || retries === undefined) return undefined;
 
-  // Estimate when the next retry was due. Take the longer of two consecutive retry intervals, because a
-  // periodic timer makes the first one short.
+  // Estimate when the next retry was due. With a periodic timer, the first retry comes early, so take the
+  // longer of two consecutive intervals.
   const times = retries.slice(attempts.length - 1, attempts.length + 2).map(({ at }) => at);
   const pause = Math.max(...times.map((at, index) => at - (times[index - 1] ?? at)));
   const inputs = journal

@@ -1,4 +1,4 @@
-/** Wording of what the engine finds when it reads a stored run: how it ended, and what had to be assumed. */
+/** Phrases for stored runs. They describe how a run ended, and what the engine had to assume. */
 
 import type { Nanoseconds, UnquotedLine } from "@gossip-glomers/history";
 import { pluralize } from "../english.ts";

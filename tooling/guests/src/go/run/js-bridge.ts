@@ -95,7 +95,7 @@ export function createJsImports(memory: GoMemory, globals: object, runtime: obje
   const loadString = (sp: number, word: number): string => memory.readString(wordAt(sp, word));
   const loadInteger = (sp: number, word: number): number => memory.readInt64(wordAt(sp, word));
 
-  /** The words from `address` on: arguments (3), result or exception, ok. */
+  /** Calls `callee`. The stack layout at `address` is: arguments (3 words), result or exception, ok flag. */
   const call = (callee: unknown, address: number): void => {
     let result: unknown;
     let isOk = false;
@@ -141,9 +141,9 @@ export function createJsImports(memory: GoMemory, globals: object, runtime: obje
       const list = load(sp, 0);
       memory.writeInt64(wordAt(sp, 1), Array.isArray(list) || list instanceof Uint8Array ? list.length : 0);
     },
-    // object, method (2), then as in `call`
+    // object, method (2), arguments (3), result, ok
     "syscall/js.valueCall": (sp) => call(getOwnProperty(load(sp, 0), loadString(sp, 1)), wordAt(sp, 3)),
-    // function, then as in `call`
+    // function, arguments (3), result, ok
     "syscall/js.valueInvoke": (sp) => call(load(sp, 0), wordAt(sp, 1)),
     "syscall/js.valueNew": (sp) => call(load(sp, 0), wordAt(sp, 1)),
     // value, constructor, result

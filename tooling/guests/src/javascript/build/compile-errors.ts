@@ -55,7 +55,10 @@ export function isPath(specifier: string): boolean {
   return /^[./]/.test(specifier);
 }
 
-/** Returns the position of the specifier, or else of `name` in the statement that has the specifier. */
+/**
+ * Locates the import of `specifier`. Returns the position of `name` in that statement if given, and otherwise
+ * the position of the specifier.
+ */
 export function locateImport(path: string, specifier: string, name?: string): Omit<Diagnostic, "message"> {
   const text = readText(path);
   const imports = [...text.matchAll(/\b(?:from|import|require\()\s*(?=["'](.*?)["'])/g)];

@@ -1,4 +1,7 @@
-/** Resolves a specifier. Most nodes import only files by their exact names, and then no resolver is loaded. */
+/**
+ * Resolves import specifiers. The full resolver is loaded lazily, because most nodes only import files by
+ * their exact names.
+ */
 import { realpathSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
@@ -36,7 +39,7 @@ export async function searchFile(
   if (RELATIVE_PATH.test(specifier)) {
     const path = join(dirname(importer), specifier);
     const source = prefersTypeScript(importer) ? path.replace(/(?<=\.[cm]?)js$/, "ts") : path;
-    // A wrapper `node.ts` that imports "./node.js" does not mean itself.
+    // If a wrapper `node.ts` imports "./node.js", do not resolve the import back to `node.ts`.
     const file = (source === importer ? [path] : [source, path]).find(isFile);
     if (file !== undefined) return realpathSync(file);
   }
@@ -44,7 +47,10 @@ export async function searchFile(
   return searchSpecifier(importer, specifier, condition, entry);
 }
 
-/** Returns the URL by which Node can import a module, or null if there is none. It need not name a file. */
+/**
+ * Returns a URL that Node can import, or null if the module is not found. The URL is not always a `file:`
+ * URL.
+ */
 export async function resolveUrl(importer: string, specifier: string): Promise<string | null> {
   if (isBuiltin(specifier) || URL.canParse(specifier)) return specifier;
   // Preserve a query string, which makes Node load a separate instance of the file.

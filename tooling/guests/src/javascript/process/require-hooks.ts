@@ -90,7 +90,7 @@ function hasTopLevelAwait(code: string): boolean {
 function canRequire(file: string | null): boolean {
   if (file === null) return false;
   if (file.endsWith(".json") || !isDeclaredEsModule(file)) return true;
-  // Allow only installed ES modules, because the user's own may import TypeScript in turn.
+  // Allow ES modules only from installed packages, because the user's ES modules may import TypeScript.
   return CAN_REQUIRE_ES_MODULES && isInstalled(file);
 }
 
@@ -116,7 +116,10 @@ function hookResolution(entry: string): void {
   Reflect.set(Module, "_resolveFilename", resolveAsTypeScript);
 }
 
-/** The inner function lets a module declare its own `require` or `__dirname`. No line moves. */
+/**
+ * Wraps the code in a function, so that a module can declare its own `require` or `__dirname`. Preserves line
+ * numbers.
+ */
 function wrap(code: string): string {
   const names = Object.entries(MODULE_HELPERS).map(([key, name]) => `${key}: ${name}`);
   return `const { ${names.join(", ")} } = module.${HELPERS_KEY}; (function () {${code}\n}).call(exports);`;

@@ -11,10 +11,10 @@ export class ReadingLoop {
   /** The thread that has decoded the latest message. */
   #thread: number | undefined;
   #isLoop = false;
-  /** The execution that handles that message. */
+  /** The execution that handles the last decoded message. */
   #draft: Draft | undefined;
   #awaitingLine: DraftLine | undefined;
-  /** The latest message on stdin, until it is decoded. */
+  /** The latest message on stdin. Cleared once the program decodes it. */
   #unread: number | undefined;
 
   constructor(log: ProcessLog) {

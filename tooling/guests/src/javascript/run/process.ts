@@ -104,7 +104,7 @@ export function createConsole(
   streams: { readonly stdout: NodeJS.WritableStream; readonly stderr: NodeJS.WritableStream },
   readClockMs: () => number,
 ): Console {
-  // Ignoring errors would also swallow the exception that ends a flood.
+  // Set `ignoreErrors: false`, or the console would swallow the exception that stops a flood of output.
   const console = new Console({
     stdout: streams.stdout,
     stderr: streams.stderr,

@@ -10,7 +10,10 @@ const HASH_SEED_COUNT = 6;
 /** Two are enough to expose a node that assumes its peers compute the same hashes. */
 const HASH_SEEDS_PER_RUN = 2;
 
-/** Returns the `PYTHONHASHSEED` for the nodes of one run. The run's seed chooses them, and the nodes alternate. */
+/**
+ * Returns a function that gives each node its `PYTHONHASHSEED`. The run's seed selects two values, and the
+ * nodes alternate between them.
+ */
 export function createHashSeeds(): (system: GuestSystem) => string {
   const indexes = new Map<string, number>();
   return ({ node, sharedRandom }) => {

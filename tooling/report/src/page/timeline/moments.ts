@@ -30,7 +30,10 @@ export function listMoments(run: Run): readonly Nanoseconds[] {
   return [...times].sort((a, b) => a - b);
 }
 
-/** Returns a key that is equal for repeated messages. All clients count as one, because they get replaced. */
+/**
+ * Returns a key for detecting repeated messages. Ignores client names, because clients get replaced during a
+ * run.
+ */
 function identifyContent(run: Run, message: SendEvent): string {
   const ends = [senderOf(message), message.dest].map((name) => (isClient(name) ? "client" : name));
   return `${ends} ${typeOf(message)} ${run.deliveries.has(message.id)} ${fingerprintFields(message)}`;

@@ -6,7 +6,7 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import { sum } from "d3-array";
 import type { Span } from "./span.ts";
 
-/** A span that is to scale, except for its folds. */
+/** A time span that is drawn to scale, except for its collapsed periods (folds). */
 export interface TimeScale extends Span {
   /** In ascending order, and within the span. */
   readonly folds?: readonly Span[];

@@ -132,7 +132,7 @@ export function Timeline(props: Props): JSX.Element {
 
 type CanvasRef = RefObject<HTMLCanvasElement | null>;
 
-/** Keeps the canvas that gets the returned ref up to date, drawing at most once per frame. */
+/** Returns a ref to attach to a canvas. Redraws the canvas on changes, at most once per frame. */
 function useCanvas({ run, tracks, partitions, span, followed }: Props, layout: Layout): CanvasRef {
   const ref = useRef<HTMLCanvasElement>(null);
   const theme = useTheme();

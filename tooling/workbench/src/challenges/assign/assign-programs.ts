@@ -143,7 +143,8 @@ export function draftTable(
 }
 
 /**
- * Rejects a guess that is too weak to run on a part that the user did not name. Returns null to accept it.
+ * Decides whether to trust a guessed program when the user did not name the part. Returns null to accept the
+ * guess, or a `NoChoice` if the evidence is too weak.
  */
 function withholdGuess({ candidate, evidence }: Guess, part: Part, folder: Folder): NoChoice | null {
   if (evidence?.kind === "command" || evidence?.kind === "template") return null;
@@ -184,8 +185,8 @@ export function identifyQuestion({ challenge }: Part, { contenders }: NoChoice):
 }
 
 /**
- * Whether to run the solutions. They run only if no other program could be meant, so that users never mistake
- * our pass for theirs.
+ * Whether to run our bundled solutions. We do so only if the user cannot mean another program. Otherwise
+ * users might think that their own code had passed.
  */
 function meansSolutions(
   request: ProgramRequest,
@@ -205,7 +206,8 @@ function meansSolutions(
   if (!mayHaveProgram) return true;
   if (!virtual) return false;
   if (folder.contents.hasOnlyOurNodes && !isRemembered) return true;
-  // Existing scripts use `--virtual` to run the solutions beside unrelated code, so do not ask which program is meant.
+  // Existing scripts pass `--virtual` to run our solutions in folders with unrelated code. Do not prompt for
+  // a program there.
   const table = draftTable(parts, request, folder);
   return listAssignments(table).length === 0 && listOpenQuestions(table).length === 0;
 }
@@ -225,7 +227,7 @@ function createUnassignedError(part: Part, choice: NoChoice, folder: Folder, con
   );
 }
 
-/** Returns the current command for this part alone, because the others may have programs of their own. */
+/** Rewrites the current command to run only this part, because other parts may use different programs. */
 export function narrowCommand(part: Part, { argv, programArgs }: Command): Command {
   const names = PARTS.flatMap(({ id, challenge }) => [id, challenge, String(Number.parseInt(id, 10))]);
   const isPartName = (word: string, index: number): boolean =>

@@ -18,8 +18,8 @@ export const hintOption: Option<string | true | null> = {
 };
 
 /**
- * Prints a hint. If no part is named, the value may be a part, as in `--hint 3b`. It is read as a hint number
- * if that hint exists and we can tell which part the user is working on.
+ * Prints a hint. If the command names no part, `value` may be a part, as in `--hint 3b`. An ambiguous value
+ * such as `3` means a hint number if that hint exists and we know the user's current part.
  *
  * @throws {OptionError} if there is no such hint, or it is not clear which part is meant
  */
@@ -75,9 +75,9 @@ async function chooseAmong(
 }
 
 /**
- * Returns the part after the last one that ever passed, among those that have a program. Skips earlier parts
- * even if they are `changed` or `failed`: users extend one program from part to part, and the node for 3e may
- * fail 3d.
+ * Returns the part that follows the user's furthest pass. Considers only parts that have a program. Earlier
+ * parts are skipped even if they are `changed` or `failed`, because users keep extending one program, and a
+ * solution to 3e may fail 3d.
  */
 async function findCurrentPart(
   parts: readonly Part[],

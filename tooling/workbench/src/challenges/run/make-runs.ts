@@ -80,8 +80,8 @@ export async function makeRuns(
   }
 
   /**
-   * Loads the program as an attempt, so that the retry rules decide what to do if virtual time cannot load
-   * it.
+   * Loads the program, and returns the outcome as an `Attempt`. The usual retry rules then handle a program
+   * that fails to load in virtual time.
    */
   async function load(conditions: Conditions): Promise<Attempt> {
     try {
@@ -128,8 +128,8 @@ export async function makeRuns(
   }
 
   const first = await load(getFirstConditions(task.subject.kind === "bin" ? "real" : "virtual", mayMove));
-  // Ignore interruptions here, because even an interrupted part needs a runner, which then ends its run at
-  // once.
+  // Pass a signal that never aborts, because even an interrupted part needs a runner. That runner then ends
+  // the run immediately.
   const { counted } = await makeAttempts(
     first,
     ({ conditions }) => load(conditions),

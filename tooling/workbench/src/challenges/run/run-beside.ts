@@ -2,8 +2,8 @@
  * Starts a run in parallel with the preceding runs. In real time, nodes mostly sleep, so several clusters fit
  * on most machines. In virtual time, each run needs a core.
  *
- * The earlier runs go first: this one starts only once there is room, and is judged only after them, because
- * a checker blocks the thread that delivers their messages.
+ * Earlier runs have priority. This run starts only when there is spare capacity. It is checked only after the
+ * earlier runs, because the checker blocks the thread that delivers their messages.
  */
 import type { RunControls } from "../../run/run-test.ts";
 
@@ -13,9 +13,9 @@ export interface BackgroundControls extends Required<Pick<RunControls, "signal" 
 }
 
 export interface BackgroundRun<Run> {
-  /** Lets the run finish. If it has not started yet, prevents that and returns null. */
+  /** Lets the run finish and returns it. If the run has not started yet, cancels it and returns null. */
   claim(): Promise<Run | null>;
-  /** Resolves when its nodes have stopped. */
+  /** Resolves when the run's nodes have stopped. */
   cancel(): Promise<void>;
 }
 

@@ -66,8 +66,8 @@ function describeWarning({ story }: Finding): string {
 }
 
 /**
- * Returns a valid run's findings, which are all warnings. An extra test that is not valid yields none,
- * because its findings only reflect how short it was.
+ * Returns the findings of a valid run. They are all warnings. Returns nothing for an extra test that is not
+ * valid, because those findings are artifacts of the test's short duration.
  */
 export function listFindings({ outcome }: CompletedRun): readonly Finding[] {
   return outcome.kind === "judged" && outcome.judged.valid === true ? outcome.judged.findings : [];

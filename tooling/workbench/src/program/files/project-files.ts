@@ -106,8 +106,8 @@ function toRelativePath(folder: string, path: string): string {
 }
 
 /**
- * Returns the repository's `.gitignore` files above `root`. Returns none if they ignore `root` itself, which
- * is then a separate project.
+ * Returns the repository's `.gitignore` files above `root`. If they ignore `root` itself, treats `root` as a
+ * separate project and returns none.
  */
 function readInheritedIgnoreFiles(root: string): readonly IgnoreFile[] {
   const repository = findRepository(root);

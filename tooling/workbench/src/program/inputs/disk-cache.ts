@@ -17,7 +17,7 @@ const MAX_HASHED_BYTES = 2 ** 23;
 interface Listing {
   readonly files: readonly string[];
   readonly ignored: readonly string[];
-  /** The absolute paths of the folder and of those below it, unless they are ignored. */
+  /** The absolute paths of the folder and its subfolders, excluding ignored folders. */
   readonly folders: readonly string[];
   readonly isComplete: boolean;
 }
@@ -50,7 +50,10 @@ export class DiskCache {
     });
   }
 
-  /** Returns absolute paths, nearest first. Disregards a `.gitignore` that hides every node. */
+  /**
+   * Lists code files as absolute paths, nearest first. Applies `.gitignore`, unless that would hide every
+   * node program.
+   */
   listUnignored(folder: string): ReadonlySet<string> {
     const list = () => new Set(listCodeFiles(folder).map((path) => join(folder, path)));
     return getOrAdd(this.#unignored, folder, list);

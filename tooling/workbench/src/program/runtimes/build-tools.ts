@@ -29,7 +29,7 @@ const ALIAS_LOADER = /alias|paths/;
 const HARMLESS_COMMAND =
   /^((npm|pnpm|yarn) (run \S+|test|start|build)|node( --(test|watch|no-warnings|enable-source-maps|experimental-strip-types))*( [^-\s].*)?)$/;
 
-/** @param directory - the working directory. Files of the folders above it belong to other projects */
+/** @param directory - the working directory. Files in its parent folders belong to other projects. */
 export function mayHaveBuildTool(entry: string, directory: string): boolean {
   if (readManifests(entry).some(mayNameTool)) return true;
   return listOwnFolders(entry, directory).some((folder) => hasToolFile(folder, listNames(folder, entry)));

@@ -49,7 +49,7 @@ function optimizeFunction(body: Uint8Array): Uint8Array {
   }
 }
 
-/** An open `block` or `loop`. A branch to it arrives at `element`. */
+/** An enclosing WebAssembly `block` or `loop`. Branching to this label jumps to `element`. */
 interface Label {
   readonly element: Element;
   readonly blocks: ReadonlySet<number>;
@@ -93,7 +93,10 @@ class FunctionWriter {
     }
   }
 
-  /** Branches to the element that PC is in. A loop then dispatches again. The usual `entry` is tested first. */
+  /**
+   * Emits a branch to the element that contains the current PC. If that element is a loop, it has a nested
+   * dispatch. Checks `entry` first, because it is the common case.
+   */
   #writeDispatch(elements: readonly Element[], entry: number): void {
     const writer = this.#writer;
     const { blockByPc } = this.#function;

@@ -31,7 +31,8 @@ function createStdin(parts: ProcessParts): object {
     read: (target: Uint8Array) => awaitInput(parts, () => streams.read(target)),
     readSync(target: Uint8Array): number {
       const byteCount = streams.read(target);
-      // The read could not block. A program gets a blocking thread only if the build detected this call.
+      // Abort if the read should have blocked but could not. Blocking works only if the build detected the
+      // `readSync` call.
       if (byteCount === 0 && target.length > 0) unsupported.abort("Deno.stdin.readSync", REASONS.missing);
       return byteCount;
     },
