@@ -10,8 +10,8 @@ export interface Logs {
   /** Resolves to a page of entries, starting at `fromOffset`. It may end early, but never skips an entry. */
   poll(key: string, fromOffset: number): Promise<readonly KafkaEntry[]>;
   /**
-   * Records that consumers have processed a log up to `offset`. A lower offset never replaces a higher one.
-   * With gossip, that holds for each node until it restarts, and another node may still list an older offset.
+   * Records that consumers have processed a log up to `offset`. The committed offset never decreases. With
+   * gossip, this guarantee is per node and ends at a restart. Other nodes may still list an older offset.
    */
   commitOffset(key: string, offset: number): Promise<void>;
   /** Resolves to a log's committed offset, or to undefined if there is none. */

@@ -2,9 +2,9 @@
 import { whenAborted } from "@gossip-glomers/protocol";
 
 /**
- * Carries a signal's reason up to `Operation.run`, which unwraps it. The reason can be any value, including
- * an `RpcError`. Unwrapped, that would be mistaken for the service's reply: retried, or taken as proof that
- * nothing was written.
+ * Wraps an abort signal's reason until `Operation.run` unwraps it. The reason can be any value, including an
+ * `RpcError`. A bare `RpcError` would look like the service's reply, so the client would retry, or conclude
+ * that nothing was written.
  */
 export class Aborted {
   readonly reason: unknown;

@@ -4,9 +4,9 @@
  * A request starts at the first entry that its follower has not confirmed, so each heartbeat is also a retry.
  * Several requests may be in flight, and their replies may arrive in any order.
  *
- * Group commit: the commands that arrive close together form a batch, which costs one sync on each node and one
- * request to each follower. A batch enters the log only by being synced, so the leader never sends, or counts
- * itself for, an entry that a power loss could take from it.
+ * Group commit: commands that arrive close together form a batch. A batch costs one sync on each node and one
+ * request to each follower. The leader syncs an entry before sending it or counting its own copy towards a
+ * majority, because a power loss could erase an unsynced entry.
  */
 import { isRpcError, type Node } from "@gossip-glomers/protocol";
 import { type AppendReply, type AppendRequest, appendEntries, type Command } from "./messages.ts";
@@ -61,7 +61,7 @@ async function replicate(
   const reply = await sendRequest(node, peer, request);
   if (reply === null) return;
   state.observeTerm(reply.term);
-  // Even if this node leads again by now, the reply is about a log that may have been overwritten since.
+  // Ignore the reply if that leadership has ended, even after re-election. The log may have changed.
   if (state.role !== leadership) return;
 
   if (reply.success) {
@@ -101,8 +101,8 @@ async function sendRequest(node: Node, peer: string, request: AppendRequest): Pr
 }
 
 /**
- * An entry of an earlier term is not safe even on a majority: a node whose last entry has a later term can still
- * be elected, and overwrite it (Figure 8). It is committed along with the first entry of this term.
+ * Only this term's entries commit by majority; earlier ones commit along with them. An earlier entry is
+ * unsafe even on a majority: a new leader whose log ends in a later term can overwrite it (Figure 8).
  */
 function advanceCommitIndex(node: Node, state: State, { followers }: Leadership): void {
   const matchIndexes = [state.lastIndex];

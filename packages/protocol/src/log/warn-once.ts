@@ -5,7 +5,7 @@ export interface WarningLog {
   warn(text: string): void;
 }
 
-/** Bounds memory and log size if data, such as a map with ever new keys, is passed as options. */
+/** Bounds memory and log size. If a caller passes data as options, each new key causes another warning. */
 const MAX_WARNINGS_PER_LOG = 100;
 
 const loggedIds = /* @__PURE__ */ new WeakMap<WarningLog, Set<string>>();

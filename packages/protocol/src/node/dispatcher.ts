@@ -88,9 +88,9 @@ export class Dispatcher {
   }
 
   /**
-   * Records a key passed to `serve` that is not in the contract. It may be a helper or belong to another
-   * contract, so the warning waits until a message of that type has no handler. `init` always has one, so it
-   * warns at once.
+   * Records a key that `serve` ignored because the contract lacks it. The key may be a helper or belong to
+   * another contract, so we warn only when a message of that type finds no handler. For `init` we warn at
+   * once, because `init` always has a handler.
    */
   noteIgnoredHandler(type: string): void {
     if (type === "init") warnOnce(this.#log, 'node.serve ignores "init". Use node.onInit.');

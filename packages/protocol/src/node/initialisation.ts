@@ -24,7 +24,7 @@ interface Identity {
 export class Initialisation {
   readonly #log: Logger;
   readonly #hooks: InitHook[] = [];
-  /** Set while the hooks run, and cleared if one fails, so that `init` can be retried. */
+  /** Set before the hooks run. Cleared if a hook fails, so that `init` can be retried. */
   #identity: Identity | undefined;
   /** Defined while asynchronous hooks are running. A duplicate `init` waits for it, too. */
   #pendingHooks: Promise<void> | undefined;

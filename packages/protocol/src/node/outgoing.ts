@@ -4,8 +4,9 @@ import { createInvalidArgumentError } from "../error/invalid-argument.ts";
 import type { Body } from "../message.ts";
 import { InvalidReplyError } from "./invalid-reply.ts";
 
-// A payload's `type` would turn it into another request, and its `msg_id` would provoke a reply.
-// `in_reply_to` is allowed in `send`, to reply by hand, but would make an RPC's request look like a reply.
+// A payload must not contain these fields. `type` would override the request's type, and `msg_id` would
+// provoke a reply. `in_reply_to` would make an RPC request look like a reply, but `send` allows it for manual
+// replies.
 const RESERVED_IN_SEND = ["type", "msg_id"] as const;
 const RESERVED_IN_RPC = ["type", "msg_id", "in_reply_to"] as const;
 
@@ -63,7 +64,7 @@ export function listDroppedFields(handlerResult: unknown, inReplyTo: number): re
   const fields: string[] = [];
   if (!isPayload(handlerResult)) return fields;
   const result: { readonly msg_id?: unknown; readonly in_reply_to?: unknown } = handlerResult;
-  // A reply that spreads the request's body repeats its `msg_id`, and loses no data.
+  // Ignore the request's own `msg_id`. A handler that returns `{ ...body }` includes it, but loses no data.
   if (result.msg_id !== undefined && result.msg_id !== inReplyTo) fields.push("msg_id");
   if (result.in_reply_to !== undefined && result.in_reply_to !== inReplyTo) fields.push("in_reply_to");
   return fields;

@@ -16,11 +16,11 @@ const BURST_GAP_MS = 5;
 
 export class QueueingBound {
   #lastArrivalAt = Number.NEGATIVE_INFINITY;
-  /** The silence before the current burst of arrivals, or 0 if it began with a client's message. */
+  /** The idle time before the current burst of arrivals, or 0 if a client's message began the burst. */
   #blockedMs = 0;
   /**
-   * The clients that got a reply during the burst. Their next request follows that reply, so it was not
-   * blocked.
+   * The clients that got a reply during the burst. They sent their next request only after that reply, so the
+   * request cannot have been blocked.
    */
   readonly #answeredClients = new Set<string>();
   #minRttMs: number | undefined;

@@ -76,7 +76,10 @@ function readSignificantDigits(literal: string): string | undefined {
   return /[1-9](\d*[1-9])?/.exec(literal.replace(".", ""))?.[0];
 }
 
-/** Returns a JSON Pointer. A node checks a request's depth first, which bounds the recursion. */
+/**
+ * Returns a JSON Pointer to the first matching number. The recursion is bounded, because the node has already
+ * checked the request's depth.
+ */
 function locateNumber(value: unknown, matches: (value: number) => boolean): string | null {
   if (typeof value === "number") return matches(value) ? "" : null;
   if (typeof value !== "object" || value === null) return null;

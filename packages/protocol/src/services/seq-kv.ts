@@ -12,7 +12,8 @@ import { evaluateRequest, isKvRequest } from "./kv-request.ts";
 import type { Draw, Service, ValueType } from "./service.ts";
 
 /**
- * How seq-kv chooses the past state. The first two draw it at random, and differ if it has been evicted.
+ * How seq-kv chooses the past state to serve. `clamped` and `wrapping` both draw a random state i. They
+ * differ only if state i has been evicted from the ring buffer.
  *
  * - `clamped` then serves the oldest retained state, which keeps the store sequentially consistent.
  * - `wrapping` serves the newer state in slot i mod 32, as Maelstrom does. After 200 writes, a new client may
@@ -52,7 +53,8 @@ export function createSeqKv<Value>(
   function addVersion(key: string, value: Value | null): void {
     const versions = versionsByKey.get(key) ?? [];
     if (policy !== "stalest") {
-      // Versions before the one that the oldest retained state holds can no longer be read.
+      // Find the version that is visible in the oldest retained state. Drop all earlier versions, because no
+      // read can reach them.
       const oldestNeeded = versions.findLastIndex(({ since }) => since <= newest - RETAINED_STATES + 1);
       versions.splice(0, Math.max(0, oldestNeeded));
     }
@@ -60,12 +62,15 @@ export function createSeqKv<Value>(
     versionsByKey.set(key, versions);
   }
 
-  /** Returns the state to record as the client's last seen, and the state from which to serve its values. */
+  /**
+   * Chooses a past state. The client is recorded as having seen `state`, but reads its values from
+   * `stateInSlot`. The two differ only under `wrapping`.
+   */
   function chooseState(lastSeen: number): { readonly state: number; readonly stateInSlot: number } {
     if (policy === "stalest") return { state: lastSeen, stateInSlot: lastSeen };
     const drawn = policy === "oldest" ? lastSeen : lastSeen + draw(newest - lastSeen + 1);
     const state = policy === "wrapping" ? drawn : Math.max(drawn, newest - RETAINED_STATES + 1);
-    // The slot of an evicted state holds a newer one, whose index is greater by a multiple of the ring size.
+    // If `state` was evicted, a newer state has taken its ring slot: `state` + 32, `state` + 64, and so on.
     return { state, stateInSlot: newest - ((newest - state) % RETAINED_STATES) };
   }
 

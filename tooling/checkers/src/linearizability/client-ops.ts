@@ -89,9 +89,9 @@ export function splitByKey(history: readonly Operation[], isKeyed: boolean): rea
 /**
  * Returns the effect of an operation given how it ended, or null if it neither changed nor observed anything.
  *
- * Only Maelstrom's errors 20 and 22 report the register's state, and only for the functions for which the
- * protocol defines them. Any other `:fail` promises no more than that nothing happened: Jepsen's clients also
- * use it for a refused connection or an aborted transaction.
+ * Only two failures reveal the register's state: Maelstrom's error 20 for a read or cas, and error 22 for a
+ * cas. Any other `:fail` means only that nothing happened. For example, Jepsen's clients report a refused
+ * connection or an aborted transaction as `:fail`.
  */
 function actualEffect(f: string, requested: RegisterEffect, end: Operation): RegisterEffect | null {
   if (end.type === "ok") return f === "read" && requested.expected === undefined ? OBSERVED_NIL : requested;

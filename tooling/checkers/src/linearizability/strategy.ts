@@ -30,9 +30,12 @@ const RELAXED_SEARCH_SHARE = 1 / 4;
 export interface SearchResult<Op> {
   readonly valid: Validity;
   /**
-   * If invalid, an operation at whose completion the history is not linearizable. It is the first such
-   * operation unless the search of the earlier ones was cut short, in which case `reached` is empty. If
-   * unknown, the first operation that the search could not get past. Null if valid.
+   * Depends on the verdict:
+   *
+   * - Valid: null.
+   * - Unknown: the first operation that the search could not get past.
+   * - Invalid: the first operation whose completion makes the history non-linearizable. If the search was cut
+   *   short, an earlier violation may exist, and `reached` is empty.
    */
   readonly firstUnlinearizable: Op | null;
   /** The steps that were spent. */
@@ -92,7 +95,7 @@ function refuteByRelaxedSearch<Op>(
   return runner.run(search, allowance) === "exhausted" ? blockedOp(search) : null;
 }
 
-/** Returns the operation that the search has not been able to linearize in time. */
+/** Returns the operation at which the search got stuck: it completed before it could be linearized. */
 function blockedOp<Op>(search: Search<Op>): Entry<Op> | null {
   const [furthest] = search.furthest;
   if (furthest === undefined) return null;

@@ -50,7 +50,7 @@ export type PartVerdict = Verdict<AnyAnalysis | null>;
 
 export interface RunVerdict {
   readonly valid: Validity;
-  /** The verdicts of Maelstrom's checkers, by Maelstrom's names and in its order, and then `final-phase`. */
+  /** Each checker's verdict. The names and the order match Maelstrom's, and our `final-phase` comes last. */
   readonly parts: ReadonlyMap<string, PartVerdict>;
   /** Protocol violations. They count towards `valid`, but results.edn has no part for them. */
   readonly nodeFaults: PartVerdict;

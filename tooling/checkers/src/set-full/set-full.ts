@@ -39,8 +39,8 @@ export interface SetAnalysis {
   readonly outcomes: readonly ElementOutcome[];
   readonly convergence: Convergence;
   /**
-   * Elements that a read missed although they were already acknowledged or read, but that no final read is
-   * missing.
+   * Elements that were missing only temporarily. Some read missed them after they had been acknowledged or
+   * read, but no final read did.
    */
   readonly stale: readonly ElementTimeline[];
   /** Whether `stale` decides the verdict, as with Jepsen's `:linearizable? true`. */

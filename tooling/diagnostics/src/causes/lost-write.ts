@@ -41,7 +41,7 @@ export interface LostWrite {
 /** Returns undefined if the trace does not show where the write was lost. */
 export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostWrite | undefined {
   const { node, request, handlerReplyPosition: end } = reading;
-  // Give up if another node replied and no forwarded request shows when the read reached it.
+  // Give up unless we have the request that the replying node received. We need its arrival time.
   if (request.dest !== node) return undefined;
   const fate = classifyWrite(run, write, { node, start: Journal.of(run).arrivalPosition(request), end });
   return (

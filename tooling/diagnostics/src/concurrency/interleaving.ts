@@ -1,9 +1,9 @@
 /**
  * Finds the preemption that has interleaved the requests of an anomaly.
  *
- * Goroutines are preempted all the time, so a preemption alone says nothing. It is relevant only if the story of
- * the anomaly shows a message whose handler took part in it: the preempted handler, or an *overtaker*, which is a
- * handler that ran during the pause.
+ * Goroutines are preempted all the time, so a preemption alone says nothing. A preemption involves the paused
+ * handler and its *overtakers*, the handlers that ran during the pause. It is relevant only if one of these
+ * was handling a message from the anomaly's story.
  */
 
 import {
@@ -27,29 +27,37 @@ export interface Interleaving {
   readonly preemption: NodePreemption;
   /** Whether the story shows the message that the preempted goroutine was handling. */
   readonly isHandlerShown: boolean;
-  /** Whether the story shows the message of an overtaker. */
+  /** Whether the story shows a message that was handled during the pause. */
   readonly isOvertakerShown: boolean;
-  /** The first overtaker's message in the story that may have changed the node's state. */
+  /** The first story message that was handled during the pause and may have changed the node's state. */
   readonly overtakingUpdate: SendEvent | undefined;
 }
 
-/** A handler of these requests may take the lock, but does not invalidate what another goroutine has read. */
+/**
+ * Read-only request types. Their handlers may take the lock, but cannot make another goroutine's data stale.
+ */
 const READ_TYPES: ReadonlySet<string> = new Set(["read", "poll", "list_committed_offsets"]);
 
 /** The ways in which an interleaving can be relevant to a story, from the strongest evidence to the weakest. */
 const RELEVANCE_TESTS: readonly ((interleaving: Interleaving) => boolean)[] = [
-  // The anomaly is between the two handlers, and one of them was between two critical sections.
+  // The pause fell between two critical sections, and the story shows both the paused handler and an
+  // overtaker.
   (interleaving) => isInGap(interleaving) && showsBothHandlers(interleaving),
   showsBothHandlers,
-  // An update in the story ran during a likely check-then-act, perhaps in a background goroutine.
+  // An update in the story probably interrupted a check-then-act. The paused goroutine may be a background
+  // task.
   isUpdateInForwardGap,
-  // A handler was between two critical sections, and the story shows only one side.
+  // A handler paused between two critical sections. The story shows that handler or an overtaker, but not
+  // both.
   (interleaving) => isInGap(interleaving) && isHandler(interleaving) && showsEitherHandler(interleaving),
   // An update in the story ran between two iterations of a background loop.
   (interleaving) => isInGap(interleaving) && interleaving.overtakingUpdate !== undefined,
 ];
 
-/** Lists the preemptions of all nodes. An event reports a preemption afterwards, so the times are derived. */
+/**
+ * Lists the preemptions of all nodes. The trace records a preemption after the fact, so its start is computed
+ * from `age`.
+ */
 export const listPreemptions: (run: Run) => readonly NodePreemption[] = perRun((run) =>
   run.events.flatMap((event) => {
     if (event.kind !== "preempt") return [];
@@ -119,8 +127,9 @@ function isInGap({ preemption }: Interleaving): boolean {
 }
 
 /**
- * Whether an update of the story ran between an Unlock and a Lock further down in the code. A gap that leads back
- * to an earlier line usually lies between two iterations of a loop, and is harmless.
+ * Whether an update in the story ran while a goroutine was paused between an Unlock and a Lock. The Lock must
+ * be further down in the source. A Lock on an earlier line usually just starts the next loop iteration, and
+ * is harmless.
  */
 export function isUpdateInForwardGap({ preemption: { gap }, overtakingUpdate }: Interleaving): boolean {
   if (gap === null || overtakingUpdate === undefined) return false;

@@ -1,12 +1,12 @@
 /**
  * Lists the messages that nodes sent for a client's operation, each with its reply and its outcome.
  *
- * No message says for which request it was sent, and its payload may be unreadable. So a message counts if the
- * node sent it while it handled the request, and one of these holds:
+ * A message does not name the client request that caused it, and its payload may be unreadable. We attribute
+ * a message to a request if the node sent it while handling the request, and one of these holds:
  *
- * - It is a reaction: it directly follows the arrival of the request, or of a reply to an earlier such message.
+ * - It was sent right after the request arrived, or right after an attributed message got its reply.
  * - It may carry the operation's data.
- * - It calls a service, and not about another key.
+ * - It is a service call that may concern the operation's key.
  */
 import {
   bodyField,
@@ -51,13 +51,17 @@ interface FailureSubject {
   readonly key: string | undefined;
 }
 
-/** A node that reacts to an input, or replicates just after it has replied, does so within this time. */
+/**
+ * A message counts as a reaction if the node sends it within this time of an input. The same limit applies to
+ * replication after a reply.
+ */
 export const REACTION_NS: Nanoseconds = 1e6;
 
 /**
- * Returns the exchanges of the node that was asked, each followed by those of the peer that it waited for.
+ * Returns the exchanges that the client's node started for the operation. If the node waited for a peer's
+ * reply, that peer's exchanges are listed next.
  *
- * @param key the clients' key of interest, if the operation has several
+ * @param key selects one key, if the operation has several
  */
 export function listHandlerExchanges(
   run: Run,
@@ -77,8 +81,8 @@ export function listHandlerExchanges(
     exchanges.push(exchange);
     if (exchange.reply === undefined || exchange.outcome === "open") continue;
     const peer = { request: exchange.request, end: journal.sendPosition(exchange.reply) };
-    // Skip a copy that arrives while the peer still handles an earlier one. A forwarding loop nests thousands of such
-    // handlers, and each would list the messages of all the others.
+    // Skip a duplicate request if the peer is still handling an earlier copy. In a forwarding loop, thousands
+    // of handlers overlap, and we would list the same messages for every handler.
     const fingerprint = fingerprintMessage(peer.request);
     if (journal.arrivalPosition(peer.request) < (peerEndsByRequest.get(fingerprint) ?? 0)) continue;
     peerEndsByRequest.set(fingerprint, peer.end);
@@ -92,8 +96,8 @@ export function hasFailed({ outcome }: HandlerExchange): boolean {
 }
 
 /**
- * Follows a chain of calls and replies back to the message that triggered it. Returns undefined unless each
- * call directly followed exactly one input.
+ * Follows a chain of calls and replies back to the message that started the chain. Returns undefined if a
+ * step is ambiguous: exactly one message must have arrived just before each call.
  */
 export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
@@ -108,7 +112,10 @@ export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
   }
 }
 
-/** Returns the message that a node received just before it sent another, unless it received several. */
+/**
+ * Returns the message that the sender received just before `sent`. Returns undefined if there were none or
+ * several.
+ */
 export function findOnlyInput(run: Run, sent: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
   const since = journal.positionAt(sent.at - REACTION_NS);
@@ -144,7 +151,10 @@ function isReaction(journal: Journal, message: SendEvent, inputs: ReadonlySet<Se
   return lastInput !== undefined && inputs.has(lastInput.message);
 }
 
-/** Whether a service update during a poll belongs to a concurrent send, since polls have nothing to store. */
+/**
+ * Whether a service update made during a poll really belongs to a concurrent `send`. A poll has nothing to
+ * store.
+ */
 function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): boolean {
   if (typeOf(handler.request) !== "poll" || !isService(call.dest) || typeOf(call) === "read") return false;
   const sentAt = journal.sendPosition(call);

@@ -89,7 +89,7 @@ const indexPolls = perRun(
   (run) => new Map(listPolls(run).map((poll) => [`${poll.request.id} ${poll.key}`, poll])),
 );
 
-/** Returns one key's part of the poll that is the operation with this index. */
+/** Finds the poll at `operationIndex` in the history, and returns its exchange for `key`. */
 export function findPoll(run: Run, operationIndex: number, key: string): AcknowledgedExchange | undefined {
   return indexPolls(run).get(`${run.operationEvents.get(operationIndex)?.request} ${key}`);
 }

@@ -4,9 +4,9 @@
  *     c1 -> n0   send 15 to key 7, which gets offset 4
  *     c2 -> n1   poll of key 7 from offset 3, answered with offsets 3 and 5
  *
- * Maelstrom may count that record as a skip, a lost write and an unseen message, but it is one fault, and is
- * reported once. This file finds the poll to show, and ../causes/missed-write.ts finds out why it lacks the
- * record.
+ * Maelstrom may count the missing record three times: as a skip, a lost write and an unseen message. We
+ * report it once. This file finds the poll to show, and ../causes/missed-write.ts finds out why the poll
+ * lacks the record.
  */
 
 import {
@@ -92,7 +92,10 @@ export function listMissingRecords(
   return [...missing.values()].sort((a, b) => getSkipTime(a) - getSkipTime(b) || a.send.time - b.send.time);
 }
 
-/** Warns of polls that start after an acknowledged record at the very offset that they asked for. */
+/**
+ * Warns of polls that skip their first record. For example, a poll asks for offset 3 and its reply starts at
+ * 4, although record 3 was acknowledged.
+ */
 export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Finding[] {
   const cases: (() => FindingCase)[] = [];
   for (const { key, offset, pairs, request } of listPolls(analysis.run)) {
@@ -133,7 +136,7 @@ export function explainMissingRecord(analysis: LogAnalysis, record: DueRecord): 
       headline: describeUnpolled(analysis.run, record),
     });
 
-  // The send was not acknowledged, so the story must show how it is known to be in the log.
+  // The send was not acknowledged, so the story needs other evidence that the record is in the log.
   const sibling = findPolledSibling(analysis, record);
   if (sibling === undefined) {
     const failedPoll = analysis.readersOf.get(record.key)?.get(record.value)?.[0]?.operation;
@@ -149,7 +152,10 @@ export function explainMissingRecord(analysis: LogAnalysis, record: DueRecord): 
   });
 }
 
-/** Finds another record of an indeterminate transaction that a successful poll returned. */
+/**
+ * Looks for proof that an indeterminate transaction committed: a successful poll returned another of its
+ * records.
+ */
 function findPolledSibling(analysis: LogAnalysis, { send }: DueRecord): Evidence | undefined {
   if (send.type !== "info") return undefined;
   for (const { key, messages } of analysis.logOperationAt.get(send.index)?.sends ?? []) {
@@ -171,7 +177,7 @@ export function explainOmission(
   return explainMissedWrite(run, missed);
 }
 
-/** Explains a missing record that no successful poll is known to have asked for. */
+/** Explains a missing record when we cannot find a successful poll that asked for it. */
 function explainRecordWithoutPoll(analysis: LogAnalysis, record: DueRecord): FindingCase {
   const { history } = analysis.run;
   const failedPolls = history.filter(({ type, f }) => type === "info" && f === "poll");
@@ -184,8 +190,8 @@ function explainRecordWithoutPoll(analysis: LogAnalysis, record: DueRecord): Fin
 }
 
 /**
- * Chooses between "never polled" and "returned only to failed polls". A client polls and commits in one
- * operation, and if the commit fails, the history omits the polled records, so this checks the trace.
+ * Chooses between "never polled" and "returned only to failed polls". This needs the trace. A client polls
+ * and commits in one operation, and if the commit fails, the history omits the polled records.
  */
 function describeUnpolled(run: Run, record: DueRecord): HeadlinePhrase {
   const pairs = listAcknowledged(run, "poll", String(record.key)).flatMap((poll) => poll.pairs);
@@ -195,16 +201,17 @@ function describeUnpolled(run: Run, record: DueRecord): HeadlinePhrase {
 }
 
 /**
- * Returns the time at which the run ended. If no poll is known to have omitted a record, it only counts as
- * missing from then on.
+ * Returns the time at which the run ended. We date a record's loss to this time if we cannot find a poll that
+ * omitted the record.
  */
 function findEndTime({ run }: LogAnalysis, { send }: DueRecord): Nanoseconds {
   return run.history.at(-1)?.time ?? send.time;
 }
 
 /**
- * Finds the first poll that skipped the record and returned a later one, after which that client never
- * requests the offset again. Falls back to the last poll that requested the record after it was acknowledged.
+ * Finds the first poll that skipped the record and returned a later one. That client will never request the
+ * skipped offset again. Falls back to the last poll that asked for the already acknowledged record and did
+ * not get it.
  */
 function findOmittingPoll({ run, completed }: LogAnalysis, record: DueRecord): Operation | undefined {
   const { offset: dueOffset } = record;

@@ -88,7 +88,9 @@ function explainConstantOffset(run: Run): FindingCase | undefined {
   });
 }
 
-/** Detects that every poll was empty, even at the node that had acknowledged a requested record. */
+/**
+ * Detects that every poll was empty, even when the polled node had itself acknowledged the requested record.
+ */
 function explainEmptyPolls(run: Run): FindingCase | undefined {
   const examples: Example[] = [];
   let recordCount = 0;
@@ -126,11 +128,11 @@ function explainSwappedPairs(
     // A send without a reply has no offset to compare with.
     if (!isAcknowledged(send)) continue;
     if (send.offset !== pair.value) {
-      // Skip sends that share an offset after a race. No poll can match both, swapped or not.
+      // Ignore the mismatch if a race gave two sends the same offset. No poll could match both sends.
       if (sharesOffset(run, send)) continue;
       return undefined;
     }
-    // A pair such as [3,3] fits either way, so it is no evidence.
+    // A pair such as [3,3] matches a send in either order, so it does not prove a swap.
     const isAlsoRightAsItIs = findSend(pair.poll.key, pair.value)?.offset === pair.offset;
     if (!isAlsoRightAsItIs) examples.push({ ...pair, send });
   }
@@ -217,7 +219,7 @@ function findPairIndex({ poll, offset, value }: PolledPair): number {
   return poll.pairs.findIndex((pair) => isExactList(pair) && pair[0] === offset && pair[1] === value);
 }
 
-/** @param index the pair of the example's poll to show */
+/** @param index which of `poll.pairs` to show */
 function buildPatternCase(
   run: Run,
   { send, poll }: Example,

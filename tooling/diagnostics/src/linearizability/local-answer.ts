@@ -76,7 +76,8 @@ function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefin
     return missed.stale.f === "read" ? noRoundTrip : undefined;
   }
   const both = joinCauses(noRoundTrip, loss.cause);
-  // A quorum protocol tolerates a lost message, so then the mistake lies with the node that answered.
+  // If the update reached a majority, blame the node that answered. A quorum protocol must tolerate a lost
+  // message.
   if (loss.fate.kind === "lost" && reachedMajority(run, missed)) {
     return { ...both, isInternal: true };
   }
@@ -91,7 +92,7 @@ function stateNoRoundTrip({ stale, staleHandling }: MissedUpdate): Cause {
   return { facts: [fact], cited: stale.request === undefined ? [] : [stale.request] };
 }
 
-/** Whether a message may have brought the old value back to the node that had executed the update itself. */
+/** Whether a peer's message may have undone the update, by bringing the old value back to the node. */
 function mayHaveBeenReverted(run: Run, { stale, staleHandling, updateHandling }: MissedUpdate): boolean {
   const oldValue = [stale.key, stale.expected ?? null];
   const journal = Journal.of(run);
@@ -104,7 +105,10 @@ function mayHaveBeenReverted(run: Run, { stale, staleHandling, updateHandling }:
     .some(({ message }) => isBetweenNodes(message) && mayCarry(message, oldValue));
 }
 
-/** The messages between nodes that may have the update, from its arrival until a position. */
+/**
+ * Lists the node-to-node messages that may carry the update. They must be sent between the update's arrival
+ * and `until`.
+ */
 function listPossibleCarriers(
   run: Run,
   { update, updateHandling }: MissedUpdate,
@@ -120,7 +124,10 @@ function listPossibleCarriers(
   });
 }
 
-/** Finds where the update was lost. Register values repeat, so the carriers are never certain. */
+/**
+ * Finds where the update was lost. Clients write the same values repeatedly, so we can never be sure which
+ * messages carried this update.
+ */
 function locateLossOfUpdate(run: Run, missed: MissedUpdate): LostWrite | undefined {
   const { update, staleHandling, updateHandling } = missed;
   const { node, handlerReplyPosition } = staleHandling;

@@ -29,7 +29,7 @@ export function findMissedUpdate(
   );
 }
 
-/** Whether `update` came after every update which may have written what `call` found. */
+/** Whether `update` came after all possible writers of the value that `call` saw. */
 export function followsAllSuppliers(
   history: readonly RegisterCall[],
   call: RegisterCall,

@@ -1,4 +1,4 @@
-/** Finds the update whose message the network duplicated, among the calls of a model's history. */
+/** Looks for a duplicated message that explains why a history violates its model. */
 
 import type { DeadEnd, DescribedCall } from "@gossip-glomers/checkers";
 import {
@@ -30,9 +30,9 @@ export function endTime({ invocation, completion }: DescribedCall): Nanoseconds 
 }
 
 /**
- * Finds an update that may have been executed twice, because the network duplicated the message that
- * forwarded it. The history does not record a second execution, so the update need not be one of the
- * contradicting `calls`.
+ * Finds an update that may have run twice because the network duplicated a forwarded request. The history
+ * does not record the second execution, so the search also covers updates outside `calls` (the calls that
+ * contradict each other).
  *
  * Prefers an update whose argument appears unexpectedly in the wrong reply, then one with the same arguments
  * as any of `calls`.
@@ -65,14 +65,16 @@ export function findDuplicatedUpdate(
 /** Returns the values that occur in the wrong reply but in no allowed reply. */
 function findUnexpectedValues({ blocked, unexpectedValues }: DeadEnd): ReadonlySet<string> {
   const unexpected = new Set(unexpectedValues);
-  // The wrong call's own arguments, such as its key, do not distinguish one update from another.
+  // Ignore the arguments of the call that got the wrong reply, such as its key. They point to no particular
+  // update.
   for (const argument of listArguments(blocked)) unexpected.delete(String(argument));
   return unexpected;
 }
 
 /**
- * A message to all peers is usually replication, which most protocols make idempotent. So a duplicate counts
- * only if the call was passed to a single receiver, or if it went to the node that gave the wrong reply.
+ * Lists the duplicated messages that forwarded `call`. A call sent to several peers is usually replication,
+ * and most protocols make replication idempotent. In that case, we count only duplicates sent to the node
+ * that gave the wrong reply.
  */
 function listDuplicatedCarriers(run: Run, call: DescribedCall, wrong: DescribedCall): DuplicatedCarrier[] {
   const carriers = listFirstCarriers(run, call);
@@ -89,7 +91,10 @@ function listDuplicatedCarriers(run: Run, call: DescribedCall, wrong: DescribedC
   return duplicated;
 }
 
-/** The first carrier that the call's node sent to each receiver, while it handled the call. */
+/**
+ * Finds the messages that forwarded `call` while it was being handled. Returns only the first message per
+ * receiver.
+ */
 function listFirstCarriers(run: Run, call: DescribedCall): readonly SendEvent[] {
   const request = findRequest(run, call);
   if (request === undefined) return [];

@@ -22,9 +22,9 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 type Topology = ReadonlyMap<string, ReadonlySet<string>>;
 
 /**
- * Empty if any message between servers left the topology.
+ * Returns no phrases if any server message used a link outside the topology.
  *
- * @param maxLatency a limit that the run has missed
+ * @param maxLatency a latency limit that the run exceeded
  */
 export function explainTopology(run: Run, maxLatency?: Nanoseconds): readonly Phrase[] {
   const topology = readTopology(run);

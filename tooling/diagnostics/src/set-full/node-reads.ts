@@ -32,7 +32,10 @@ export class NodeReads {
     return this.#byNode.get(node) ?? [];
   }
 
-  /** The nodes' last reads that lack an element, although they began after it was acknowledged or read. */
+  /**
+   * Returns each node's last read if it lacks the element. A read counts only if it began after the element
+   * was acknowledged or read.
+   */
   findLastReadsWithout({ element, known }: ElementTimeline): readonly SetRead[] {
     if (known === null) return [];
     const identity = identityOf(element);

@@ -1,8 +1,9 @@
 /**
  * Finds the messages of a shrunk run that concern only keys unrelated to the failure.
  *
- * An operation that survived shrinking is part of the cause, whatever its key. But the shrinker cannot remove single
- * operations of the final phase, which writes and reads one key for each node. Those are left out of the story here.
+ * An operation that survived shrinking is normally part of the cause, whatever its key. The final phase is
+ * the exception: it writes and reads one key per node, and the shrinker cannot remove these operations
+ * individually. So we omit the unrelated ones from the story.
  */
 import {
   type Datum,
@@ -23,8 +24,8 @@ interface Write {
 }
 
 /**
- * Returns the ids of unrelated final-phase requests and replies, and of the messages that replicate only
- * their writes.
+ * Returns the message ids of final-phase operations on unrelated keys. Includes replication messages that
+ * carry only those operations' writes.
  */
 export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story): ReadonlySet<number> {
   const ids = new Set<number>();
@@ -58,7 +59,10 @@ export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story):
   return ids;
 }
 
-/** Whether a node has returned an older value of the key than one that it had already written or returned. */
+/**
+ * Whether the key went backwards on some node: the node wrote or returned a value, and later returned an
+ * older one.
+ */
 function hasNodeLostWrite(run: Run, key: string): boolean {
   const selectValues = (data: readonly KeyedDatum[]): readonly Datum[] =>
     data.filter(([, other]) => other === key).map(([value]) => value);

@@ -50,8 +50,8 @@ export function explainViolation(
 }
 
 /**
- * Reuses the explanations of Elle's witnesses, since Elle finds most of these reads too under stronger
- * models.
+ * Explains an impossible read. Elle finds most of these reads too under stronger models, so we reuse the
+ * explanations for Elle's anomalies.
  */
 function explainRead(context: TransactionContext, violation: ReadViolation): FindingCase {
   const { transaction: reader, step } = violation.read;
@@ -159,7 +159,6 @@ function justifyVersionOrders(cycle: Cycle): readonly Phrase[] {
   return collectDataDependencies(cycle).flatMap((dependency) => justifyVersionOrder(dependency) ?? []);
 }
 
-/** Drops repeated lines, and cuts off the rest at the limit. */
 function limitProof(lines: readonly Phrase[]): readonly Phrase[] {
   const distinct = [...new Map(lines.map((line) => [JSON.stringify(line), line])).values()];
   if (distinct.length <= MAX_PROOF_LINES) return distinct;

@@ -37,7 +37,7 @@ const FINAL_PERIOD_NS: Nanoseconds = 1e9;
 /** Limits the cost of this check, which every run pays. */
 const MAX_SAMPLED_MESSAGES = 1_000;
 
-/** How many requests to search for the first value that a node forwards. */
+/** How many client requests `waitsForTimer` examines at most. */
 const MAX_SAMPLED_REQUESTS = 50;
 
 /**
@@ -47,8 +47,8 @@ const MAX_SAMPLED_REQUESTS = 50;
 const MAX_EXAMINED_VALUES = 5;
 
 /**
- * A node is assumed to react to a received copy if it sends its own within this fraction of the mean interval
- * between copies. Timer-driven sends rarely fall into so short a window.
+ * A send counts as a reaction if it closely follows the receipt of a copy. The maximum delay is this fraction
+ * of the mean interval between copies. Timer-driven sends rarely fall into such a short window.
  */
 const MAX_REACTION_FRACTION = 0.25;
 
@@ -63,7 +63,10 @@ export function sampleFinalTraffic(run: Run, traffic: readonly SendEvent[]): rea
     .filter((message) => message.at >= end - FINAL_PERIOD_NS && isBetweenNodes(message));
 }
 
-/** Returns equal messages, oldest first, each of which replies to the one before. Null if there are few. */
+/**
+ * Finds a chain of identical replies to replies, oldest first. Returns null if it is shorter than
+ * `MIN_REPEATS`.
+ */
 export function findReplyChain(run: Run, sample: readonly SendEvent[]): readonly SendEvent[] | null {
   // Most runs end without traffic. Skip the journal for those, because it is costly to build.
   if (sample.length === 0) return null;
@@ -86,7 +89,7 @@ export function findReplyChain(run: Run, sample: readonly SendEvent[]): readonly
 export interface ForwardingLoop {
   /** The first trip around the loop, or as much of it as the trace proves. */
   readonly lap: readonly SendEvent[];
-  /** The most hops of any request in the sample. */
+  /** The highest hop count among the sampled requests. */
   readonly hopCount: number;
 }
 
@@ -108,7 +111,10 @@ export function findForwardingLoop(run: Run, sample: readonly SendEvent[]): Forw
   return { lap, hopCount: longest.count };
 }
 
-/** Follows a hop's proven causes backwards, then lists the requests in order until a sender repeats. */
+/**
+ * Returns the requests of the loop's first lap. Starts at the earliest proven cause of `last`, and stops when
+ * a sender repeats.
+ */
 function listFirstLap(last: Hop | undefined): readonly SendEvent[] {
   const requests: SendEvent[] = [];
   for (let hop = last; hop !== undefined; hop = hop.previous) requests.push(hop.request);
@@ -120,7 +126,10 @@ function listFirstLap(last: Hop | undefined): readonly SendEvent[] {
   return lap;
 }
 
-/** Returns a message with a client's value that the nodes forward whenever they receive it, or null. */
+/**
+ * Looks for a client's value that nodes forward on every receipt. Returns one message with that value, or
+ * null.
+ */
 export function findCirculatingValue(run: Run, sample: readonly SendEvent[]): SendEvent | null {
   const requests = sample.filter((message) => !Journal.of(run).isReply(message));
   const groupsOfCopies = [...groupBy(requests, fingerprintPayload).values()].filter(doAllSendersReceive);
@@ -150,7 +159,7 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
   const copiesByLink = [...links.values()].map(({ src, dest }) =>
     Journal.of(run).sentOnLink(src, dest).filter(isCopy),
   );
-  // A value passes some links more often than others, so the busiest one decides.
+  // Apply the threshold to the busiest link, because a value crosses some links more often than others.
   const busiest = copiesByLink.toSorted((a, b) => b.length - a.length)[0] ?? [];
   // Scale the threshold, because clients may send identical requests, such as adds of 1, and each is
   // legitimately forwarded.
@@ -165,8 +174,9 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
  * Whether nodes forward on a timer rather than on receipt. The copies alone cannot show this: if the timer's
  * period is just above the latency, each copy is sent right after another arrives.
  *
- * So this measures how long the first client value waited before it was forwarded. That request is not
- * synchronised with the timer, but later ones may be, because they queue behind the copies.
+ * So we measure how long the first client request waited before the node forwarded it. The first request
+ * arrives independently of the timer. Later requests queue behind the copies, and may therefore arrive in
+ * step with the timer.
  */
 function waitsForTimer(run: Run, maxReactionDelay: Nanoseconds): boolean {
   const journal = Journal.of(run);
@@ -187,7 +197,7 @@ function measureMaxReactionDelay(copies: readonly SendEvent[]): Nanoseconds {
   return (duration / copies.length) * MAX_REACTION_FRACTION;
 }
 
-/** Counts the clients' requests that have a message's fields. A message without fields matches none. */
+/** Counts the client requests with the same fields as `message`. Returns 0 if `message` has no fields. */
 export function countRequestsWithSameFields(run: Run, message: SendEvent): number {
   const fields = fingerprintFields(message);
   if (fields === "{}") return 0;

@@ -32,7 +32,7 @@ function generalise(headline: Phrase, node: string): string {
   });
 }
 
-/** The first finding keeps its story, and the second becomes one of that story's further cases. */
+/** Adds `second` to the story of `first` as an additional case. */
 function merge(first: Finding, second: Finding): Finding {
   const { story, node = "" } = second;
   const { alsoAt = [] } = first.story;

@@ -7,9 +7,10 @@
  *     a silence (`unresponsive`)      the node replies to nothing from some point on
  *     a skip (`unanswered`)           it leaves out a request, and replies to later ones
  *
- * The headline names the pattern, or the type of request if that is never answered (unanswered-types.ts). The
- * story marks the last related message that the node handled (replies/silence.ts), after any error that it logged
- * (no-reply-evidence.ts). An error that it logs over and over from then on becomes the headline (repeated-error.ts).
+ * The headline names the pattern. If one request type is never answered, the headline names that type instead
+ * (unanswered-types.ts). The story shows any logged error (no-reply-evidence.ts), and then marks the last
+ * related message that the node handled (replies/silence.ts). If the node keeps logging the same error from
+ * then on, that error becomes the headline (repeated-error.ts).
  */
 
 import {
@@ -103,7 +104,7 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
     const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
     cause = stop ?? { facts: [activity] };
   }
-  // A node that sends nothing, but logs after its client has given up, is not merely slow.
+  // Rule out slowness if the node sends nothing but still logs after the client has given up.
   const onlyLogs =
     evidence === null && count === 0 && readStderr(run, node).some((log) => log.at > first.until);
   const symptom = { phrase: phrase("step-still-silent", { node }), at: end };
@@ -156,7 +157,7 @@ function describeSkip(run: Run, { node, request, at }: ClientRequest): HeadlineP
   return phrase("request-skipped", { node, type, client: request.src, isTypeServedLater });
 }
 
-/** The missing reply is the headline, unless the evidence has a better one. */
+/** Prefers a headline from `evidence`, and falls back to `missingReply`. */
 function draftCase(
   run: Run,
   { node, request, at }: ClientRequest,

@@ -115,8 +115,8 @@ export function hasOperations(script: Script | null): boolean {
 }
 
 /**
- * Fills in the default `--latency` for virtual time, where handlers take no time and so need latency to
- * overlap.
+ * Fills in the default `--latency` for virtual time. Handlers take no time there, so without latency they
+ * would never overlap.
  */
 export function withDefaultLatency(options: TestOptions): TestOptions {
   if (options.isLatencyFixed) return options;

@@ -44,7 +44,7 @@ export function detectSharedState(events: readonly TraceEvent[], nodes: readonly
   return null;
 }
 
-/** Whether a message is a read's reply that reflects writes which only other nodes have received. */
+/** Whether the message is a `read_ok` that includes writes sent only to other nodes. */
 function returnsRemoteWrites({ src, body }: SendEvent, writes: readonly ClientWrite[]): boolean {
   if (!isExactRecord(body) || body.type !== "read_ok") return false;
   const localWrites = writes.filter(({ node }) => node === src);

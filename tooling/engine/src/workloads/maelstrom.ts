@@ -40,10 +40,13 @@ interface MaelstromWorkload
   extends Pick<Workload, "createClients" | "createChecker" | "finalPhase" | "isRefusal" | "probeRecovery"> {
   /** The functions that a script may use, each with an example value in EDN. */
   readonly examples: { readonly [f: string]: string };
-  /** All functions, if Jepsen's equivalent test has more than `examples`. */
+  /** All operation names (`:f`). Needed only if Jepsen's equivalent test uses more than `examples` lists. */
   readonly functions?: readonly string[];
   readonly conflictingOperations: readonly string[];
-  /** The types of request that `finalPhase` does not test in full on every node. */
+  /**
+   * The request types that a node may be asked again, because `finalPhase` does not fully test them on every
+   * node.
+   */
   readonly renewals?: Renewals;
 }
 

@@ -1,5 +1,6 @@
 /**
- * The protocol between the simulator and a *runner*: the code within a process that makes it take turns.
+ * The protocol between the simulator and a *runner*. A runner is our code inside a node's process. It lets
+ * the process run only when the simulator grants a turn.
  *
  * A process reads requests from a FIFO, and answers each with one reply on descriptor 4. A request is a line of words,
  * of which the last is the length of the payload that follows. A reply is one line of JSON in ASCII:

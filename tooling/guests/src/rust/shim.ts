@@ -4,7 +4,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The build copies the folder beside this file. */
+/** `scripts/copy-assets.ts` copies this folder into the build output. */
 export const SHIM_FOLDER: string = fileURLToPath(new URL("./shim/", import.meta.url));
 
 export const OLDEST_RUST = "1.70";
@@ -49,7 +49,8 @@ export function listHooksArguments(output: string): string[] {
 /** Returns the rustc flags that make a crate call the hooks in `object`. */
 export function listHookFlags(object: string): string[] {
   return [
-    // No function asks for the thread sanitizer, so its pass replaces only the atomic operations.
+    // Use the thread sanitizer's pass to replace atomic operations. It changes nothing else, because no
+    // function is marked for sanitizing.
     "-Cpasses=function(tsan)",
     "-Cllvm-args=-tsan-instrument-func-entry-exit=0",
     // Level 2 instruments basic blocks. Disable pruning, which skips blocks whose execution is implied by

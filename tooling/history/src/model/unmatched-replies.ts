@@ -41,7 +41,7 @@ class ReplyIndex {
     }
   }
 
-  /** Whether the client got a reply that it could match. Any node may reply for the one that was asked. */
+  /** Whether the client got a reply that it could match. The reply may come from any node. */
   isAnswered({ request, msgId }: ClientRequest): boolean {
     return this.#getGroup(request.src, msgId).some(({ id, src }) => id > request.id && src !== request.src);
   }
@@ -109,7 +109,8 @@ function listClientRequests(messages: readonly SendEvent[]): readonly ClientRequ
 function isMeantAsReply(run: Run, index: ReplyIndex, message: SendEvent, pending: ClientRequest): boolean {
   const { request, msgId } = pending;
   if (message.src === request.src) {
-    // Clients send no replies, so the node wrote this one and did not swap src and dest.
+    // Clients never send replies. If a reply has the client as `src`, the node forgot to swap `src` and
+    // `dest`.
     return message.dest === request.dest && bodyField(message, "in_reply_to") === msgId;
   }
   if (message.dest === request.src) return hasWrongInReplyTo(index, message, pending);
@@ -149,7 +150,8 @@ function hasWrongReceiver(
   if (echoesAnotherRequest(message, request)) return false;
   // This search comes last. In a message storm it would otherwise take minutes.
   const askedNodes = listAskedNodes(run, message, msgId);
-  // A leader replies to the clients of its followers, and does so again if a request is forwarded again.
+  // Allow replies on behalf of another node. A leader answers its followers' clients, once per forwarded copy
+  // of a request.
   const isForOtherNode = askedNodes.some((node) => node !== message.src);
   const isExpectedByReceiver = askedNodes.length > 0 && index.isFirst(message);
   return !isForOtherNode && !isExpectedByReceiver;
@@ -168,7 +170,7 @@ function echoesAnotherRequest(reply: SendEvent, request: SendEvent): boolean {
   return echo !== null && printExactJson(echo) !== printExactJson(bodyField(request, "echo") ?? null);
 }
 
-/** The nodes to which the receiver of a reply had sent a request with that msg_id. */
+/** Finds the earlier requests from `reply.dest` with this `msgId`, and returns their destinations. */
 function listAskedNodes(run: Run, reply: SendEvent, msgId: number): readonly string[] {
   // Compare types to exclude replies, which may also have a msg_id.
   const isRequest = (message: SendEvent) =>

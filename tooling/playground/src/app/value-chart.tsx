@@ -21,7 +21,7 @@ const LABEL_COLUMN_WIDTH = 130;
 const LABEL_LINE_HEIGHT = 16;
 const GRID_SPACING = 130;
 
-/** A label for more nodes gives their number instead of their names. */
+/** Above this limit, a label shows a count ("4 nodes") instead of names. */
 const MAX_NAMED_NODES = 3;
 
 interface Label {

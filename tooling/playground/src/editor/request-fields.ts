@@ -9,7 +9,8 @@ type RequestName = string;
 const FUNCTION_NODES = ["Property", "ArrowFunction", "FunctionExpression"];
 
 /**
- * Returns the request whose field would be named at a position, or null. With `|` for the position:
+ * If a request's field name belongs at `position`, returns the request type, and otherwise null. In these
+ * examples, `|` marks the position:
  *
  *     node.serve(kafka, { send({ key, | }) {} })     a handler's destructured parameter
  *     node.on(kafka.send, (request) => request.|)    a member of a handler's parameter

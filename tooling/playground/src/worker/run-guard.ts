@@ -20,7 +20,10 @@ import { chooseWording } from "./wording.ts";
 
 /** No working node makes this many calls and loop iterations between two trace events. */
 const MAX_STEPS_BETWEEN_EVENTS = 10_000_000;
-/** Code that retries after its own bug never ends. This limit is reached before the stack overflows. */
+/**
+ * Stops code that catches its own bug and retries forever. The limit is low enough to trigger before the
+ * stack overflows.
+ */
 const MAX_CAUGHT_ERRORS_BETWEEN_EVENTS = 500;
 /**
  * More events would fill a phone's memory. An inefficient node produces about 400,000 in an official test.
@@ -47,7 +50,7 @@ export class RunGuard {
   #notSupportedCount = 0;
   #stopError: Error | null = null;
 
-  // A trace event shows that the code is making progress, so these count since the last one.
+  // Both counters reset on every trace event, because an event shows that the code is making progress.
   readonly #steps = new StallDetector(MAX_STEPS_BETWEEN_EVENTS);
   readonly #caughtErrors = new StallDetector(MAX_CAUGHT_ERRORS_BETWEEN_EVENTS);
   #hasLooped = false;
@@ -76,7 +79,7 @@ export class RunGuard {
     this.#stop(createStoppedRun(headline, because, line));
   }
 
-  /** Calls count, too, because asynchronous recursion is endless without overflowing the stack. */
+  /** Counts a call as a step. This catches endless async recursion, which never overflows the stack. */
   countCall(line: number): void {
     if (!this.#steps.observe(this.#events.length, 1)) return;
     const [headline, because] = explainStop({ kind: "calls", line, steps: MAX_STEPS_BETWEEN_EVENTS });

@@ -1,7 +1,13 @@
-/** Chooses the line to mark. Users take a mark for the bug, so only lines that went wrong get one. */
+/**
+ * Chooses the line to mark. Users assume that a marked line is the bug, so we mark only lines that went
+ * wrong.
+ */
 import type { Phrase, Story, StoryStep } from "@gossip-glomers/diagnostics";
 
-/** Returns the root cause if its line threw, raced, blocked, overwrote a value, or sent a lost message only once. */
+/**
+ * Returns the root-cause step if its line went wrong: it threw, raced, blocked, overwrote a value, or sent a
+ * message that was lost and never retried.
+ */
 export function findFaultyStep({ steps, phrases }: Story): StoryStep | undefined {
   const cause = steps.find(({ isGuilty }) => isGuilty);
   if (cause?.visit !== undefined || cause?.phrase.id === "step-overwrites") return cause;

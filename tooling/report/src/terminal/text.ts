@@ -23,7 +23,8 @@ function wrapAtSpaces(text: string, columns: number): readonly string[] {
   if (!SINGLE_WIDTH_TEXT.test(text) || overlongWord.test(text)) {
     return wrapAnsi(text, width, { hard: true }).split("\n");
   }
-  // The first call of wrap-ansi is slow, so simple text avoids it. Each match is as many words as fit.
+  // Wrap simple text with a regex, because the first call of wrap-ansi is slow. Each match is one output
+  // line.
   return text.match(new RegExp(`[^ ](?:.{0,${width - 2}}[^ ])?(?= |$)`, "g")) ?? [""];
 }
 

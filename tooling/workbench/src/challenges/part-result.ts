@@ -25,7 +25,7 @@ export interface DecidedPart extends Decision {
   readonly hasPartMoved?: true;
 }
 
-/** Describes the run that a verdict names. */
+/** The report on the run that the part's verdict refers to. */
 export interface Report extends Result {
   /** The explanation of a failure. Empty if there is none. */
   readonly text: string;
@@ -33,7 +33,7 @@ export interface Report extends Result {
   readonly lead?: Headline;
   /** Why the failed extra test applies to this challenge, or empty. */
   readonly basis: string;
-  /** Whether the explanation leaves the remedy to the challenge's hints. */
+  /** Whether the explanation omits the fix, so that only the challenge's hints reveal it. */
   readonly withholdsRemedy?: boolean;
   /** The simulated date to show in the conclusion, if a node read the wall clock. */
   readonly wallClockDay?: string | undefined;

@@ -11,8 +11,8 @@ import { hasExecuteBit } from "./files/source-tree.ts";
 
 /**
  * Whether `--bin` is a command line. An existing file takes precedence, as in Maelstrom. A single word is
- * always a file, or `--bin node` and `--bin echo` would start a system program whenever the user's is not
- * built.
+ * always treated as a file. Otherwise `--bin node` or `--bin echo` would start a system program if the user
+ * had not built theirs yet.
  */
 export function isCommandLine({ kind, file }: Pick<Subject, "kind" | "file">, directory: string): boolean {
   return kind === "bin" && /\S\s+\S/.test(file) && !existsSync(resolve(directory, file));

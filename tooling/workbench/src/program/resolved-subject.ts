@@ -3,7 +3,7 @@ import type { SourceRoot } from "@gossip-glomers/guests/node";
 import type { Executable } from "./executable.ts";
 import type { ResolvedGuest } from "./runtimes/runtime.ts";
 
-/** The code that a command line names: an executable at its absolute path, or a guest with its workers. */
+/** A resolved `--bin` or `--module`: an executable with an absolute path, or a guest with its workers. */
 export type ResolvedSubject = ({ readonly kind: "bin" } & Executable) | ResolvedGuest;
 
 /**

@@ -18,7 +18,7 @@ const MIN_SUCCESSES = 50;
  */
 export function failureCause(outcome: RunOutcome, hadFaults = hasRunFaults(outcome)): string | null {
   if (outcome.kind === "crashed") return "crash";
-  // The errors of a run that a storm has cut short may only reflect that it is incomplete.
+  // Ignore a run that a message storm cut short. Its errors may only be due to the early end.
   if (hasEndedInStorm(outcome)) return null;
   const errors = errorFindings(outcome);
   const [first] = errors;
@@ -41,15 +41,18 @@ export function findCrashSignature(outcome: RunOutcome): string | null {
   return first?.kind === "exited" ? (first.signature ?? null) : null;
 }
 
-/** Names a failure by its cause and, for a crash, its signature. A sweep shrinks one failure of each name. */
+/**
+ * Builds a name from the failure's cause, plus the signature for a crash. A sweep shrinks only one failure
+ * per name.
+ */
 export function nameFailure(cause: string, outcome: RunOutcome): string {
   const signature = findCrashSignature(outcome);
   return signature === null ? cause : `${cause}, ${signature}`;
 }
 
 /**
- * Like `failureCause`, but more lenient, for one of many random runs. If few operations succeed, one type may
- * never succeed by chance, even without faults: a slow network or a first election is enough.
+ * A more lenient `failureCause` for the random runs of a sweep. A run with few successes is treated as if it
+ * had faults. A slow network or a first election can, by chance, make every operation of one type fail.
  */
 export function sweepFailureCause(outcome: RunOutcome): string | null {
   return failureCause(outcome, hasRunFaults(outcome) || countSucceeded(outcome) < MIN_SUCCESSES);

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { CompletedRun } from "./run-test.ts";
 
 /**
- * Returns the folder with the nodes' logs, if a report is to name it.
+ * Returns the nodes' log folder, or undefined if the report should not mention it.
  *
  * @param store - the run's folder, as the user would type it
  */

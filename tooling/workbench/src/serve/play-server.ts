@@ -39,7 +39,10 @@ export function createPlayServer({ page, runner }: PlayServerConfig): Server {
   });
 }
 
-/** Embeds the program's name. The content security policy then allows requests to us, and forbids `eval`. */
+/**
+ * Embeds the program's name in the page. Also changes the content security policy to allow requests to this
+ * server and forbid `eval`.
+ */
 export function adaptPageToProgram(html: string, { kind, file }: Pick<Subject, "kind" | "file">): string {
   const data = JSON.stringify({ name: file, kind }).replaceAll("<", "\\u003c");
   const script = `<script type="application/json" id="program">${data}</script>`;

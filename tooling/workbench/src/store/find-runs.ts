@@ -27,9 +27,9 @@ export function findLatestRun(link: string, displayName: string): string {
 }
 
 /**
- * If `path` is `store/latest`, returns a newer run (`store/current`) that was aborted without a history, or
- * else null. Such a run can exist because Maelstrom updates `latest` only after starting the nodes, and not
- * at all if it is killed.
+ * Given `store/latest`, returns `store/current` if that run is newer and was aborted without a history.
+ * Otherwise returns null. `latest` can lag behind: Maelstrom updates it only after starting the nodes, and a
+ * killed Maelstrom never does.
  */
 export function findNewerAbortedRun(path: string): string | null {
   const current = join(dirname(path), "current");
@@ -61,7 +61,8 @@ export function findCurrentRun(store: string): string | null {
 }
 
 /**
- * Returns the runs in a folder and, if none of them has a history, its history files. A file is taken to be a history.
+ * Returns the runs in a folder. If no run has a history, also returns any standalone history files. If `link`
+ * is a file, treats it as a history.
  *
  * @throws {OptionError} if there is nothing to check
  */

@@ -151,9 +151,9 @@ class VersionOrderSearch {
   }
 
   /**
-   * Reverses the latest guess behind a conflict at `version`.
+   * Resolves a conflict at `version` by reversing the latest guess that contributed to it.
    *
-   * @returns the refutation of the whole history, if the conflict rests on no guess
+   * @returns a refutation of the whole history if there is no such guess to reverse
    */
   #backtrack(firstConflict: Nogood, version: Version): Refutation | null {
     this.#candidate.revisit(version);

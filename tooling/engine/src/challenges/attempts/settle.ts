@@ -91,8 +91,8 @@ function findInterference(counted: Attempt, answers: ReadonlyMap<Rule, Answer>):
 }
 
 /**
- * Rejects a passing retry that served fewer requests than it took to trigger the failure. The failure is then
- * restored, and the part is not judged.
+ * Rejects a passing retry that did not get as far as the failure. For example, a node crashed after 500
+ * requests, but the retry served only 300. The failure is then restored, and the part is not judged.
  */
 function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A> {
   const { counted: pass, replaced } = settlement;
@@ -103,7 +103,7 @@ function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A>
   const repeat = cause === "stand-in" ? "a run as a process" : "a repeat";
   const counts = `${requests.toLocaleString("en-US")} of the ${failed.signs.failedAfter?.toLocaleString("en-US")}`;
   const reason = `${repeat} passed, but no node got more than ${counts} requests that led to the failure`;
-  // Keep the retries' own failures, which still need warnings.
+  // Keep the other failed attempts in `replaced`, because they still need warnings.
   const others = replaced.filter((other) => other !== unreached);
   return {
     ...settlement,
@@ -114,8 +114,8 @@ function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A>
 }
 
 /**
- * Whether the whole part moves to real time after one of its runs has moved. That happens if it was the first
- * and simplest run, unless it moved only because it exceeded its budget.
+ * Whether the whole part moves to real time after one run has moved. Only the first and simplest run can move
+ * the part. Exceeding the budget never moves it.
  */
 export function doesPartMove(cause: RealTimeNeed["cause"] | "crash", isFirstRun: boolean): boolean {
   return isFirstRun && cause !== "budget";

@@ -32,7 +32,8 @@ export function buildWorkload(input: unknown, locate: Locate): Workload {
     listConflictingOperations: (nodeCount) => listConflictingOperations(definition, nodeCount),
     replies: describeReplies(messages),
     isAnswer(completion) {
-      // Only a model verifies errors. Without one, a node that refuses everything must not pass.
+      // Count a declared error as an answer only if a model verifies it. Otherwise a node could pass by
+      // refusing everything.
       const message = model === null ? undefined : messages.get(completion.f);
       return message !== undefined && findDeclaredError(message, completion) !== undefined;
     },

@@ -1,19 +1,22 @@
-/** Finds the compiled types of the packages that a program imports, which a type checker reads in place of their source. */
+/**
+ * Finds Go's export data: the compiled types of each imported package. A type checker reads this data instead
+ * of the package's source.
+ */
 import { existsSync } from "node:fs";
 import { hashPackages } from "./hash-packages.ts";
 import { type Overlay, writeOverlay } from "./overlay.ts";
 import type { GoPackage, GoProject } from "./project.ts";
 import { runGo } from "./toolchain.ts";
 
-/** The file in Go's cache with the types of each package, by its import path. */
+/** Maps each import path to the package's export data file in Go's build cache. */
 export type ExportData = Readonly<Record<string, string>>;
 
 /** Cached from the latest build, because watch mode rebuilds the same program. */
 let latest: { readonly key: string; readonly exports: ExportData } | null = null;
 
 /**
- * Returns the export data. No package imports `main`, so edits there reuse the cache unless they change
- * imports.
+ * Returns the export data, from the cache if possible. No package imports `main`, so editing `main`
+ * invalidates the cache only if its imports change.
  */
 export async function findExportData(
   project: GoProject,
@@ -33,7 +36,7 @@ export async function findExportData(
   return exports;
 }
 
-/** Compiles all packages. The build reuses the dependencies. */
+/** Compiles all packages. The later `go build` reuses the compiled dependencies. */
 async function listExportData(project: GoProject, overlay: Overlay): Promise<ExportData> {
   const { flags, patterns, invocation, scratchFolder, toolchain } = project;
   const noProfile = toolchain.minorVersion >= 21 ? ["-pgo=off"] : [];

@@ -18,7 +18,7 @@ export interface GoTarget {
   readonly files: readonly string[] | null;
 }
 
-/** A folder that also has a package.json is Go only if it has Go files itself. */
+/** A folder with a package.json counts as Go only if it directly contains Go files. */
 export function isGoProgram(path: string): boolean {
   if (!statSync(path).isDirectory()) return path.endsWith(".go") || basename(path) === "go.mod";
   const names = readdirSync(path);

@@ -17,9 +17,9 @@ import { IMPORTS_END, IMPORTS_START, MODULE_HELPERS } from "../run/program.ts";
 
 type Statement = Program["body"][number];
 
-/** An export of the module's own bindings. */
+/** An `export` statement without a `from` clause. */
 interface LocalExport {
-  /** The offset up to which the statement is removed. A declaration stays. */
+  /** The end offset of the text to remove. In `export const a = 1`, only `export` is removed. */
   readonly end: number;
   readonly bindings: readonly { readonly exported: string; readonly local: string }[];
 }

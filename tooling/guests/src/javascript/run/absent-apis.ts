@@ -1,6 +1,6 @@
 /**
- * Notices when a program uses a global, or a property of one, that the running Node has and virtual time lacks.
- * Each release of Node adds some, so they are found by comparing with the real objects.
+ * Detects when a program uses a Node API that virtual time lacks. This covers globals and their properties.
+ * Each Node release adds APIs, so we find the missing ones by comparing our objects with the real objects.
  *
  * The API is not stubbed. A stub would pass feature tests such as `typeof navigator`, and steer the program
  * away from a working fallback.
@@ -18,8 +18,8 @@ export class AbsentApis {
   }
 
   /**
-   * Reports lookups that `real` has but `simulated` lacks. The proxy is installed as the prototype, so it
-   * does not slow other lookups.
+   * Reports when the program looks up a property that exists on `real` but not on `simulated`. The proxy is
+   * installed as the prototype, so it does not slow other lookups.
    *
    * @param prefix - the path of the object, such as `process.`, or nothing for the global object
    */
@@ -49,7 +49,7 @@ export class AbsentApis {
   }
 }
 
-/** Whether the code names the API, and nowhere seems to test whether it exists. */
+/** Whether the code mentions the API without any apparent feature test. */
 function isUsedWithoutTest(name: string, kind: "global" | "property", sources: readonly string[]): boolean {
   if (!/^\w+$/.test(name)) return false;
   const mention = new RegExp(kind === "global" ? `\\b${name}\\b` : `\\.${name}\\b`);

@@ -101,8 +101,8 @@ export class EventLoop {
   }
 
   /**
-   * Returns a function that schedules a new timer, and records where it was created. When an unawaited RPC
-   * times out, the error's own stack trace contains no user code.
+   * Records where a timer is created, and returns a function that schedules the timer. We need the location
+   * when an unawaited RPC times out, because that error's stack trace contains no user code.
    */
   prepareTimer(delay: Nanoseconds): (fire: () => void) => Scheduled {
     if (this.#locator === null) return (fire) => this.setTimer(delay, fire);

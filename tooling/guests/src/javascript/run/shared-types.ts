@@ -1,9 +1,10 @@
 /**
  * Makes `instanceof` work between a program's realm and the thread's.
  *
- * In Node, a program and the built-in modules have the same `Error`, `Array` and `Promise`. Here each node has its
- * own, while `fs` and `events` use the thread's. So `error instanceof Error` would be false for an error of `fs`,
- * and `events` would not recognise an error of the program.
+ * In Node, a program shares `Error`, `Array` and `Promise` with the built-in modules. Here each node has
+ * separate copies of these classes, while `fs` and `events` use the thread's originals. Without this file,
+ * `error instanceof Error` would be false when `fs` throws, and `events` would not recognise the program's
+ * errors.
  */
 import { types } from "node:util";
 
@@ -28,14 +29,14 @@ const BUILTIN_TYPES = [
 
 const isOrdinaryInstance = Function.prototype[Symbol.hasInstance];
 
-/** Makes the thread's values instances of the realm's types. */
+/** Makes `instanceof` inside `realm` accept values that the host thread created. */
 export function acceptThreadValues(realm: typeof globalThis): void {
   for (const name of BUILTIN_TYPES) {
     widenInstanceOf(realm[name], (value) => isOrdinaryInstance.call(globalThis[name], value));
   }
 }
 
-/** Makes the errors and buffers of every realm instances of the thread's types. */
+/** Makes `instanceof` in the host thread accept errors and buffers from any realm. */
 export function acceptRealmValues(): void {
   widenInstanceOf(Error, types.isNativeError);
   widenInstanceOf(ArrayBuffer, types.isArrayBuffer);
@@ -51,7 +52,7 @@ interface Constructor {
 }
 
 function widenInstanceOf(type: Constructor, isForeignInstance: (value: unknown) => boolean): void {
-  // Subclasses inherit this method, and must not accept more than before.
+  // Subclasses inherit this method. The prototype check stops them from accepting foreign instances too.
   function hasInstance(this: Constructor, value: unknown): boolean {
     if (isOrdinaryInstance.call(this, value)) return true;
     return this.prototype === type.prototype && isForeignInstance(value);

@@ -16,7 +16,10 @@ import { assertSupported, type PythonKind } from "./versions.ts";
 /** Generous, because uv installs the script's dependencies on first run. */
 const PROBE_TIMEOUT_MS = 60_000;
 
-/** With one of these in the shebang, Python would not import the probe, and would run the program. */
+/**
+ * Matches shebang options that stop Python from importing our `sitecustomize.py`. Probing would then run the
+ * user's program.
+ */
 const HIDES_PROBE = /\bpython[\d.]*( +-\w+)* +-[a-zA-Z]*[EIS]|\bPYTHONPATH=|\benv( +-\w+)* +-i\b/;
 
 type Variables = Readonly<Record<string, string>>;

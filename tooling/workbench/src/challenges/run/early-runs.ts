@@ -18,8 +18,8 @@ export class EarlyRuns {
   /**
    * Starts a run in the background, once the machine has room for it.
    *
-   * @param isBesideSimulation - if true, does not wait for an idle core, because the simulation keeps one
-   * busy. The run starts in a later turn of the event loop, so that the current run keeps the warm worker.
+   * @param isBesideSimulation - skips the wait for an idle core, because the simulation keeps a core busy.
+   * The run still waits one event-loop turn, so that it cannot take the current run's warm worker.
    */
   startEarly(planned: PlannedRun, options: StartOptions, isBesideSimulation = false): void {
     if (this.#early.has(planned)) return;

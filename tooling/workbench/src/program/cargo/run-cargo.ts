@@ -31,8 +31,8 @@ export async function buildCargoGuest(
     if (!(error instanceof Error) || controls.signal?.aborted || ERROR_IN_CODE.test(error.message))
       throw error;
     if (hookFlags !== null) return buildCargoGuest(binary, null, controls);
-    // Try the normal build, because our settings or target folder may be the cause: a build script may expect
-    // `target`, or the cache may be full.
+    // Try the user's normal build, because our settings or target folder may have caused the failure. For
+    // example, a build script may expect `target/`, or our cache may be full.
     await runCargo(binary, planProcessLaunch(binary, controls.directory).build, controls);
     const cause = /^error.*/m.exec(error.message)?.[0] ?? error.message.split("\n")[0];
     throw createUnsupportedError(`The program builds as usual, but not for virtual time (${cause}).`);
@@ -84,7 +84,10 @@ function dependsOnItsPlace({ sourcePaths }: RustBuild): boolean {
   return sourcePaths.some((path) => readFileSync(path, "utf8").includes("current_exe"));
 }
 
-/** Says why virtual time cannot run the binary on this machine, as far as that is known without a build. */
+/**
+ * Checks the toolchain without building. Returns the reason if it does not support virtual time, and
+ * otherwise null.
+ */
 export async function findToolchainNeed({ folder }: CargoBinary): Promise<RealTimeNeed | null> {
   const { findToolchain } = await loadRustBuild();
   try {

@@ -1,4 +1,4 @@
-/** Reads a solution's package.json: its bin, and its settings for single challenges. */
+/** Reads the bin and the per-challenge settings from a solution's package.json. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine";

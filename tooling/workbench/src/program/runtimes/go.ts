@@ -1,4 +1,4 @@
-/** A Go program is compiled to WebAssembly for virtual time, and as usual for real time. */
+/** A Go program is compiled to WebAssembly for virtual time, and to a native executable for real time. */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";

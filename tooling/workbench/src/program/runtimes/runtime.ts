@@ -27,20 +27,20 @@ import type { BuildControls } from "../run-build.ts";
  */
 export interface Language {
   /**
-   * How a guest is built. Only `quick` builds show no notice. A `project` build may also write inputs, such
-   * as a lockfile, so it is treated as the program's build command.
+   * How a guest is built. `slow` and `project` builds show a notice. A `project` build is also treated as the
+   * program's build command, because it may modify input files such as a lockfile.
    */
   readonly compilation: "quick" | "slow" | "project";
   /**
-   * Whether watch mode can reuse its process and worker between rounds. False if they load the user's
-   * modules.
+   * Whether watch mode can reuse its process and worker between rounds. It cannot if the user's modules are
+   * loaded into them.
    */
   readonly keepsWorker: boolean;
   /** Whether a program is a package folder within a module, rather than an entry file. */
   readonly isPackage: boolean;
   /**
-   * Whether a `glomers new` node that does not load counts as a test failure (exit code 1), rather than a bad
-   * argument.
+   * Decides how to report a node from `glomers new` that fails to load. True means a test failure (exit code
+   * 1), and false means a bad argument.
    */
   readonly failsPartsOfBrokenTemplate: boolean;
   /** Whether to suggest a sweep for races and deadlocks after a pass. */
@@ -54,21 +54,24 @@ export interface Language {
    * @throws {InvalidValue} unless the path identifies exactly one program
    */
   findEntry?(path: string, directory: string): Promise<string>;
-  /** Returns the folder of the package that a path builds, or null if it builds only some of its files. */
+  /** Returns the package folder for `path`, or null if `path` selects only part of a package. */
   findPackage?(path: string): string | null;
-  /** Returns the source of the program that a value of `--bin` starts, if virtual time can run it in this language. */
+  /**
+   * Finds the source of a `--bin` program. Returns null unless the program is in this language and can run in
+   * virtual time.
+   */
   findSource(bin: Subject, directory: string): Promise<string | null>;
   /** Returns the options with which the user can test a guest in real time. Null if it is unclear how to build it. */
   suggestProcess(guest: LocatedGuest, directory: string): Omit<ProgramOptions, "kind"> | null;
-  /** Whether it is known before a build that this machine cannot run the guest in virtual time. */
+  /** Checks, without building, whether this machine is unable to run the guest in virtual time. */
   isUnsupported?(path: string, directory: string): Promise<boolean>;
   /** Present if a guest is a real process, which reads the real disk. */
   readonly process?: GuestProcess;
 }
 
 /**
- * For guests that run as real processes. They share inputs and stored passes with the same program under
- * `--bin`.
+ * Methods for guests that run as real processes. Such a program has the same input files and stored passes
+ * under `--module` as under `--bin`.
  */
 export interface GuestProcess {
   /**
@@ -76,7 +79,10 @@ export interface GuestProcess {
    * one program.
    */
   plan(subject: Subject, directory: string): Subject | null;
-  /** Returns the folder in which the planned build may read any file, if that is not just the working directory. */
+  /**
+   * Returns the workspace root. The build may read any file below this folder. Defaults to the working
+   * directory.
+   */
   findWorkspace?(path: string, directory: string): string | null;
   /**
    * Returns the value of `--bin` with which `debug` replays a node of a stored run.
@@ -96,7 +102,7 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   /** Whether code listings flag a missing or late reply even when the handler has not finished. */
   readonly notesUnfinishedHandlers: boolean;
   /**
-   * Whether a normal run can miss that a node performs real I/O. Detecting it then takes a rerun with
+   * Whether a node's real I/O can go unnoticed in a normal run. If so, detection requires a rerun with
    * `stopsAtRealIo`.
    */
   readonly mayHideRealIo: boolean;
@@ -158,10 +164,10 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
 /**
  * Which runs record the line that sent each message.
  *
- * - `always`: recording is far cheaper than repeating a run.
- * - `in single runs`: batch runs skip it. A single run records from the start, so that the lines appear in a
- *   passing run's HTML report, and in a trace that an interruption or limit cut short.
- * - `on repeat`: runs skip it, and are repeated with it if their report can cite source lines.
+ * - `always`: every run, because recording is far cheaper than repeating a run.
+ * - `in single runs`: single runs, but not batch runs. The lines then appear even in a passing run's HTML
+ *   report, or in a trace that an interruption or limit cut short.
+ * - `on repeat`: only reruns. A run is repeated with recording if its report can cite source lines.
  */
 export type SourceLines = "always" | "in single runs" | "on repeat";
 
@@ -171,14 +177,14 @@ export interface LocatedGuest {
   readonly path: string;
 }
 
-/** The process that confirms a pass. Preparing it leaves no files in the user's folder. */
+/** The real process that rechecks a virtual-time pass. Preparing it leaves no files in the user's folder. */
 export interface Confirmation {
   /** The options that run this program with `--bin`, for the rerun command that we print. */
   readonly subject: Subject;
   readonly executable: Omit<Executable, "scratch">;
   /** Set if the process gets a copy of the user's files. Otherwise its folders are empty. */
   readonly copy?: {
-    /** The code that it loads from that copy. */
+    /** The source files that the process loads from the copy. */
     readonly sources?: readonly string[];
     readonly script?: FileCopy["script"];
   };
@@ -194,7 +200,10 @@ export interface ProcessFailure {
   readonly errors: string;
 }
 
-/** Starts one node, and returns its log if it exits with an error. Null if it starts, or must not be tried. */
+/**
+ * Starts one node, and returns its log if it exits with an error. Returns null if the node starts
+ * successfully, or if starting it is not allowed.
+ */
 export type TryStart = (executable: Executable) => Promise<readonly string[] | null>;
 
 /** Why the user's own tools would probably fail to start a program. Each `file` is a display path. */

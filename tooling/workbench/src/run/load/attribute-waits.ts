@@ -28,14 +28,14 @@ interface TreeTimes extends ThreadTimes {
 /** Turns the scheduler's cumulative counters into samples, by subtracting the previous reading. */
 export class WaitLedger {
   #previous: SchedulerReading | null;
-  /** For each tree, the processor time that earlier samples have covered. */
+  /** The CPU time that earlier samples have already counted, per process tree. */
   readonly #coveredMs = new Map<number, number>();
 
   constructor(first: SchedulerReading | null) {
     this.#previous = first;
   }
 
-  /** @param nodes - the name of the node that each tree runs. A node that was restarted has several. */
+  /** @param nodes - maps each process tree to its node's name. A restarted node has several trees. */
   takeSample(
     observation: Observation,
     reading: SchedulerReading | null,
@@ -74,8 +74,9 @@ export class WaitLedger {
       const awakeMs = Math.min(durationMs, times.ranMs + waitedMs);
       loads.push({ node, waitedMs: waitedMs * foreignShare, awakeMs });
     }
-    // Subtract the part of the stall that we and the nodes caused by competing for a CPU. Any time beyond the
-    // run-queue wait counts in full, because the process or the whole machine was suspended.
+    // A stall has two parts. Time in the run queue counts only by `foreignShare`, because we and the nodes
+    // also compete for CPUs. The remaining time counts in full, because the process or the whole machine was
+    // suspended.
     const stallMs = longestLatenessMs - Math.min(longestLatenessMs, ownThread.waitedMs) * (1 - foreignShare);
     return buildSample(durationMs, stallMs, Math.max(stallMs, ownThread.waitedMs * foreignShare), loads);
   }
@@ -126,7 +127,7 @@ function subtract(now: ThreadTimes, before: ThreadTimes = { ranMs: 0, waitedMs: 
   };
 }
 
-/** Samples go into the trace, so they have whole milliseconds, and omit the nodes that slept. */
+/** Rounds to whole milliseconds and omits idle nodes, because samples are stored in the trace. */
 function buildSample(
   durationMs: number,
   stallMs: number,
