@@ -7,8 +7,8 @@ import { SummaryReporter } from "./summary-reporter.ts";
 import { HANG_TIMEOUT_MS } from "./timeouts.ts";
 
 /**
- * Modules that Node loads itself, once: built packages and the browser. Vitest would transform them for each
- * file.
+ * Node loads the built packages and `browser.ts` directly, and only once. Otherwise Vitest would transform
+ * them again for each test file.
  */
 export const readOnce: RegExp[] = [/\/dist\//, /\/config\/browser\.ts$/];
 

@@ -1,4 +1,7 @@
-/** `T` with readonly arrays at any depth. Sending a value does not change it, so a sender may pass this for `T`. */
+/**
+ * `T` with readonly arrays at any depth. Senders may pass this type in place of `T`, because sending never
+ * mutates a value.
+ */
 export type DeepReadonly<T, TupleDepth extends readonly 0[] = []> = T extends Leaf
   ? T
   : T extends readonly unknown[]

@@ -9,8 +9,8 @@
  * 2. After a timeout, double it and keep it so until the next sample. Otherwise, on a link that is slower
  *    than the timeout, every request would time out and none would ever be measured.
  *
- * The timeout has a ceiling, and a sample above it is ignored. A process that is paused for a minute measures
- * a minute for a reply that arrived at once, and would wait for minutes after the next lost message.
+ * The timeout has a ceiling, and samples above the ceiling are ignored. Otherwise, pausing a process for a
+ * minute would produce a one-minute sample, and the next lost message would take minutes to time out.
  */
 import { checkOptions, type OptionRules } from "./check-options.ts";
 

@@ -46,7 +46,7 @@ interface StructType {
 /** Converts a range of bytes to text, or returns null if they are malformed. */
 type ChunkDecoder = (bytes: Uint8Array, start: number, end: number) => string | null;
 
-/** Deeper than any message that Maelstrom can read, and well within the call stack. */
+/** This allows any message that Maelstrom can read, but is too low to overflow the call stack. */
 const MAX_DEPTH = 500;
 
 // Type codes: the first byte of a value. A `PACKED_…` code starts a range of codes, and the position in the
@@ -98,7 +98,7 @@ export class FressianReader {
   readonly #view: DataView;
   #offset = 0;
   #depth = 0;
-  /** Null reserves the slot of a value that is still being read, and must not be referenced yet. */
+  /** A slot is null while its value is being read. Referencing such a slot is an error. */
   #cache: (string | null)[] = [];
   #structTypes: StructType[] = [];
 
@@ -206,8 +206,9 @@ export class FressianReader {
   /**
    * Reads the integer that starts with `code`, or returns null if `code` starts another type.
    *
-   * The code's range gives the number of bytes that follow, and its distance from the middle of the range
-   * gives the signed high bits. 0x50 is the middle for one more byte, so `50 05` is 5 and `4f ff` is −1.
+   * The codes are divided into ranges, and the range determines how many bytes follow. The signed high bits
+   * are the code minus the middle of its range. For example, the one-byte range has the middle 0x50, so
+   * `50 05` is 5 and `4f ff` is −1.
    */
   #readPackedInteger(code: number): number | null {
     if (code < 0x40) return code;
@@ -221,7 +222,10 @@ export class FressianReader {
     return null;
   }
 
-  /** Multiplies, because shifts truncate to 32 bits. The at most 50 bits are exact in a double. */
+  /**
+   * Multiplies, because shifts truncate to 32 bits. The result has at most 50 bits, so a double holds it
+   * exactly.
+   */
   #appendLowBytes(highBits: number, byteCount: number): number {
     let value = highBits;
     for (let i = 0; i < byteCount; i++) value = value * 256 + this.#readByte();

@@ -1,7 +1,7 @@
 /** How a node has kept a test from starting, in one of our runs or in Maelstrom's. */
 export type SetupFailure = { readonly node: string; readonly problem: "exit" } | FailedSetupRequest;
 
-/** `init`, or a request of the workload's setup such as `topology`, got no usable reply. */
+/** A setup request, such as `init` or `topology`, that got no usable reply. */
 interface FailedSetupRequest {
   readonly node: string;
   readonly problem: "timeout" | "wrong-type" | "malformed-reply";

@@ -24,7 +24,7 @@ export interface Progress {
 export interface Leadership {
   readonly name: "leader";
   readonly followers: ReadonlyMap<string, Progress>;
-  /** The entries that will be appended next. They are lost if the leadership ends first. */
+  /** The entries that will be appended next. They are lost if the leader steps down first. */
   readonly batch: Entry[];
 }
 
@@ -32,7 +32,7 @@ export type Role =
   { readonly name: "follower"; readonly leader: string | null } | { readonly name: "candidate" } | Leadership;
 
 /**
- * Term, vote and log change only through `#persist`, so no message can promise what a crash would undo.
+ * Term, vote and log change only through `#persist`, so each change is saved before any message reveals it.
  * Indexes start at 1. Invariant: commitIndex <= lastIndex.
  */
 export class State {

@@ -34,9 +34,9 @@ const MIN_ENTRIES_PER_COMPACTION = 10_000;
 /** The replicated state that the entries build up, such as a set or a map of registers. */
 export interface StateMachine<T> {
   /**
-   * Called at most once per entry: compaction elsewhere may drop an entry before it arrives. It is called
-   * after the entries that the writer had seen. Concurrent entries are applied in different orders on
-   * different nodes, so they must commute.
+   * Applies an entry, at most once. An entry may never arrive if another node has compacted it away. Entries
+   * are applied in causal order. Concurrent entries are applied in different orders on different nodes, so
+   * they must commute.
    *
    * To order entries, compare `timestamp` and break ties with `writer`. A tie is rare: it takes a node that
    * restarts and repeats one of its own timestamps.
@@ -60,17 +60,17 @@ export interface StateMachine<T> {
  *     upTo     5                 the receiver's vector becomes {n0: 5, n1: 5}, and not `known`
  */
 export interface Delta<T> {
-  /** The receiver's version vector, as the sender presumed it. The delta starts there. */
+  /** The sender's estimate of the receiver's version vector. The delta starts from this vector. */
   readonly since: VersionVector;
   /** The sender's version vector. */
   readonly known: VersionVector;
-  /** The delta is complete up to this timestamp. Any entries that did not fit have greater ones. */
+  /** The delta is complete up to this timestamp. Entries that did not fit have later timestamps. */
   readonly upTo: number;
   /** Sorted by timestamp, which is a causal order. */
   readonly entries: readonly Entry<T>[];
 }
 
-/** Returns the vector that a replica has reached, at least, once it has merged a delta. */
+/** Returns a lower bound on a replica's version vector after the replica merges the delta. */
 export function computeDeltaEnd({ since, known, upTo }: Delta<unknown>): VersionVector {
   const end: Record<string, number> = {};
   for (const [writer, timestamp] of Object.entries(known)) end[writer] = Math.min(timestamp, upTo);
@@ -118,7 +118,7 @@ export class Replica<T extends Json> {
     this.#advanceVersion(this.writer, this.#clock.latest);
   }
 
-  /** Records that the writers in `version` exist, without covering any of their entries. */
+  /** Adds any unknown writers in `version` to our version vector, at timestamp 0. */
   addWriters(version: VersionVector): void {
     for (const writer of Object.keys(version)) this.#advanceVersion(writer, 0);
   }
@@ -132,7 +132,8 @@ export class Replica<T extends Json> {
       const [timestamp, , value] = entry;
       if (!budget.tryAdd(value)) {
         const lastIncluded = entries.at(-1)?.[0] ?? 0;
-        // If the cut separates two entries with the same timestamp, that timestamp is not complete.
+        // The first omitted entry may share a timestamp with the last included entry. That timestamp is then
+        // incomplete.
         completeUpTo = Math.min(lastIncluded, timestamp - 1);
         break;
       }

@@ -108,8 +108,9 @@ function receiveLine(node: Node, line: string, receivedAt: number): void {
 }
 
 /**
- * Explains why a request that was typed by hand gets no reply. `Node` itself does not warn, because unit tests
- * omit `msg_id` on purpose. So do nodes, in one-way messages to each other.
+ * Warns if a client's request has no `msg_id`, so that a user who types requests by hand learns why no reply
+ * comes. `Node` itself does not warn, because unit tests and one-way messages between nodes omit `msg_id` on
+ * purpose.
  */
 function warnIfMsgIdIsMissing(node: Node, { src, body }: Incoming): void {
   if (body.msg_id !== undefined || !isClient(src)) return;

@@ -30,9 +30,9 @@ function comparableKeyResult(result: DatumRecord): DatumRecord {
 const ORDER_ANOMALY = /-(skip|poll|send)$/;
 
 /**
- * Only the number of errors of each type is comparable. Which ones are listed, and which reader, key or
- * message each names, depends on the cycle that Elle finds first and on the order of Clojure's hash maps. A
- * failed analysis is comparable only by its validity.
+ * Keeps only the number of errors of each type. The listed errors and their details (reader, key, message)
+ * depend on which cycle Elle finds first, and on Clojure's hash map order. If the analysis failed, keeps only
+ * `valid?`.
  */
 export function comparableKafkaResult(result: DatumRecord): DatumRecord {
   if (result.error !== undefined) return { "valid?": result["valid?"] };
@@ -45,7 +45,7 @@ export function comparableKafkaResult(result: DatumRecord): DatumRecord {
   return Object.fromEntries(fields);
 }
 
-/** Keeps only the lag if it is zero, because any poll may then be named as the worst. */
+/** If the worst lag is zero, drops the other fields, because all polls then tie for worst. */
 function comparableLag(worst: DatumRecord): DatumRecord {
   const { lag } = worst;
   const isZero = lag === 0 || (lag instanceof Float && lag.value === 0);

@@ -1,4 +1,7 @@
-/** Describes where the search for a linearization ended, in data that no longer needs the model. */
+/**
+ * Describes where the search for a linearization got stuck. The result is plain data, usable without the
+ * model.
+ */
 import {
   type DescribedCall,
   type DescribedOutcome,
@@ -29,8 +32,8 @@ export interface DeadEnd {
   /** The operation that could not be linearized. */
   readonly blocked: DescribedCall;
   /**
-   * The keys and primitive values, as strings, that occur in the result of `blocked` but in no allowed
-   * result.
+   * The keys and primitive values that `blocked` returned, minus those in any allowed result. All are
+   * converted to strings.
    */
   readonly unexpectedValues: readonly string[];
   /**
@@ -48,8 +51,8 @@ export interface DeadEnd {
   /** The other operations that were invoked before `blocked` completed, and are not linearized. */
   readonly unplaced: readonly DescribedCall[];
   /**
-   * The indeterminate operations in `unplaced` that the model allows neither in `states` nor earlier in
-   * `linearization`. If one of them did take effect, the model is blaming a correct node.
+   * The indeterminate operations in `unplaced` that the model always rejects, both in `states` and earlier in
+   * `linearization`. If such an operation did take effect, the model is blaming a correct node.
    */
   readonly refused: readonly DescribedCall[];
 }
@@ -124,8 +127,8 @@ function listUnexpectedValues(
 }
 
 /**
- * Whether the operation succeeds in no state, and has no transition at all in at least one. False if it
- * returns an error in every state, like a cas from a value that never occurs.
+ * Whether the model refuses the operation: it never succeeds, and at least one state has no transition for
+ * it. An error counts as a transition, so a cas that fails in every state is not refused.
  */
 function isRefused(machine: StateMachine, entry: ModelEntry, states: ReadonlySet<InternedState>): boolean {
   let lacksResult = false;

@@ -20,12 +20,12 @@ export type SpecificationPart =
 export class ModelError extends Error {
   override readonly name: string = "ModelError";
   readonly part: SpecificationPart;
-  /** The message without its subject, for callers that name the part differently. */
+  /** What went wrong, such as "threw TypeError: …". Callers can prefix their own name for `part`. */
   readonly problem: string;
   /** The invocation of the operation that was being handled, if any. */
   readonly operation: Operation | null;
 
-  /** @param problem completes a sentence whose subject is the part */
+  /** @param problem what `part` did wrong, as a verb phrase */
   constructor(part: SpecificationPart, problem: string, operation: Operation | null, options?: ErrorOptions) {
     const subject = part === "invariant" ? "the invariant" : `the model's \`${part}\``;
     const context = operation === null ? "" : `, at operation ${operation.index} (${operation.f})`;

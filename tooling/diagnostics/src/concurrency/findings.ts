@@ -25,7 +25,7 @@ interface ExplainedFault {
   readonly event: NodeFaultEvent;
   /** Faults with the same key become cases of one finding. */
   readonly findingKey: string;
-  /** The lines involved. Of a finding's faults with the same lines, only the first becomes a case. */
+  /** The source lines involved. Within a finding, only the first fault with each key becomes a case. */
   readonly caseKey: string;
   readonly findingCase: FindingCase;
 }

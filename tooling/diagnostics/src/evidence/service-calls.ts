@@ -133,7 +133,7 @@ export function isStaleRead({ type, value, previousUpdate }: ServiceCall): boole
   );
 }
 
-/** Lists the updates that changed the value of a call's key before it, and after `since`. The latest comes first. */
+/** Lists the updates that changed the key's value between `since` and `call`, newest first. */
 export function listChangesBefore(call: ServiceCall, since?: ServiceCall): readonly ServiceCall[] {
   const changes: ServiceCall[] = [];
   let update = call.previousUpdate;
@@ -160,8 +160,9 @@ export function namesKey(clientKey: Datum, serviceKey: string): boolean {
 }
 
 /**
- * Whether a service key may store a client's key. For client key 9, `log-8` is ruled out, because its only
- * number differs. A name with no number or several may store all keys, or a version of any key.
+ * Whether a service key may hold the data for a client's key. For client key 9, `log-9` may, but `log-8` may
+ * not. Names without exactly one number always qualify, because they may hold all keys, or a version of any
+ * key.
  */
 export function mayStoreKey(serviceKey: string, clientKey: Datum): boolean {
   return namesKey(clientKey, serviceKey) || !/^\D*\d+\D*$/.test(serviceKey);

@@ -5,7 +5,7 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 export interface FieldShape {
   /** A sketch of the field's JSON, in which names stand for values. */
   readonly sketch: string;
-  /** The form of each entry, if the field is a collection whose entries have one. */
+  /** For a collection, the required format of each entry, if any. */
   readonly entry?: string;
 }
 

@@ -6,8 +6,9 @@
  *     n2 → seq-kv   cas
  *     seq-kv → n2   error 22     (marked: n2 sends nothing more for that add)
  *
- * If the node looped forever instead, the story shows one iteration. This uses only messages, so it works for
- * any language, in real or virtual time. set-full/causes/stopped-resending.ts does the same for a value.
+ * If the node looped forever instead, the story shows one iteration. The analysis uses only messages, so it
+ * works for any language, in real or virtual time. set-full/causes/stopped-resending.ts is the equivalent for
+ * a value that a node stopped resending.
  */
 import {
   bodyField,
@@ -35,8 +36,8 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import { describeUnansweredCall } from "./failed-operation.ts";
 
 /**
- * Returns a cause whose last cited message should be marked. It cites nothing if the request itself is the
- * last related message.
+ * Explains why the request got no reply. The caller should mark the last cited message. Nothing is cited if
+ * no related message followed the request.
  */
 export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const journal = Journal.of(run);
@@ -45,7 +46,7 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const calls = traceCalls(run, request, until);
   const repeated = findRepeatedCall(run, request, calls, until);
   if (repeated !== undefined) return explainLoop(run, request, calls, repeated);
-  // Report no silence if the node was still making calls in the second half of the wait.
+  // The node did not go silent if it was still making calls in the second half of the client's wait.
   if (calls.some(({ at }) => at > (request.at + until) / 2))
     return { facts: [], cited: listLastExchanges(run, calls) };
 
@@ -66,8 +67,8 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const cited = [...listLastExchanges(run, calls), last];
   // The reply to a call with a wrong `src` goes to another node, so the caller had nothing to react to.
   if (last.dest !== senderOf(call)) return { facts: [], cited };
-  // Do not claim that the node sent nothing. A non-request message, or one too late to be traced, may be its
-  // reaction.
+  // The node may have reacted with a message that `traceCalls` misses: a non-request, or a late request. If
+  // so, do not claim that it sent nothing.
   if (listSentBeforeNextInput(run, last).length > 0) return { facts: [], cited, endsInSilence: true };
   const fact = phrase("silent-after-reply", {
     ...describeCall(call),
@@ -100,8 +101,8 @@ function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boole
 }
 
 /**
- * Notes if all of the callee's replies were ignored, which suggests that they are never read, rather than
- * that one kind is mishandled.
+ * Adds a note if every reply from the callee was ignored. The program then probably never reads replies, as
+ * opposed to mishandling one kind.
  */
 function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
   const journal = Journal.of(run);
@@ -125,7 +126,7 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
     .filter((call) => call.id >= first.id && isSame(call) && (owners.get(call) ?? request) === request);
   const cited = listLastExchanges(run, round);
   if (copies.length < 2) return { facts: [], cited };
-  // A call that follows a sleep cannot be traced, so it may be for any request that is still unanswered.
+  // We cannot trace a call to its request across a sleep. Such a call may belong to any unanswered request.
   const untraced = copies.findLast((call) => !owners.has(call));
   const mayIncludeOthers =
     untraced !== undefined &&
@@ -153,8 +154,9 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
 }
 
 /**
- * Explains a node that did nothing for `request` and answered nothing afterwards. Blames an RPC that never
- * returned, sent by the handler of the last message before the first unanswered request.
+ * Explains a node that did nothing for `request` and answered nothing afterwards. Finds the last message that
+ * the node received before it stopped answering. If that message's handler made an RPC that never returned,
+ * blames the RPC.
  */
 export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const journal = Journal.of(run);

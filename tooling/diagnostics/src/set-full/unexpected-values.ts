@@ -1,6 +1,7 @@
 /**
- * Explains values that should not be in a read: no client added them, or only later, or the add failed. Those
- * are errors, except under Maelstrom's verdict. A value that a read lists twice is always a warning.
+ * Explains values that a read should not contain: the value was never added, was added after the read, or its
+ * add failed. These are errors, unless we use Maelstrom's verdict. A duplicate value in a read is always a
+ * warning.
  */
 import type { Identity, SetAnalysis, UnexpectedValue } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
@@ -26,7 +27,8 @@ export function explainUnexpectedValues(
   { convergence, isByDefinition }: SetAnalysis,
   missing: ReadonlySet<Identity>,
 ): readonly Finding[] {
-  // A value that became a string, or part of a list, is both missing and unexpected. One finding is enough.
+  // If a node turns 5 into "5" or [5], we already report 5 as missing. Do not also report an unexpected
+  // value.
   const unexpected = [...convergence.impossible, ...convergence.duplicates].filter(
     ({ value }) => !listEmbeddedNumbers(value).some((number) => missing.has(number)),
   );

@@ -43,7 +43,6 @@ import type { Anomaly } from "./anomaly.ts";
 import type { TransactionContext } from "./context.ts";
 import { describeIntermediateRead, describeInternalAnomaly, describeStaleRead } from "./read-anomalies.ts";
 
-/** Converts an edge of Elle's graph to the form that the complete checks use. */
 export function toDependency({ relation, from, to, fromStep, toStep }: CycleEdge): Dependency {
   // An edge without steps is a real-time or process ordering.
   if (fromStep === undefined || toStep === undefined) {
@@ -114,7 +113,7 @@ function namePhenomenon(cycle: Cycle, antiDependencyCount: number): Phenomenon {
   return cycle.some(({ type }) => type === "wr") ? "circular-information-flow" : "write-cycle";
 }
 
-/** The reader saw one write of a transaction (`seen`), and missed one (`miss`). */
+/** Describes a reader that saw one of a transaction's writes (`seen`), but missed another (`miss`). */
 function describePartialRead(
   context: TransactionContext,
   miss: DataDependency,

@@ -35,7 +35,9 @@ const MAX_WITNESSES_PER_GROUP = 4;
 /** The finding shows this many cases after its first. More would mostly be other symptoms of the same bug. */
 const MAX_FURTHER_CASES = 3;
 
-/** These anomalies point at their bug even without a cause, and other anomalies may follow from them. */
+/**
+ * These anomalies reveal the bug even if the trace shows no cause. Other anomalies may be their side effects.
+ */
 const SELF_EXPLANATORY: ReadonlySet<Witness["kind"]> = new Set([
   "internal",
   "aborted-read",
@@ -70,7 +72,9 @@ export function explainTransactions(
   ];
 }
 
-/** The client order in which the requested models oblige a read to see earlier writes. */
+/**
+ * Returns which earlier writes a read must see under the requested models: all, its own process's, or none.
+ */
 function inferOrder(prohibited: ReadonlySet<string>): ClientOrder {
   if (prohibited.has("G-single-item-realtime")) return "realtime";
   return prohibited.has("G-single-item-process") ? "process" : "none";
@@ -97,7 +101,7 @@ function explainReportedAnomalies(
   }
   const furtherCases = [...byReader.values()].slice(1, 1 + MAX_FURTHER_CASES).map(({ explain }) => explain);
 
-  // The finding's kind is Elle's name for the lead.
+  // List the lead's names first, because the first name becomes the finding's kind.
   const names = [...new Set([...lead.names, ...analysis.reported.keys()])];
   const leadCase = { ...lead.explain(), details: [phrase("detail-elle-names", { names })] };
   const omittedCount = countWrongReplies(groups) - 1 - furtherCases.length;
@@ -134,7 +138,10 @@ function listWitnessGroups({ found, reported, prohibited }: TransactionAnalysis)
   return groups.length > 0 ? groups : longCycles;
 }
 
-/** A reply counts once, however many anomalies it shows. A group may count more cases than it lists. */
+/**
+ * Counts each reply once, even if it shows several anomalies. Includes the cases for which a group lists no
+ * witness.
+ */
 function countWrongReplies(groups: readonly WitnessGroup[]): number {
   const readers = new Set<Transaction>();
   let countWithoutWitness = 0;

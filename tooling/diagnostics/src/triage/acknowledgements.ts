@@ -6,9 +6,9 @@
  *     n0 → n1   push      values [0, 1]
  *     n1 → n0   push_ok
  *
- * The acknowledgements are identical, so they are a storm's most repeated message, even though the requests
- * drive it. Ordering distinguishes them, whatever their names and fields: the nth acknowledgement is always
- * sent after the nth request arrives.
+ * The requests drive the storm, but the acknowledgements are identical, so they show up as the most repeated
+ * message. We recognise them by order alone, not by name or fields: the nth acknowledgement is always sent
+ * after the nth request arrives.
  */
 import { groupBy, Journal, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
 
@@ -17,7 +17,10 @@ interface AcknowledgedRequest {
   readonly ack: SendEvent;
 }
 
-/** Pairs the messages of this type and link with their requests. Returns no pairs if they acknowledge nothing. */
+/**
+ * Pairs each message like `sample` (same type and link) with the request that it acknowledges. Returns an
+ * empty list if the messages are not acknowledgements.
+ */
 export function listAcknowledgedRequests(run: Run, sample: SendEvent): readonly AcknowledgedRequest[] {
   const journal = Journal.of(run);
   const type = typeOf(sample);

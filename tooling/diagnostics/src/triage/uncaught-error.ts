@@ -4,7 +4,7 @@
  *
  *     n0 and n1 threw 84 errors like "TypeError: …", from gossiper.ts:14.
  *
- * The story is the execution that threw. Nothing here claims that the exception has caused a failure.
+ * The story shows the execution that threw. It does not claim that the exception caused a failure.
  *
  * In virtual time, the library passes each exception to the host as structured data. For a real process, or
  * an older library release, this module parses callback errors from the log instead.
@@ -30,7 +30,7 @@ const UNCAUGHT = /^(?:\S+ )?ERROR Uncaught exception; the node keeps running: (.
 /** Kept small, because later errors often follow from the first. */
 const MAX_FINDINGS = 3;
 
-/** The error is quoted in a headline. */
+/** Keeps the error short enough for a headline. */
 const MAX_ERROR_WORDS = 14;
 
 interface UncaughtError extends LogEntry {
@@ -144,7 +144,10 @@ export function throwStep({ node, at, position, thrown }: LogEntry): EventStep {
   return { ...step, visit: thrown?.request === undefined ? visit : { ...visit, message: thrown.request } };
 }
 
-/** Explains a handler's result that the library refused to send. If the library knows the cause, that is the headline. */
+/**
+ * Explains why the library refused to send a handler's result. If the library reported a cause, the headline
+ * shows it.
+ */
 function explainInvalidReply(
   run: Run,
   request: SendEvent,
@@ -160,7 +163,7 @@ function explainInvalidReply(
   const { note } = invalidReply;
   const headline = addParams(description.headline, { isUnsent: true });
 
-  // A value that JSON cannot carry explains a wrong or missing field, but not an extra or misnamed one.
+  // An unserializable value can explain a wrong or missing field, but not an extra or misnamed field.
   const isAboutValue = headline.id === "reply-has-wrong-value" || headline.id === "reply-lacks-field";
   if (note !== null && isAboutValue && facts.length === 0) {
     // The headline already names the request type.

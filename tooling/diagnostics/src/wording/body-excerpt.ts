@@ -1,4 +1,4 @@
-/** The beginning of a message body, as a param of a phrase. A whole body may have megabytes. */
+/** Shortens a message body for use as a phrase parameter. A whole body can be megabytes long. */
 import { isExactRecord, printExactJson, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
 

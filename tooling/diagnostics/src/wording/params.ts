@@ -1,4 +1,7 @@
-/** The types of a phrase's params that need a `Renderer`. The wording table imports these, and never `phrase.ts`. */
+/**
+ * Types for the phrase params that need a `Renderer`. The wording table imports this file, and must not
+ * import `phrase.ts`.
+ */
 
 /**
  * A phrase used as another phrase's param. It is loosely typed to avoid a circular type: `Phrase` is derived
@@ -9,11 +12,11 @@ export type NestedPhrase = { readonly id: string; readonly params: unknown };
 /** A value from a history. It is serialized because keywords and big integers are not plain JSON. */
 export type HistoryValue = {
   readonly edn: string;
-  /** Set if a node wrote the value, in JSON that differs from `edn`. */
+  /** The value as JSON. Set only if a node wrote the value, and the JSON differs from `edn`. */
   readonly json?: string;
 };
 
-/** A key or a value in a sentence. A string is shown as it is, without quotation marks. */
+/** A key or value to show in a sentence. Strings are shown without quotation marks. */
 export type Operand = string | HistoryValue;
 
 /** A part of a message body. It is serialized because `JSON.parse` would round its numbers. */

@@ -4,21 +4,21 @@ import type { Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
 /**
- * How many times the official message limit a run may send. Higher in real time, where a busy machine can
- * triple the traffic.
+ * The budget, as a multiple of the official message limit. It is higher in real time, where a busy machine
+ * can triple the traffic.
  */
 const ALLOWANCES = { virtual: 2, real: 4 };
 
 /**
- * An upper bound on the random number of operations, relative to the mean. For 2,000 operations, this is nine
- * standard deviations.
+ * A run's operation count is random. We assume that it is at most this multiple of the mean. For 2,000
+ * operations, the margin is nine standard deviations.
  */
 const MAX_OPERATIONS_FACTOR = 1.2;
 
 export interface MessageBudget {
   readonly maxMessages: number;
   /**
-   * A lower bound on the final `msgs/op` of a run that exceeds the budget, even if its nodes send nothing
+   * A run that exceeds the budget would end with at least this `msgs/op`, even if its nodes sent nothing
    * more.
    */
   readonly minMessagesPerOp: number;
@@ -35,7 +35,9 @@ export function planMessageBudget(part: Part, isRealTime: boolean): MessageBudge
   };
 }
 
-/** Counts until the first final operation, because later messages may be left out of the official figures. */
+/**
+ * Stops counting when the final operations begin, because the official figures may exclude later messages.
+ */
 export class MessageCounter implements TraceSink {
   messages = 0;
   operations = 0;

@@ -26,11 +26,11 @@ export interface PlannedRun extends Omit<ExtraTest, "name" | "changes"> {
   /** Whether the run is long and has no faults, so that a node has no excuse for ignoring a type of request. */
   readonly demandsAnswers?: boolean;
   readonly budget?: MessageBudget | undefined;
-  /** Whether an exit, a broken handler or a storm ends the run, because it fails the part. */
+  /** Whether to stop at a node exit, a broken handler or a message storm. Each of these fails the part. */
   readonly endsAtFatalMistake?: boolean;
   /** Set if the run is made in real time, although the others are made in virtual time. */
   readonly clock?: "real";
-  /** Whether the run is needed only if a node has used a file or a socket in another run. */
+  /** If set, skip this run unless a node used a file or a socket in another run. */
   readonly needsIo?: boolean;
 }
 
@@ -102,11 +102,11 @@ function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
 function withoutNeedlessWaits(run: PlannedRun, part: Part): PlannedRun {
   return {
     ...run,
-    // End the recovery early only if Maelstrom's test has no recovery period. Otherwise we could miss a crash
-    // that Maelstrom would see during that period.
+    // If Maelstrom's test has a recovery period, wait for all of it, or we could miss a crash that Maelstrom
+    // would see. Otherwise the recovery may end early.
     args: hasOfficialRecovery(part) ? run.args : [...run.args, "--probe-recovery"],
-    // Always finish the slow node test. Our added delay may have caused a node to exit, and we need the rest
-    // of the run to decide that.
+    // Always finish the slow node test. If a node exits, we need the rest of the run to tell whether our
+    // added delay was the cause.
     endsAtFatalMistake: run.name !== "slow node",
   };
 }

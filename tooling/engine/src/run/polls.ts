@@ -1,8 +1,10 @@
 /**
- * Recognises the *polls* in a burst of messages: requests whose sender waits for the reply, as in a spin lock
- * on lin-kv. Repeated polls are not a storm, because they stop once another node acts, for example by
- * releasing the lock. They count as futile only if a client has timed out meanwhile, and no fault can have
- * blocked that other node.
+ * Recognises the *polls* in a burst of messages. A poll is a request whose sender waits for the reply, as in
+ * a spin lock on lin-kv. Repeated polls are not a storm, because they stop once another node acts, for
+ * example by releasing the lock.
+ *
+ * Polls count as futile only if a client times out during the burst. Timeouts that overlap a fault are
+ * ignored, because the fault may have blocked the other node.
  */
 import {
   bodyField,
@@ -26,7 +28,7 @@ export class Polls {
    * polling.
    */
   readonly #received = new Set<string>();
-  /** For each fault in force, the operation that will stop it. */
+  /** For each active fault, the name of the nemesis operation that will stop it. */
   readonly #awaitedStops = new Set<string>();
   /** The client processes whose pending operation has not overlapped a fault. */
   readonly #undisturbed = new Set<Operation["process"]>();
@@ -84,7 +86,7 @@ export class Polls {
   }
 }
 
-/** Returns the content of a message, which is the same in each of its repeats. */
+/** Serializes a message body without its IDs, so that resent messages compare equal. */
 export function printWithoutIds({ body }: Pick<SendEvent, "body">): string {
   return printExactJson(isExactRecord(body) ? { ...body, msg_id: null, in_reply_to: null } : body);
 }

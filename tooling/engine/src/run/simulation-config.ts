@@ -26,7 +26,10 @@ export interface RunConfig {
   readonly options: TestOptions;
   /** The workload that the options name. Required if a file defines it. */
   readonly workload?: Workload;
-  /** Checked when the run has ended. The engine never loads the file that the options name. */
+  /**
+   * Checked after the run. The caller must load them, because the engine never reads
+   * `options.invariantsFile`.
+   */
   readonly invariants?: Invariants | null;
   readonly seed: number;
   readonly environment: CreateEnvironment;
@@ -40,7 +43,7 @@ export interface RunConfig {
   readonly observer?: Observer;
   /** In real time, reports how busy the machine was. Called after the run. */
   readonly machineLoad?: () => MachineLoad | null;
-  /** Called when all nodes are ready; the first operation waits for it. */
+  /** Called when all nodes are ready, and awaited before the first operation. */
   readonly ready?: () => Promise<void>;
   /** Called when all nodes have stopped. Returns the hooks for the checkers' searches, which run synchronously. */
   readonly beforeJudging?: () => Promise<SearchMonitor>;
@@ -57,7 +60,7 @@ export interface RunConfig {
   readonly omitsCostlyWarnings?: boolean;
   /** Whether a storm ends the run. Under `simulate` it does not, and the playground has limits of its own. */
   readonly limitsStorms?: boolean;
-  /** Ends the run once the nodes have sent more messages than this, before its final operations. */
+  /** Ends the run if the nodes exceed this many messages before the final operations begin. */
   readonly maxMessages?: number | undefined;
   /** Ends the run once its trace has more events than this, for a caller who needs only its start. */
   readonly maxEvents?: number | undefined;
@@ -83,8 +86,8 @@ export function getWorkload({ options, workload }: Pick<RunConfig, "options" | "
 /** @param sink - receives every event of the run */
 export function buildSimulationConfig(config: RunConfig, sink: TraceSink): SimulationConfig {
   const { options, scheduler, baseline, observer = {}, signal = new AbortController().signal } = config;
-  // Processes take a while to start. Like `--at`, the trace counts time from when they are ready, so all
-  // earlier events get the time 0.
+  // Processes take a while to start, so time 0 is the moment when all nodes are ready, both in the trace and
+  // for `--at`. Earlier events also get time 0.
   let readyAt: Nanoseconds | null = null;
   const trace: TraceSink = { write: (event) => sink.write(shiftToOrigin(event, readyAt ?? event.at)) };
   const random = Random.fromSeed(config.seed);

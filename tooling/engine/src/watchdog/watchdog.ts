@@ -27,7 +27,10 @@ export interface Sample {
   /** Identifies the running call to a function of the workload. 0 if there is none. */
   readonly workloadCall: number;
   readonly externalMegabytes?: number;
-  /** The resident memory of the whole process, and of a node's process for which the thread waits. */
+  /**
+   * The resident memory of this process. If the thread is waiting for a node's process, includes that process
+   * too.
+   */
   readonly residentMegabytes?: number;
   readonly isAborted?: boolean;
 }
@@ -59,7 +62,7 @@ export class Watchdog {
     const { usedMs } = sample;
     const run = sample.run === 0 ? null : sample.run;
     const step = run === null ? null : sample.step;
-    // Unlike the nodes, the workload also runs while a history is judged.
+    // Watch the workload even when no run is active, because judging a history also calls it.
     const workloadCall = sample.workloadCall === 0 ? null : sample.workloadCall;
 
     // Every detector must see every sample.

@@ -1,5 +1,6 @@
 /**
- * The last two stages of the final phase. The earlier ones mostly read, so nodes whose updates hang or fail would pass.
+ * The last two stages of the final phase. The earlier stages mostly send reads, so they cannot catch a node
+ * whose updates hang or fail.
  *
  * 1. Each node gets one more request of each type that it has stopped answering. Any reply will do, even an error.
  * 2. If a node's last reply to a type was an error, all nodes are asked in turns, until any one succeeds.
@@ -49,18 +50,21 @@ export interface Renewal {
    * @param newValue - no other request has this value. A node may rely on that, as clients never send one twice.
    */
   renew(request: ExactRecord, newValue: number, history: readonly Operation[]): ExactRecord;
-  /** Set if later replies of this type do not show that the node has recovered. */
+  /**
+   * Retry a hung request even if the node has since answered others of its type, because those replies do not
+   * prove recovery.
+   */
   readonly ignoresLaterReplies?: true;
   /** Set if earlier stages already require this request type to succeed, so that errors need no retry. */
   readonly hasSucceededEarlier?: true;
   /**
-   * Used instead of `renew` after an error reply, for request types whose copy a correct node might also
-   * refuse, with any error code. Returns a request that the node must accept, or null if there is none.
+   * Replaces `renew` after an error reply. Define this if a correct node could refuse the copy too, with any
+   * error code. Returns a request that the node must accept, or null if there is none.
    */
   renewRefused?(history: readonly Operation[]): ExactRecord | null;
 }
 
-/** The types of request that a node may be asked again. */
+/** The request types that may be retried. */
 export type Renewals = { readonly [type: string]: Renewal };
 
 type Payload = { readonly [field: string]: Json };
@@ -144,8 +148,8 @@ function listUnserved(
 }
 
 /**
- * Whether retrying after error replies can affect the verdict. It cannot if the run has already failed, or if
- * some node has no client, because that node may be the leader.
+ * Whether retrying after error replies can affect the verdict. False if the run has already failed. Also
+ * false if some node has no client: that node may be the leader, and we cannot ask it.
  */
 function canRefusalsDecide(
   finalPhase: FinalPhase,
@@ -158,7 +162,7 @@ function canRefusalsDecide(
   return finalPhase.allowsSingleLeader === true ? areSettled.includes(true) : !areSettled.includes(false);
 }
 
-/** Like `findUnusedValue`, but also above the values of the copies that have been sent. */
+/** Like `findUnusedValue`, but also avoids the values that earlier retries used. */
 function findValueAfterCopies(history: readonly Operation[]): number {
   const copies = history.filter(isAskedAgain).map(({ value }) => wireJson(value));
   const fields = copies.filter(isExactRecord).flatMap((body) => Object.values(body));
@@ -175,7 +179,7 @@ function listLeaves(value: Datum): readonly Datum[] {
   return isVector(value) ? value.flatMap(listLeaves) : [value];
 }
 
-/** Lets the clients of a workload perform the operations of these stages. */
+/** Wraps a workload so that its clients can send the retries (`ASK_AGAIN` operations). */
 export function withAskingAgain(workload: Workload): Workload {
   return {
     ...workload,

@@ -17,8 +17,8 @@ import { type Effect, ProtocolError, type Reply, readNumber, readString } from "
 import type { SharedCore } from "./shared-core.ts";
 
 /**
- * A placeholder that does not exist on disk. A node that uses it needs real time. The name is fixed, so that
- * logging it keeps traces reproducible.
+ * A placeholder path that does not exist on disk. A node that accesses it must run in real time. The path is
+ * constant, so traces stay reproducible even if a node logs it.
  */
 export const DATA_DIRECTORY = "/glomers-data";
 

@@ -1,6 +1,7 @@
 /**
- * A server's module does what a process can do only once, such as defining a property of a prototype. Its nodes cannot
- * share their globals and packages, so each must run the server as a whole program.
+ * Thrown if a server's module cannot be evaluated twice in one process, for example because it defines a
+ * property on a prototype. The nodes then cannot share globals and packages, so each runs the server as a
+ * separate program.
  */
 export class NeedsIsolation extends Error {
   override readonly name: string = "NeedsIsolation";

@@ -5,7 +5,7 @@ import type { GuestProgram } from "../guest-program.ts";
 import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
 import type { JobResult, TestCase } from "./worker-protocol.ts";
 
-/** A worker is kept this long for the next job, whose code it has already compiled and optimized. */
+/** How long to keep an idle worker. Reusing it saves compiling and optimizing the code again. */
 const IDLE_TIMEOUT_MS = 10_000;
 
 type Variables = Readonly<Record<string, string>>;
@@ -51,7 +51,10 @@ export function takeServerWorker(options: WorkerOptions, env: Variables): GuestW
   return getServerWorkers(options, env).take();
 }
 
-/** The workers of one program. Each job in progress has its own, so the callers decide how many there are. */
+/**
+ * The workers of one program. Each running job gets a worker, so the callers' concurrency determines the pool
+ * size.
+ */
 export class GuestPool {
   readonly #options: PoolOptions;
   readonly #idle: IdleWorkers;

@@ -136,7 +136,10 @@ function isSequenceStart(byte: number): boolean {
 
 type Fields = { [name: string]: Datum | undefined };
 
-/** Starting with the usual fields gives all of these objects one shape, whatever their order in the file. */
+/**
+ * Predeclares the usual fields, so that all operations share one object shape, whatever the field order in
+ * the file.
+ */
 function createFields(): Fields {
   return {
     index: undefined,

@@ -25,7 +25,10 @@ export type Injection =
   | { readonly kind: "pause"; readonly nodes: readonly string[] }
   | { readonly kind: "kill" | "power-loss"; readonly crashes: ReadonlyMap<string, Crash> }
   | { readonly kind: "clock"; readonly skews: ReadonlyMap<string, ClockSkew> }
-  /** Loss, duplication or delay on some links: from a script, or a random delay of seconds. */
+  /**
+   * Faults on specific links. `links` is scripted loss, duplication or delay. `straggle` is a random delay of
+   * several seconds.
+   */
   | { readonly kind: "links" | "straggle"; readonly links: readonly LinkFault[] }
   /** Random loss, duplication or delay on all links. */
   | { readonly kind: "impairment"; readonly effects: readonly ImpairmentEffect[] };
@@ -50,8 +53,8 @@ export const NEMESIS_OPERATIONS: {
 const KINDS = Object.keys(NEMESIS_OPERATIONS) as readonly InjectedKind[];
 
 /**
- * Finds the kind of fault that an operation starts or stops. Jepsen's own tests have further operations. A
- * restart counts as the end of a kill, also after a power loss.
+ * Finds the kind of fault that an operation starts or stops. Returns undefined for operations that only
+ * Jepsen's own tests use. A restart always has the kind `kill`, even after a power loss.
  */
 export function classifyNemesisOperation(
   f: string,
@@ -67,16 +70,18 @@ export function classifyNemesisOperation(
 export interface NemesisAct {
   /** The index of its completion in the history. */
   readonly operation: number;
-  /** The effect came between these two times. They differ by much only if a node has to start. */
+  /** The operation took effect between `invokedAt` and `at`. The gap is small unless a node has to start. */
   readonly invokedAt: Nanoseconds;
   readonly at: Nanoseconds;
-  /** Whether its invocation named the targets, as those of a script do, instead of leaving them to chance. */
+  /**
+   * Whether the invocation named its targets, like a scripted fault. Otherwise they were chosen at random.
+   */
   readonly isScripted: boolean;
 }
 
 export type NemesisEffect =
   | { readonly phase: "start"; readonly injection: Injection }
-  /** `nodes` is null for a fault of the network. */
+  /** `nodes` is null for a network fault. */
   | { readonly phase: "stop"; readonly kind: InjectedKind; readonly nodes: readonly string[] | null };
 
 export function listNemesisEffects({ history }: Run): readonly (NemesisAct & NemesisEffect)[] {
@@ -98,10 +103,11 @@ export function wasAttempted({ history }: Run, kind: InjectedKind): boolean {
   return history.some(({ process, f }) => process === "nemesis" && f === NEMESIS_OPERATIONS[kind].start);
 }
 
-/** Returns null if the value is not that of a completion. */
+/** Returns null unless `value` looks like a completion's value. */
 function decodeEffect({ f, value }: Operation): NemesisEffect | null {
   const known = classifyNemesisOperation(f);
-  // Jepsen's own tests mostly call a partition's operations `start` and `stop`, so its values identify it.
+  // Recognise partitions by `value`, because Jepsen's own tests usually name these operations just `start`
+  // and `stop`.
   const isOneWay = known?.kind === "one-way";
   if (!isOneWay && readGrudge(value) !== null) return decodeStart("partition", value);
   if (f === "stop" && isNetworkHealed(value)) return decodeStop("partition", value);

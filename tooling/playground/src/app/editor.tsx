@@ -5,7 +5,10 @@ import type { CodeEditor, createCodeEditor, EditorCallbacks, EditorMarks } from 
 
 export interface EditorProps extends EditorMarks, EditorCallbacks {
   readonly createEditor: typeof createCodeEditor;
-  /** Read only at first and when `codeRevision` changes. During typing, the prop lags behind the editor. */
+  /**
+   * Applied only on mount and when `codeRevision` changes, because this prop lags behind the editor while the
+   * user types.
+   */
   readonly code: string;
   readonly codeRevision: number;
 }

@@ -31,7 +31,10 @@ function findStepLine({ message, operation, visit }: StoryStep, run: Run, lines:
   return messageId === undefined ? null : lines.getSendingLine(messageId);
 }
 
-/** Returns the line that the terminal's listing marks, if that can be known without a recording of the values. */
+/**
+ * Returns the line that the terminal report would blame. Returns null if finding that line requires recorded
+ * values.
+ */
 export function blameFaultyLine(
   finding: Finding,
   run: Run,

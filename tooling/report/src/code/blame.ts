@@ -33,12 +33,16 @@ export function listBlamed(failure: Failure, executions: readonly Execution[], r
   if (step === undefined) return proven;
   const blamed = [...findActors(step, executions, run), ...proven];
   if (step.precedesSilence !== true) return blamed;
-  // Also blame the execution that sent the node's last lost message, or else the waiting handler.
+  // Also blame the execution that sent the node's last lost message. If none was lost, blame the unanswered
+  // request's handler.
   const lost = steps.findLast(({ role, node }) => role === "lost" && node === (step.to ?? step.node));
   return [...blamed, ...(lost === undefined ? waiting : findActors(lost, executions, run))];
 }
 
-/** Finds an execution with a recorded problem, preferably in the story. Data loss counts anywhere. */
+/**
+ * Finds an execution with a recorded problem. Searches the story first, and then all executions, with the
+ * stricter `isFaulty` test.
+ */
 export function findFaulty(
   { steps }: Failure,
   executions: readonly Execution[],
@@ -48,7 +52,10 @@ export function findFaulty(
   return inStory.find(({ lines }) => lines.some(hasFact)) ?? executions.find((each) => isFaulty(each, run));
 }
 
-/** Missing replies are normal for gossip, so facts other than data loss count only if the code threw. */
+/**
+ * Whether the execution lost data, or had another recorded problem and also threw. Other problems alone do
+ * not count, because missing replies are normal for gossip.
+ */
 function isFaulty({ node, lines }: Execution, run: Run): boolean {
   if (lines.some(losesData)) return true;
   if (!lines.some(hasFact)) return false;

@@ -6,7 +6,10 @@ import { hasFact, isNamed } from "./lines.ts";
 /** Lines of context that show where a named line's values came from. */
 const PRECEDING_LINES = 3;
 
-/** Keeps named lines, the lines just before them, and earlier facts. Keeps all if no line is named. */
+/**
+ * Keeps the lines that the story names, a few lines before each, and earlier lines with recorded facts. If
+ * the story names no line, keeps everything.
+ */
 export function keepNamedLines(excerpts: readonly Excerpt[]): readonly Excerpt[] {
   const naming = excerpts.filter(({ lines }) => lines.some(isNamed));
   if (naming.length === 0) return excerpts;

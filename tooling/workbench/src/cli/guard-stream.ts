@@ -35,8 +35,8 @@ export function guardStream(stream: { write: Write }): (command: string) => void
 }
 
 /**
- * Shortens the last line to its first and last characters, which are enough to detect a command that the next
- * write completes.
+ * Keeps only the first character and the last two of the final line. That is enough to detect a workflow
+ * command split across writes.
  */
 function abridgeLastLine(text: string): string {
   const start = Math.max(text.lastIndexOf("\n"), text.lastIndexOf("\r")) + 1;

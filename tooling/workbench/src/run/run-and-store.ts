@@ -25,7 +25,7 @@ export interface StoreConfig {
   readonly root: string;
   /** The version of `glomers`, which is recorded with each run. */
   readonly version: string;
-  /** False if the options alone do not repeat the run, so that they are not recorded. */
+  /** Whether the options are enough to reproduce the run. If false, they are not recorded. */
   readonly isRepeatableByTest?: boolean;
   /** Receives the run's folder as soon as it exists. */
   readonly onCreated?: ((folder: string) => void) | undefined;
@@ -45,9 +45,9 @@ export interface StoredRun extends CompletedRun {
 /** A judged run, to which source lines and experiments may still be added. */
 export interface UnsavedRun {
   readonly run: CompletedRun;
-  /** Stores the run, or the same run with those additions, and returns its folder. */
+  /** Stores the run and returns its folder. Pass `explained` to include source lines and experiments. */
   save(explained?: CompletedRun): string;
-  /** For a run that need not be stored. Completes its folder, if it has one already. */
+  /** Call this if the run need not be stored. If its folder already exists, finishes writing it. */
   close(): void;
 }
 

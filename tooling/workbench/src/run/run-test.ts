@@ -50,11 +50,11 @@ export interface CompletedRun extends Test, Execution {
   readonly omitsSourceLines?: boolean;
   /** The number of events, from the start of the run, to which a repeat has added source lines. */
   readonly repeatedEvents?: number;
-  /** Set if a repeat without the run's faults reproduced its first kind of error. */
+  /** Set if the run's first kind of error also occurred in a rerun without faults. */
   readonly failsWithoutFaults?: boolean;
 }
 
-/** Runs and judges a test, with the source lines that its report needs. Stores nothing. */
+/** Runs and judges a test, and collects the source lines for its report. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const run = await runForVerdict(test, { ...controls, omitsSourceLines: defersSourceLines(test.subject) });
   return withSourceLines(run, controls);
@@ -95,12 +95,12 @@ export async function loadFallbackIfNeeded(
   return subject.loadFallback(need);
 }
 
-/** Whether the subject's runs can go without source lines, and are much faster then. */
+/** Whether recording source lines is optional for this subject, and makes its runs much slower. */
 export function hasCostlyLines(subject: TestSubject): boolean {
   return chooseSourceLines(subject) !== "always";
 }
 
-/** Whether source lines are always left to a repeat, even for a single run rather than one of many. */
+/** Whether even a single run skips source lines, and relies on a rerun to collect them. */
 export function defersSourceLines(subject: TestSubject): boolean {
   return chooseSourceLines(subject) === "on repeat";
 }
@@ -117,8 +117,8 @@ export async function withSourceLines(run: CompletedRun, controls: RunControls):
 }
 
 function mayCiteLines(outcome: RunOutcome): boolean {
-  // Among crashes, only the report of a failed setup cites messages. Any other crash may come from exceeding
-  // a limit, which the repeat would do again.
+  // Repeat a crashed run only if its setup failed, because no other crash report cites messages. Other
+  // crashes may come from exceeding a limit, and a repeat would exceed it again.
   if (outcome.kind === "crashed") return outcome.hasSetupFailed === true;
   if (hasFailed(getStatus(outcome)) || hasEndedInStorm(outcome)) return true;
   return outcome.judged.findings.some(({ story }) => story.steps.length > 0);
@@ -149,7 +149,8 @@ export async function repeatForSourceLines(
     return { ...run, outcome: { ...outcome, judged }, omitsSourceLines: false, repeatedEvents: maxEvents };
   }
   const repeated = await execute(vary(run, {}), repeatControls);
-  // The repeat differs if it was interrupted, or if state has outlived the first run, as in `globalThis`.
+  // The repeat can differ if it was interrupted, or if the first run left state behind, for example in
+  // `globalThis`.
   const isSame =
     getStatus(repeated.outcome) === getStatus(outcome) && isSameRun(outcome.events, repeated.outcome.events);
   return isSame
@@ -200,7 +201,8 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
 
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
 async function runProcesses(program: Executable, config: BaseRunConfig): Promise<Execution> {
-  // Our own tests that run under CPU load set this, so that none accidentally depends on the machine's speed.
+  // Our test suite sets this variable when it runs under CPU load, so that no test accidentally depends on
+  // machine speed.
   if (process.env.GLOMERS_TEST_FORBID_REAL_TIME === "1") {
     throw new Error(
       "This test runs in real time. Give it --virtual, or move it to a *.real.test.ts or a *.nightly.test.ts.",

@@ -1,6 +1,6 @@
 /**
- * A test is everything that decides a run and its verdict. A command loads it once. Experiments,
- * sweeps and shrinking vary it, so whatever they do not change stays as it was.
+ * A `Test` holds all the inputs that determine a run and its verdict. A command loads it once. Experiments,
+ * sweeps and shrinking derive copies with `vary`, so they inherit every setting that they do not change.
  */
 import {
   type Invariants,
@@ -12,13 +12,13 @@ import {
 } from "@gossip-glomers/engine";
 import type { TestSubject } from "../program/resolved-subject.ts";
 
-/** The part of a test that is data, and can be sent to another thread. */
+/** A test's plain data. It can be sent to another thread. */
 export interface TestCase {
   readonly options: TestOptions;
   readonly seed: number;
 }
 
-/** The part of a test that is code. The runs of one command share it. */
+/** A test's code, shared by all runs of one command. */
 export interface TestCode {
   readonly subject: TestSubject;
   readonly workload: Workload;
@@ -32,7 +32,9 @@ interface Changes {
   readonly seed?: number;
 }
 
-/** Returns a copy of the test with some changes. Given a completed run, it drops the results. */
+/**
+ * Returns a copy of the test with some changes. If the test is a `CompletedRun`, the copy omits its results.
+ */
 export function vary({ subject, workload, invariants, options, seed }: Test, changes: Changes): Test {
   return {
     subject,
@@ -60,7 +62,9 @@ export function isPreemptible(subject: TestSubject): boolean {
   return subject.kind === "guest" && subject.runtime.isPreemptible;
 }
 
-/** Returns a note if `--preempt` was given for JavaScript. The options have their own note for `--bin`. */
+/**
+ * Returns a note if `--preempt` was given for JavaScript. For `--bin`, `read-options.ts` already adds a note.
+ */
 export function noteIgnoredPreemption(isGiven: boolean, subject: TestSubject): readonly string[] {
   const isIgnored = isGiven && subject.kind !== "bin" && !isPreemptible(subject);
   return isIgnored

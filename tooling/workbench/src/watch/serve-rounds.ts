@@ -53,7 +53,7 @@ export async function serveRounds(
     if (isCancelled) interruption.reset();
     const { reportedPartId } = watch;
     const result: RoundEnd = { code, reportedPartId, wasInterrupted: cause !== null, isReusable };
-    // Not awaited: the next task may arrive first, and would find no listener.
+    // Do not await the send, or the next task could arrive before we listen for it.
     void sendToParent({ kind: "result", result });
   }
   return interruption.cause?.code ?? exitCode.valid;

@@ -27,7 +27,10 @@ import type { WorkMeter } from "./work-meter.ts";
 export interface VersionConstraint {
   readonly earlier: Version;
   readonly later: Write;
-  /** Why the opposite order is impossible. Null for a guess, and if `earlier` is the initial version. */
+  /**
+   * Why the opposite order is impossible. Null if the constraint is a guess, or if `earlier` is the initial
+   * version.
+   */
   readonly reason: Refutation | null;
 }
 
@@ -42,19 +45,19 @@ export interface CycleRefutation {
   readonly kind: "cycle";
   readonly earlier: Version;
   readonly later: Write;
-  /** The read of `earlier` at which that edge begins, if it is an rw edge. Null if it is the ww edge. */
+  /** If an rw edge closes the cycle, this is the edge's read of `earlier`. Null if a ww edge closes it. */
   readonly read: Read | null;
   readonly path: Path<VersionConstraint>;
   /**
-   * Whether the path shows that a write is visible to a reader (saturation.ts). If so, it has no ww or rw
+   * Whether `path` proves a write's visibility to a reader (saturation.ts). Such a path has no ww or rw
    * edges.
    */
   readonly isVisibility: boolean;
 }
 
 /**
- * A proof by cases that both orders of two versions are impossible. The initial version always comes first,
- * so it has only one case.
+ * A proof that two versions cannot be ordered, with one case per order. If one of them is the initial
+ * version, it must come first, so there is only one case.
  */
 export interface CaseRefutation {
   readonly kind: "cases";
@@ -69,11 +72,11 @@ export interface CaseRefutation {
 export class CandidateOrder {
   readonly dependencies: DependencyGraph;
   readonly graph: OrderedGraph<VersionConstraint>;
-  /** By the id of a key, the final writes of committed transactions in the order of their commits. */
+  /** For each key ID, the committed transactions' final writes, in commit order. */
   readonly #versions: readonly Write[][];
   /**
-   * For each write ID, the write's index in `#versions`. Never look up a write that is not in `#versions`,
-   * which would appear to have rank 0. The `?? 0` after a lookup only satisfies the type checker.
+   * For each write ID, the write's index in `#versions`. Look up only writes that are in `#versions`: any
+   * other write would appear to have rank 0. The `?? 0` after a lookup only satisfies the type checker.
    */
   readonly #ranks: Int32Array;
   /** The worklist of `sweep`: a stack of versions to visit or to visit again. It may have duplicates. */
@@ -177,7 +180,7 @@ export class CandidateOrder {
       this.#ranks[neighbour.id] = rank + 1;
       neighbour = this.#versionBefore(write);
     }
-    // Revisit each version that has a new successor. If c moves so that a, b, c becomes a, c, b, those are b
+    // Revisit each version that has a new successor. When the order [a, b, c] becomes [a, c, b], revisit b
     // (`oldNeighbour`), c (`write`) and a (`neighbour`). Even if c keeps its rank, b needs another visit,
     // because c's transaction may have overtaken a reader of b.
     this.#pending.push(oldNeighbour);

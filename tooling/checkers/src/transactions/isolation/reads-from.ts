@@ -1,9 +1,9 @@
 /**
- * Recovers the reads-from relation: which write each read returned. On the way it finds every violation that
- * needs no order of transactions, which makes this the first and cheapest refutation.
+ * Recovers the reads-from relation: which write each read returned. This is the first and cheapest check. It
+ * finds every violation that can be detected without ordering the transactions.
  *
- * It also decides which indeterminate (`:info`) transactions committed: exactly those whose writes a
- * committed transaction read. Committing any other could only add constraints.
+ * An indeterminate (`:info`) transaction counts as committed if and only if a committed transaction read one
+ * of its writes. Counting any others as committed could only add constraints.
  */
 import { type Datum, isVector } from "@gossip-glomers/history";
 import { identityOf, isSameDatum } from "../../datum/identity.ts";
@@ -33,7 +33,7 @@ export interface TransactionHistory {
  */
 export type AmbiguityPolicy = "ignore" | "guess";
 
-/** Shorter lists of readers grow by copying, which keeps them at their exact size. */
+/** Below this length, `addReader` copies a list instead of pushing, to avoid spare capacity. */
 const MAX_COPIED_READERS = 8;
 
 export class ReadsFrom {
@@ -125,8 +125,8 @@ export class ReadsFrom {
   }
 
   /**
-   * Whether the read could be a dirty read of another transaction's write, which overwrote the reader's own.
-   * Writes that are older in real time also qualify, because replication may deliver them late.
+   * Whether another transaction may have overwritten the reader's own write, making this a dirty read. The
+   * other write may even be older in real time, because replication can deliver it late.
    */
   #mayBeOverwritten({ key, step, transaction: reader, ownWrite }: Read): boolean {
     const identity = identityOf(step.value);
@@ -144,8 +144,8 @@ export class ReadsFrom {
   }
 
   /**
-   * Links a read of a list to the last append in it by another transaction. If T1 appended 1, T2 appended 2,
-   * and the reader has so far appended 3 and will later append 4:
+   * Finds the source of a list read: the last element that another transaction appended. Suppose that T1
+   * appended 1 and T2 appended 2. The reader has appended 3, and will later append 4. Some possible reads:
    *
    *     [1 2 3]     the source is T2's append, and 1 precedes 2 in the key's order
    *     [1 9 3]     garbage-read
@@ -177,7 +177,7 @@ export class ReadsFrom {
     return this.#findImpossibleElement(read, appends) ?? this.#linkListRead(read, appends);
   }
 
-  /** Finds an append that the list has twice, or that the reader had not yet made. */
+  /** Finds a duplicate element, or an element that the reader itself appends only after this read. */
   #findImpossibleElement(read: Read, appends: readonly Write[]): ReadViolation | null {
     const readNumber = ++this.#listReadCount;
     for (const write of appends) {
@@ -219,7 +219,7 @@ export class ReadsFrom {
   }
 
   /**
-   * Handles a committed transaction having seen `write`. Unless dirty reads are allowed, the writer must have
+   * Records that a committed transaction read `write`. Unless dirty reads are allowed, the writer must have
    * committed too.
    */
   #observe(read: Read, write: Write): ReadViolation | null {
@@ -282,7 +282,10 @@ export class ReadsFrom {
     }
   }
 
-  /** The longest read orders the appends in it. All other committed appends come after those. */
+  /**
+   * Orders the appends as they appear in the longest read. Committed appends missing from that read come
+   * last.
+   */
   #orderAppends(key: Key): ReadViolation | null {
     let last: Version = key.initial;
     for (const append of key.observedAppends) {

@@ -192,17 +192,17 @@ export interface Model<M extends Messages, State> {
   /** States count as equal if their fingerprints are. By default, they are compared by content. */
   readonly fingerprint?: (state: NoInfer<State>) => string | number;
   /**
-   * Whether further updates could turn this state into one in which a read-only request gets `reply`. For
-   * example, the log "ab" can lead to a read of "abc".
+   * Whether a read-only request could return `reply` after further updates to this state. For example, the
+   * log "ab" can lead to a read of "abc".
    *
    * States that lead to no observed read count as equal, which makes concurrent appends much faster to check.
    * This is correct only if updates always succeed, and their replies reveal nothing about the state.
    */
   readonly leadsTo?: (state: NoInfer<State>, reply: ReadReply<M>) => boolean;
   /**
-   * Whether a call of unknown outcome can be assumed to have had no effect, like an enqueue whose value was
-   * never dequeued. This speeds up checking, because each such call multiplies the orders to try. Ignoring a
-   * call that a valid order needs makes a correct node fail.
+   * Whether the checker may assume that a call of unknown outcome had no effect. An example is an enqueue
+   * whose value was never dequeued. This speeds up checking, because each such call multiplies the orders to
+   * try. If you ignore a call that is needed to explain the history, a correct node fails.
    */
   readonly canIgnore?: (call: Call<M>, history: readonly Call<M>[]) => boolean;
   /** Prints a state for the report. */

@@ -1,8 +1,9 @@
 /**
- * The final phase of a defined workload.
+ * The final phase of a user-defined workload.
  *
- * If it has `final`, clients send only those requests, because an invariant may rely on what they are. Otherwise
- * each node gets one request from `generate`, and then every read-only request that has ever succeeded.
+ * If the workload defines `final`, clients send only the requests that it returns, because an invariant may
+ * rely on that. Otherwise each node gets one request from `generate`, and then every read-only request that
+ * has ever succeeded.
  */
 import { type FinalPhaseRules, printCanonically, readErrorName } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
@@ -13,7 +14,9 @@ import type { Definition, Messages } from "./definition.ts";
 import { encodeValue } from "./operation-value.ts";
 import { type CallList, generateFinalOperations, generateOperation } from "./requests.ts";
 
-/** Errors that show a working store, and so count as answers even if no message declares them. */
+/**
+ * These errors show that the store works. They count as answers even if the workload does not declare them.
+ */
 const RESULTS: ReadonlySet<unknown> = new Set([
   "key-does-not-exist",
   "key-already-exists",
@@ -51,7 +54,7 @@ export function createFinalPhase(definition: Definition): FinalPhase {
   };
 }
 
-/** Lets one client of each node go on as in the main phase. Each attempt is a new request. */
+/** One client per node sends another request from `generate`. Each retry generates a new request. */
 function listGeneratedAsks(
   definition: Definition,
   options: FinalOptions,

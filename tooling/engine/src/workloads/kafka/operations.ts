@@ -33,11 +33,11 @@ interface GeneratorState {
   readonly pool: KeyPool;
   /** An operation that was drawn, but postponed so that its key is assigned first. */
   readonly postponed: KeyedOp | null;
-  /** For each key, the highest acknowledged offset, unless a poll has reached it. */
+  /** The highest acknowledged offset of each key. A key is removed once a poll reaches that offset. */
   readonly unread: Offsets;
 }
 
-/** An operation and the key that it was drawn for. A poll has such a key, although it reads all assigned keys. */
+/** An operation and its randomly chosen key. A poll gets a key too, although it reads all assigned keys. */
 interface KeyedOp {
   readonly op: OpSpec;
   readonly key: string;

@@ -22,7 +22,8 @@ export interface Patch {
 }
 
 /**
- * Reads `files`, except those excluded by a build constraint, where a patch would silently have no effect.
+ * Reads `files`. Skips files that a build constraint excludes, because patching them would silently have no
+ * effect.
  */
 export async function readCompiledSources(
   { goroot, flags, invocation }: GoProject,

@@ -33,7 +33,8 @@ export function findUnmetRequirement(
 }
 
 /**
- * Returns the minor version in the `go` directive, or 0 if there is no such file ("off" or the null device).
+ * Returns the minor version in the `go` directive, or 0 without a file. Go reports a missing file as "off" or
+ * the null device.
  */
 function readGoDirective(path: string): number {
   if (!/\.(mod|work)$/.test(path) || !existsSync(path)) return 0;

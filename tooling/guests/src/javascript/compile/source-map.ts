@@ -134,7 +134,7 @@ function listTokens(code: string): readonly Token[] {
   try {
     return parseAs("module");
   } catch (error) {
-    // CommonJS need not be strict.
+    // Retry as a script, because CommonJS code may be invalid in strict mode.
     if (/^(import|export) /m.test(code)) throw error;
     return parseAs("script");
   }

@@ -61,7 +61,8 @@ export class SyncFileSystem {
     if (descriptor !== 0) return this.#files.read(descriptor, bytes, position);
     const count = this.#parts.streams.read(bytes);
     if (count > 0 || bytes.length === 0) return count;
-    // Abort the run, because a program might treat an error as EAGAIN and retry forever.
+    // Abort the run instead of throwing, because the program might mistake the error for EAGAIN and retry
+    // forever.
     return this.#parts.unsupported.abort(
       "a blocking read of stdin",
       "a program can block only if its source shows it, as in fs.readSync(0, …)",
@@ -129,8 +130,8 @@ export class SyncFileSystem {
   }
 
   /**
-   * Does not require the path to exist. Programs compare real paths to detect their entry point, but their
-   * modules are not on the disk.
+   * Accepts paths that do not exist. Programs call `realpath` on their own modules to detect the entry point,
+   * and those modules are not on the simulated disk.
    */
   realpath(path: Path): string {
     return this.#files.resolve(toText(path));

@@ -1,6 +1,7 @@
 /**
- * Checks an interpreter's version before the self-test. The runner replaces the private `_thread` module, so
- * a newer CPython may break it. Most do not, so newer versions are left to the self-test.
+ * Checks an interpreter's version before the self-test. A new CPython release could break our runner, because
+ * the runner replaces the private `_thread` module. Most releases work, so we accept newer versions and let
+ * the self-test decide.
  */
 import { createUnsupportedError } from "../../unsupported.ts";
 import TESTED from "../tested-versions.json" with { type: "json" };

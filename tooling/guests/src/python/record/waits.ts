@@ -1,7 +1,7 @@
 /**
- * Finds deadlocks and blocked handlers among the waits that a process has at the end of a run. The runner's `waits.py`
- * lists those. A deadlock is a cycle in the wait-for graph (Holt, "Some Deadlock Properties of Computer Systems", 1972),
- * or a lock whose holder has ended.
+ * Finds deadlocks and blocked handlers at the end of a run, from the pending waits that the runner's
+ * `waits.py` reports. A deadlock is a cycle in the wait-for graph (Holt, "Some Deadlock Properties of
+ * Computer Systems", 1972), or a lock whose holder has ended.
  */
 import {
   type BlockedHandler,
@@ -14,7 +14,10 @@ import {
 import { MIN_WAIT_NS } from "../../process/instrumentation.ts";
 import { toLineKey } from "../../record/drafts.ts";
 
-/** Who will release a lock: its holder, at the end of a `with` block or by a call, or perhaps anyone else. */
+/**
+ * How a lock will be released: the holder leaves a `with` block, the holder calls `release`, or anyone may
+ * release it.
+ */
 export const RELEASES = ["block", "call", "anyone"] as const;
 
 export interface Hold {
@@ -65,13 +68,13 @@ export function findDeadlocks(waiters: readonly Waiter[]): Deadlock[] {
 }
 
 /**
- * Whether a wait can count towards a deadlock. A thread waiting on a `with` block cannot escape. But a task
- * can be cancelled, and the last of several readers may call `release` for the first, so other waits must
- * also outlast the client timeout.
+ * Whether a wait can count towards a deadlock. A thread cannot escape waiting for a lock that a `with` block
+ * holds. Other waits count only after the client timeout, because they may still end: a task can be
+ * cancelled, and the last of several readers may release a lock that the first acquired.
  */
 function isCertain({ unit, age }: ThreadWait, { release, hasEnded }: Hold): boolean {
-  // A `with` block outlives its holder only in a generator that was handed on, which may still release the
-  // lock.
+  // If the holder ended inside a `with` block, the block must be in a generator that was passed on. The
+  // generator may still release the lock.
   if (release === "anyone" || (release === "block" && hasEnded)) return false;
   return (release === "block" && unit === "thread") || age >= MIN_WAIT_NS;
 }
@@ -108,9 +111,10 @@ export function findBlockedHandlers(waiters: readonly Waiter[]): BlockedHandler[
 
 function isBlocked({ message, wait, hold }: Waiter): boolean {
   if (wait.age < MIN_WAIT_NS) return false;
-  // Ignore a lock that was acquired recently: its queue is long, but still moving.
+  // If the lock changed hands recently, its queue is still moving, so the waiter is not stuck.
   if (hold !== undefined && hold.lock.age < MIN_WAIT_NS) return false;
-  // A non-handler may just be idle, so count it only if it waits for a reply or a `with` block.
+  // A background thread or task may just be idle. Count it only if it waits for a reply, or for a lock held
+  // by a `with` block.
   return message !== null || wait.on === "call" || hold?.release === "block";
 }
 

@@ -18,7 +18,10 @@ import { findCall, type Stack } from "./frames.ts";
 import { Stalls } from "./stalls.ts";
 import type { StatementTable } from "./statements.ts";
 
-/** Thread ids skip Go's main goroutine id, whose lines may be treated as plumbing. */
+/**
+ * Number threads above `MAIN_GOROUTINE`, because `finishDraft` may give that thread's lines the role
+ * `plumbing`.
+ */
 const FIRST_THREAD = MAIN_GOROUTINE + 1;
 
 /** A thread's last known position in a compiled function, including any inlined calls. */
@@ -61,14 +64,17 @@ export class ProcessRecorder implements ProcessObserver {
     thread.hasLines = true;
     this.latestDraft = draft ?? undefined;
     if (draft === null) return;
-    // A call is listed once, and not again for each of its blocks, or when it returns.
+    // Add only the frames that differ from the previous block. Otherwise a call would be listed again for
+    // each block, and on return.
     let start = statements.findIndex((statement, depth) => statement !== previous?.statements[depth]);
     if (start === -1 && previous?.draft === draft) return;
     if (start === -1) start = statements.length - 1;
     for (const statement of statements.slice(start)) this.#addLine(draft, statement, id);
   }
 
-  /** Adds the line at which a thread writes, waits or is paused, if no block has begun with it. */
+  /**
+   * Records the line where a thread writes, waits or is paused, unless `addBlock` has already recorded it.
+   */
   addCall(id: number, stack: Stack): void {
     const source = findCall(stack)?.source;
     const statement = source && this.#table.list(stack).findLast((candidate) => covers(candidate, source));
@@ -79,7 +85,7 @@ export class ProcessRecorder implements ProcessObserver {
     if (draft !== null) this.#addLine(draft, statement, id);
   }
 
-  /** @param isMainLoop - whether the thread has run for most of the input */
+  /** @param isMainLoop - whether this thread has processed most of the incoming messages */
   addStop(id: number, stack: Stack, isMainLoop: boolean): void {
     this.addCall(id, stack);
     const call = findCall(stack);
@@ -105,8 +111,8 @@ export class ProcessRecorder implements ProcessObserver {
   }
 
   noteWrite(thread: number, stack: Stack): void {
-    // A thread that has run no user code, such as tokio's stdout thread, writes on behalf of the turn's
-    // cause.
+    // Some threads run no user code, such as tokio's stdout thread. Attribute their writes to the message or
+    // timer that started this turn.
     const isWriter = this.#threads.get(thread)?.hasLines !== true;
     const draft = isWriter ? this.attribution.findCause() : this.attribution.find(thread);
     this.#write = { draft, thread, stack };

@@ -1,12 +1,12 @@
 /**
- * Finds the line that sent a message: the innermost user call on the write's stack whose argument was built,
- * in the same function, with the message's type.
+ * Finds the line that sent a message, from the stack of the write to stdout. We pick the innermost user
+ * function that both builds a message of that type and passes it to a call.
  *
- * This skips helpers of any name, since they only forward a parameter. Messages written by a writer loop, or
- * by a loop that writes what handlers return, get no line, because the code that built them is not on the
- * stack.
+ * Helpers only forward a parameter, so they are skipped whatever their names. A message gets no line if the
+ * code that built it is not on the stack. That happens with a writer loop, or a loop that writes handlers'
+ * return values.
  *
- * The template library builds messages for its caller, as in `kv.cas(..)`. Those are attributed to the user's
+ * The template library builds some messages itself, as in `kv.cas(..)`. These are attributed to the user's
  * call.
  */
 import { getOrAdd, type SourceFile, type SourceLocation } from "@gossip-glomers/history";
@@ -43,10 +43,14 @@ export class SourceReader {
   }
 }
 
-/** One instance per process, so that results do not depend on earlier runs. */
+/**
+ * Create one instance per process. It learns from each write, and results must not depend on earlier runs.
+ */
 export class Senders {
   readonly #reader: SourceReader;
-  /** The message type written under each call site, or null if there were several. */
+  /**
+   * For each call site, the message type written while it was on the stack. Null if there were several types.
+   */
   readonly #writtenTypes = new Map<Place, string | null>();
 
   constructor(reader: SourceReader) {
@@ -56,15 +60,15 @@ export class Senders {
   /** @param text - a write to stdout */
   find(text: string, stack: Stack): SourceLocation | undefined {
     const [match, ...others] = text.matchAll(MESSAGE_TYPE);
-    // Give up on a write with several messages, because the stack explains only the last at best.
+    // Give up if the write contains several messages. At best, the stack shows who sent the last one.
     if (match?.[1] === undefined || others.length > 0 || text.trimEnd().includes("\n")) return undefined;
     const type = normalizeType(match[1]);
     const places = stack.flatMap(({ place }) => place ?? []);
     for (const place of places) {
       if (getOrAdd(this.#writtenTypes, place, () => type) !== type) this.#writtenTypes.set(place, null);
     }
-    // Skip call sites that write several types. `run(Broadcast { .. })` looks like it sends a `broadcast`,
-    // but encloses every write.
+    // Skip call sites that write several types. For example, `run(Broadcast { .. })` seems to send a
+    // `broadcast`, but it is on the stack for every write.
     const unshared = places.filter((place) => this.#writtenTypes.get(place) === type);
     const builder = unshared.find((place) => this.#reader.listTypes(place).has(type));
     if (builder === undefined) return undefined;

@@ -16,7 +16,7 @@ export interface Columns {
 export const WALL_WIDTH = 50;
 /** The extra distance between two lifelines that have a wall between them. */
 const WALL_SPACING = 54;
-/** Lifelines are closer than this only if no available width allows more. */
+/** The minimum distance between lifelines, unless all available widths are too narrow for it. */
 const MIN_COLUMN_SPACING = 48;
 
 function preferredSpacing(columnCount: number): number {

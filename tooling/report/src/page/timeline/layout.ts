@@ -86,7 +86,7 @@ export function latencyToY(latency: Nanoseconds, maxLatency: Nanoseconds): numbe
   return bottom - (latency / Math.max(maxLatency, 1)) * (bottom - top);
 }
 
-/** Returns the line of a message. A lost message ends at the edge of the lane that is cut off. */
+/** Returns the segment to draw for a message. A lost message stops at the edge of the partitioned lane. */
 export function placeMessage(message: MessageTrack, span: TimeScale, layout: Layout): Segment {
   const senderY = laneToY(layout, message.senderLane);
   const receiverY = laneToY(layout, message.receiverLane);

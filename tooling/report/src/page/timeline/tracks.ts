@@ -26,7 +26,10 @@ export interface Tracks {
   readonly operations: readonly OperationTrack[];
   /** The highest latency of a successful operation. */
   readonly maxLatency: Nanoseconds;
-  /** The times at which the run does something new, in ascending order. */
+  /**
+   * The times at which a fault, an operation or a message starts or ends, in ascending order. Repeated
+   * messages are skipped.
+   */
   readonly moments: readonly Nanoseconds[];
 }
 
@@ -57,7 +60,7 @@ export function buildTracks(run: Run, nodes: readonly string[], partitions: read
   const lanes = [...new Set([...nodes, ...sends.flatMap(({ src, dest }) => [src, dest])])];
   const laneByName = new Map(lanes.map((name, lane) => [name, lane]));
   const end = run.events.at(-1)?.at ?? 0;
-  // Draw a message that was neither delivered nor dropped with the longest observed delay.
+  // If a message was neither delivered nor dropped, draw it with the longest observed delay.
   const maxDelay = max(sends, ({ id, at }) => (run.deliveries.get(id) ?? at) - at) ?? 0;
   const messages = sends.map((message): MessageTrack => {
     const { id, at, dest } = message;
@@ -141,7 +144,7 @@ function buildOperationTracks(run: Run, laneByName: ReadonlyMap<string, number>)
   return tracks.sort((a, b) => a.from - b.from);
 }
 
-/** The errors with which a healthy node rejects a request that cannot be fulfilled. */
+/** Errors that a healthy node returns in normal operation. */
 const EXPECTED_ERRORS: ReadonlySet<string> = new Set([
   "key-does-not-exist",
   "key-already-exists",

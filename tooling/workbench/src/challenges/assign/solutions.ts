@@ -28,9 +28,9 @@ import {
 } from "../../program/find/package-manifest.ts";
 
 export interface ChallengeSelection {
-  /** In the table's order. All challenges, if the user named none. */
+  /** The selected parts, in `PARTS` order. If the user named none, all are selected. */
   readonly ids: readonly string[];
-  /** Whether the user named a challenge by its id or number, and not only packages. */
+  /** Whether the user gave at least one ID or number, as opposed to only package names. */
   readonly isExplicit: boolean;
 }
 
@@ -102,7 +102,7 @@ export async function findSolutions(
   );
 }
 
-/** Whether the table holds solutions, which are never mixed with the user's programs. */
+/** Whether the table holds solutions rather than the user's programs. A table never mixes the two. */
 export function isSolutionTable(table: ReadonlyMap<Part, ChosenProgram | NoChoice>): boolean {
   return [...table.values()].some((choice) =>
     "subject" in choice ? choice.origin === "solutions" : choice.unsolvedReason !== undefined,
@@ -157,7 +157,7 @@ export function isInOwnMonorepo(directory: string): boolean {
   return root !== null && !hasSolutions(root);
 }
 
-/** Returns the file that the package of a part's challenge declares as its program, if that is built. */
+/** Returns the program file from the challenge's package.json, or null if it is missing or not built. */
 export async function findPackageProgram(
   part: Part,
   kind: "bin" | "module",

@@ -1,7 +1,7 @@
 /**
- * Makes attempts in real time. In sequence, a part's runs would take minutes, mostly asleep. So extra tests
- * get a short recovery, and long runs start early. The retry rules repeat any failure that these shortcuts
- * may have caused.
+ * Runs a part's tests in real time. Running them one by one would take minutes, mostly spent waiting. To save
+ * time, extra tests get a short recovery period, and long runs start early. If these shortcuts may have
+ * caused a failure, the retry rules repeat the run.
  */
 import {
   type Conditions,
@@ -27,7 +27,7 @@ import type { PartContext } from "./task.ts";
 
 export interface ProcessSettings extends Pick<PartContext, "waitUntilAlone"> {
   readonly part: Part;
-  /** The plan for real time. */
+  /** The part's runs, as planned for real time. */
   readonly plan: readonly PlannedRun[];
   readonly overlapsWith: Overlap;
   readonly signal: AbortSignal;
@@ -44,7 +44,8 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
   const { part, plan, overlapsWith, signal } = settings;
   const runs = new EarlyRuns(executor);
   /**
-   * Computed once, when first needed, because a file that changes later may be a source that the user edited.
+   * Computed only once, when first needed. Recomputing could pick up a source file that the user has since
+   * edited.
    */
   let hiddenFiles: readonly string[] = [];
 
@@ -109,7 +110,7 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
 
   /** Reruns the test as a process, and stops at the first sign of a crash. */
   async function checkCrash(position: Position, conditions: Conditions, failed: MadeAttempt) {
-    // Treat a timeout as a crash only without faults, because a fault can make a correct node time out too.
+    // A timeout counts as a crash only in a fault-free run, because faults can make a correct node time out.
     const endsAtTimeout = failed.signs.wasStopped === true && listFaultNames(failed.run.options).length === 0;
     const crashWatch = watchForCrash({ hasIdleCore: executor.hasRoom, endsAtTimeout });
     const attempt = await attemptRun(position, conditions, { crashWatch }).finally(crashWatch.stop);
@@ -138,7 +139,8 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
   return {
     begin(position, conditions) {
       executor.follow(position.planned, position.earlier);
-      // Keep the first run alone. Most failures appear there, and then need no retry to rule out overlap.
+      // Start nothing in parallel with the first run. Most failures occur in that run, and we would have to
+      // retry them to rule out interference.
       if (position.earlier.length > 0) startLaterRuns(adapt(position.planned, conditions), conditions);
       return attemptRun(position, conditions);
     },
@@ -161,8 +163,8 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
 }
 
 /**
- * Whether no other run can have left a file since the part began. False if the run had to wait for other
- * parts to finish.
+ * Whether this is the first run since the part began, so any new file must be its own. False if the run had
+ * to wait for other parts to finish.
  */
 function isFirstRun(earlier: Position["earlier"], { isAlone }: Conditions): boolean {
   return earlier.length === 0 && !isAlone;

@@ -14,8 +14,9 @@ import type { PartResults } from "../part-result.ts";
 
 /**
  * @param parts - the parts of one program
- * @param results - may have those of other programs too, because a requirement may compare two parts
- * @param lookUpStored - finds the passes of earlier commands; null for solutions, whose passes are not stored
+ * @param results - may include other programs' results, because a requirement may compare two parts
+ * @param lookUpStored - finds passes stored by earlier commands. Null for solutions, because their passes are
+ * not stored.
  */
 export function tabulateParts(
   parts: readonly Part[],
@@ -26,7 +27,7 @@ export function tabulateParts(
   return parts.map((part) => tabulatePart(part, results, lookUpMetrics));
 }
 
-/** Adds the parts that a workspace does not solve, and puts all into the order of the challenges. */
+/** Adds the workspace's unsolved parts to the results, and sorts them in challenge order. */
 export function addUnsolvedParts(
   results: readonly PartSummary[],
   table: ProgramTable,
@@ -68,8 +69,9 @@ function tabulatePart(part: Part, results: PartResults, lookUpMetrics: LookUpMet
 }
 
 /**
- * Finds the baseline for a requirement such as "fewer messages than in 5b". Prefers a stored pass of
- * different code, because a single command runs the same code in both parts.
+ * Finds the baseline for a requirement such as "fewer messages than in 5b". Prefers a stored pass from
+ * different code. The current command runs the same code in both parts, so it would compare that code with
+ * itself.
  */
 function createMetricsLookup(
   parts: readonly Part[],
@@ -83,16 +85,16 @@ function createMetricsLookup(
     if (result?.kind !== "decided") return stored;
     if (result.verdict.outcome !== "passed") return `part ${id} has not passed`;
     const isSameProgram = parts.some((part) => part.id === id);
-    // A solution in the workspace is written for both parts at once, and has no earlier version to beat.
+    // Skip the comparison. A workspace solution serves both parts, so there is no earlier version to beat.
     if (isSameProgram && lookUpStored === null) return `same arguments as in part ${id}`;
     return { metrics: new Map(result.verdict.metrics), name: id, isSameProgram };
   };
 }
 
 /**
- * The worst result decides.
+ * Returns the exit code for the worst result.
  *
- * @param lacksProgram - whether the program of some other part has not started, or was not chosen
+ * @param lacksProgram - whether some part has no result, because its program did not start or was not chosen
  */
 export function exitCodeForResults(results: readonly PartSummary[], lacksProgram = false): ExitCode {
   const outcomes = new Set(results.map(({ outcome }) => outcome));

@@ -15,7 +15,10 @@ interface GoFile extends SourceText {
   readonly folder: string;
 }
 
-/** All packages with the same folder name. Their import paths end in that name, except at a module's root. */
+/**
+ * All packages that share a folder name. Imports are matched by this name, because an import path ends in it
+ * (except for a module's root package).
+ */
 interface Library {
   readonly files: GoFile[];
   readonly importedNames: Set<string>;

@@ -81,14 +81,15 @@ const TOPICS: readonly Topic[] = [
   ...CHALLENGE_TOPICS,
 ];
 
-/** `3c-e` and `3c-3e` include 3d. */
+/** Matches a range of parts, such as `3c-e` or `3c-3e`. Both mean 3c, 3d and 3e. */
 const PART_RANGE = /(?<!\d[a-e]-)([356])([a-e])(?:-|–|[-_]to[-_])\1?([a-e])(?![a-z]|-\d?[a-e]\b)/gi;
 
 /** `3c` and `3bc`, also after a word: `ch3c`. */
 const PART_ID = /\b0?([1-6]) ?([a-e]+)\b/;
 
 /**
- * The innermost informative path segment wins: `3-broadcast/3c/main.go` claims 3c.
+ * Infers the challenge and parts from a path. Deeper segments take precedence: `3-broadcast/3c/main.go`
+ * claims 3c.
  *
  * @param assumedWorkload - the workload that the code handles, for interpreting a name such as
  * `multi-node.py`

@@ -21,7 +21,10 @@ export interface OwnerCommand extends Claim {
   readonly isComment: boolean;
   /** The words of the command and of the lines that lead up to it, such as a `cd` and a build. */
   readonly context: readonly string[];
-  /** The words of the file's other lines that name the executable, such as `go build -o bin/a ./cmd/a`. */
+  /**
+   * The file's commands that build the executable, split into words. For example:
+   * `go build -o bin/a ./cmd/a`.
+   */
   readonly builders: readonly string[];
 }
 
@@ -105,7 +108,7 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
     if (command === null) continue;
     const names = [join(dirname(file), label), file].map((path) => readClaim(path, command.workload));
     const letters = names.reduce(narrowLetters, command.letters);
-    // Drop the `-w` option, or its value would count as a mention of a folder named after the workload.
+    // Drop the `-w` option. Otherwise `-w echo` would look like a reference to a folder named `echo`.
     const context = recent.flatMap((words) => splitShellWords(words.replace(/ (-w|--workload) +\S+/, "")));
     commands.push({ ...command, letters, file, line: number, context });
     recent = [];
