@@ -1,4 +1,7 @@
-/** Records how long each slow or nightly test file takes. `.ci/test-all` prints the longest of the slow tier. */
+/**
+ * Records how long each slow or nightly test file takes. `.ci/test-all` prints the longest-running files in
+ * the slow tier.
+ */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Reporter, TestModule } from "vitest/node";

@@ -1,9 +1,9 @@
 /**
  * Keeps the tests' temporary folders out of other projects.
  *
- * Node, Go, Cargo, git and the CLI search every parent folder for a project's root. After an `npm install` in
- * `/tmp`, each test project would become part of that package. No file in the test's own folder can end the search
- * without changing what is tested, so the tests then use another temporary folder.
+ * Node, Go, Cargo, git and the CLI search every parent folder for a project root. If someone runs
+ * `npm install` in `/tmp`, each test project becomes part of that package. In that case we switch to another
+ * temporary folder. A marker file could stop the search, but would change what is tested.
  */
 import { existsSync, realpathSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -79,9 +79,12 @@ const START_DELAY_PER_NODE_MS = 100;
 const MICROSECONDS_PER_MS = 1_000;
 
 /**
- * Chooses how long hubs collect entries. With `batchDelayMs`, a busy hub sends each peer one message per
- * delay. A partition can create several hubs, so a substitute for the first node sends half as often. Without
- * `batchDelayMs`, the rounds already limit the messages, so all hubs use the same delay.
+ * Chooses how long a hub collects entries before sending them.
+ *
+ * With `batchDelayMs`, a busy hub sends each peer one message per delay. The first node is normally the only
+ * hub. A partition can add several substitute hubs, so they send half as often.
+ *
+ * Without `batchDelayMs`, the rounds already limit the messages, so all hubs use the same delay.
  */
 function chooseBatchDelays({ intervalMs, batchDelayMs }: GossipLogOptions): BatchDelays {
   if (batchDelayMs !== undefined) return { firstNodeMs: batchDelayMs, substituteMs: 2 * batchDelayMs };
@@ -142,7 +145,8 @@ export class GossipLog<T extends Json> {
   append(value: T): number {
     this.start();
     const timestamp = this.replica.append(value);
-    // A microtask lets one request's entries share a message. A timer would too, but takes a millisecond.
+    // Flush in a microtask, so that all entries from one request go into one message. A timer would add a
+    // millisecond.
     if (this.#options.eager) void Promise.resolve().then(() => this.#flush());
     else if (this.#options.batchDelayMs !== undefined) this.scheduleFlush();
     return timestamp;
@@ -173,7 +177,7 @@ export class GossipLog<T extends Json> {
       this.#pushPastHub();
       this.scheduleFlush();
     });
-    // The first flush tells the peers of this incarnation, so they send what it is missing.
+    // Announce that this node has started or restarted, so that peers send the entries it is missing.
     this.scheduleFlush();
   }
 
@@ -246,9 +250,10 @@ export class GossipLog<T extends Json> {
     const isNewHub = this.#failover.recordReceived(senderId);
     if (sender.hasMissedLatest(gossip.ack, now)) sender.link.suspectLoss("old ack");
     if (sender.link.showsSingleLoss(gossip.seq)) this.#losses.recordMissing(senderId, gossip.seq - 1, now);
-    // With `batchDelayMs`, stop counting a packet as lost if it arrives late. Followers then send far more
-    // often than the hub, so reordering in one direction says nothing about the other. Without the option,
-    // keep counting it: our own packets are reordered too, and sending them redundantly avoids resyncs.
+    // Whether a late packet still counts as lost depends on `batchDelayMs`. Without the option, it counts:
+    // our outgoing packets are reordered too, and sending them redundantly avoids resyncs. With the option,
+    // it does not count: followers send far more often than the hub, so incoming reordering says nothing
+    // about outgoing packets.
     if (this.#options.batchDelayMs !== undefined) this.#losses.recordArrived(senderId, gossip.seq, now);
 
     const isNewest = sender.link.isNewest(gossip.seq);
@@ -291,9 +296,8 @@ export class GossipLog<T extends Json> {
   }
 
   /**
-   * Whether a peer may be following us as its hub, and time out before our next flush. It would then take
-   * over, hear from us, follow us again, and so on. In a partial partition, a peer may follow us although we
-   * are not a hub.
+   * Whether a peer may treat us as its hub and time out before our next flush. Such a peer would flap between
+   * taking over and following us again. In a partial partition, this can happen even if we are not a hub.
    */
   #mayTimeOutOnUs(peer: Peer): boolean {
     if (!this.#failover.mayBeHubOf(peer.id)) return false;
@@ -306,14 +310,17 @@ export class GossipLog<T extends Json> {
 
   /**
    * Whether to contact our hub at once when another peer sends us new entries. That peer may have found the
-   * hub unreachable, which in a quiet cluster we would only notice a round later.
+   * hub unreachable. In a quiet cluster, we would otherwise notice the outage a round later.
    */
   #isHubInDoubt(now: number): boolean {
     if (this.pushesToAll()) return false;
     return this.peers.some((peer) => peer.id === this.#failover.hubId && peer.isIdle(now));
   }
 
-  /** Tells a new hub that we follow it, and hands it our entries. It may already be cut off, so we watch it. */
+  /**
+   * Sends our entries to a new hub to announce that we follow it. Watches for a timeout, because the hub may
+   * already be unreachable.
+   */
   #greetHub(hub: Peer, now: number): void {
     if (hub.isPushInFlight(this.replica.version, now)) void this.#watchHub(hub, now);
     else this.#push(hub, now);
@@ -353,8 +360,8 @@ export class GossipLog<T extends Json> {
     if (peer === undefined) return;
     const hub = this.peers.find(({ id }) => id === this.#failover.hubId);
     if (hub !== undefined) {
-      // Most such peers follow our hub too, so presume that they have its entries, instead of continuing from
-      // our last packet to them. A wrong guess costs one round trip.
+      // The extra peer usually follows our hub too. Presume that the peer has the hub's entries, instead of
+      // continuing from our last packet. A wrong guess costs one round trip.
       peer.presumeVersion(hub.presumedVersion);
       peer.link.rewind();
     }

@@ -19,7 +19,7 @@ export interface LineReaderOptions {
   readonly onLine: (line: string) => void;
   /** Called instead of `onLine` for a line that exceeds `maxBytes`. */
   readonly onTooLong: (maxBytes: number) => void;
-  /** The maximum length of a line that spans several chunks. */
+  /** The maximum line length. It is enforced only for lines that span several chunks. */
   readonly maxBytes?: number;
 }
 

@@ -18,8 +18,8 @@ export interface Configuration<Op> {
   /** The invoked operations that must still be linearized, in the order of their completions. */
   readonly pending: readonly Entry<Op>[];
   /**
-   * Writes that were pending when another write was linearized, in the order of their completions. Each can
-   * count as linearized just before that write, where nobody saw it, or can still be linearized later.
+   * Writes that were pending when another write W was linearized, in completion order. The search has two
+   * choices for each: place it just before W, so that nobody saw its value, or linearize it later.
    */
   readonly optional: readonly Entry<Op>[];
   /** The indeterminate operations that are linearized. */

@@ -49,9 +49,10 @@ export interface KafkaAnalysis {
 }
 
 /**
- * Judges the sends and polls of a history, and the committed offsets if the run has its messages.
+ * Judges the sends and polls of a history. If the run recorded network messages, also judges the committed
+ * offsets.
  *
- * @returns the fields of `kafkaResult`, and in Maelstrom's verdict `error` if its analysis throws
+ * @returns the fields of `kafkaResult`. Maelstrom's verdict adds `error` if Maelstrom's analysis would throw.
  * @throws {MalformedOperationError} if a send or a poll is malformed
  */
 export function checkKafka(
@@ -139,9 +140,9 @@ function findBlindSpot(log: LogAnalysis): BlindSpot | null {
 }
 
 /**
- * Detects a Maelstrom 0.2.3 history.edn loaded without its history.txt (MAELSTROM.md 10.7). Its final polls
- * lack their results, and its final assigns write string keys as integers. In any other history, a poll
- * without a result counts as empty, as in Jepsen.
+ * Detects a Maelstrom 0.2.3 history.edn that was loaded without history.txt (MAELSTROM.md 10.7). There are
+ * two signs: the final polls have no results, and the final `assign` operations have integer keys instead of
+ * strings. In any other history, we follow Jepsen and treat a poll without a result as empty.
  */
 function hasUnrecordedPolls({ history, identifyKey }: LogAnalysis): boolean {
   const lastAssign = history.findLast(({ f }) => f === "assign");

@@ -22,7 +22,10 @@ export interface ElementTimeline {
   readonly add: Call;
   /** The completion of the add or of the first read that contains the element, whichever came first. */
   readonly known: Operation | null;
-  /** Among the reads that completed after the add was invoked, the last invoked that contains the element. */
+  /**
+   * The last-invoked read that contains the element. Only reads that completed after the add was invoked
+   * count.
+   */
   readonly lastPresent: SetRead | null;
   /** Among the same reads, the last invoked that lacks the element. */
   readonly lastAbsent: SetRead | null;
@@ -136,7 +139,8 @@ class ElementTracker {
   /**
    * Treats all remaining reads as lacking the element, and returns the timeline.
    *
-   * @param lastCompletions the result of `lastCompletionFromRank`, which lets this stop at the add
+   * @param lastCompletions the result of `lastCompletionFromRank`, used to skip reads that completed before
+   * the add began
    */
   finish(lastCompletions: readonly number[]): ElementTimeline {
     const { invocation } = this.#add;

@@ -1,6 +1,6 @@
 /**
- * Finds violations of monotonic reads (Terry et al. 1994) at one node: a grow-only value that goes down.
- * Eventual consistency allows that, but a replica that merges correctly never does it, unless it was killed.
+ * Finds violations of monotonic reads (Terry et al. 1994): a grow-only value decreases at one node. Eventual
+ * consistency allows this. But if a replica merges correctly, its value can decrease only after a kill.
  */
 
 import { countBefore, groupBy, type Operation, type Run } from "@gossip-glomers/history";
@@ -19,7 +19,8 @@ interface Read {
 }
 
 /**
- * Compares each read with the last read that the same node answered before it began.
+ * Compares each read with the previous read at the same node. A read counts as previous only if it completed
+ * before the later read began.
  *
  * @param reads in the order of their completions
  * @param describeLoss returns undefined unless the later read shows less than the earlier

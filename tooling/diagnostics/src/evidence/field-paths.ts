@@ -47,7 +47,7 @@ export interface FieldPath {
 /** `key` is undefined in workloads without keys. */
 export type NumberVisitor = (number: number, path: FieldPath, key: string | undefined) => void;
 
-/** A part of a message that may name the key of the numbers near it. */
+/** A possible key for nearby numbers in a message, such as "9" in `{"key":"9","msg":7}`. */
 interface PossibleKey {
   readonly text: string;
   readonly path: FieldPath;
@@ -69,7 +69,8 @@ interface FieldPathOptions {
 }
 
 /**
- * The paths of all messages visited so far. Every number of a trace passes through here, so it avoids copies.
+ * The paths of all messages visited so far. This class avoids copying, because it processes every number in a
+ * trace.
  */
 export class FieldPaths {
   readonly #rootByType = new Map<string, FieldPath>();
@@ -200,7 +201,7 @@ export class FieldPaths {
   #addKeys(keys: PossibleKey[], value: ExactJson | undefined, path: FieldPath): readonly PossibleKey[] {
     if (typeof value === "number") keys.push({ text: String(value), path });
     if (typeof value !== "string") return keys;
-    // A single character is its own key, which saves the regex for the commonest strings, such as "w".
+    // Skip the regex for one-character strings such as "w". They are the most common, and need no splitting.
     const digitRuns = value.length > 1 ? value.match(/\d+/g) : null;
     for (const [index, text] of (digitRuns ?? [value]).entries()) {
       const isWholeString = text === value;
@@ -231,7 +232,10 @@ function listContentFields(body: ExactRecord): readonly string[] {
   return Object.keys(body).filter((name) => !ENVELOPE_FIELDS.includes(name));
 }
 
-/** Returns null for a non-number. Bigints and exact decimals become NaN: no client wrote them. */
+/**
+ * Returns null for a non-number. Returns NaN for bigints and exact decimals, because clients never write such
+ * values.
+ */
 function toNumber(value: ExactJson): number | null {
   if (typeof value === "number") return value;
   if (typeof value === "string") return isIntegerText(value) ? Number(value) : null;

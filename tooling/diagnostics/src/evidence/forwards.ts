@@ -36,7 +36,7 @@ export interface Forward {
   readonly reply: SendEvent | null;
 }
 
-/** A hop that is a forward only if its receiver turns out to be a handler. */
+/** A possible forward. It is confirmed if the votes show that its receiver does the work. */
 interface Candidate extends Forward {
   /** Positive if the reply contains the client's result, negative if not, and 0 if there is no result. */
   readonly vote: number;
@@ -47,7 +47,10 @@ interface Exchange {
   readonly reply: SendEvent;
 }
 
-/** A follower may forward to a former leader, which forwards again. Longer chains are more likely chance. */
+/**
+ * A request may take several hops, for example via a former leader. A chain longer than this is probably a
+ * coincidence.
+ */
 const MAX_HOPS = 3;
 
 /**
@@ -55,7 +58,9 @@ const MAX_HOPS = 3;
  */
 const DECISIVE_VOTE_SUM = 100;
 
-/** A backup's reply may contain the result by chance, so one reply without it cancels five with it. */
+/**
+ * One vote against cancels five votes in favour, because a backup's reply may contain the result by chance.
+ */
 const VOTE_AGAINST = -5;
 const VOTE_FOR = 1;
 const NO_VOTE = 0;
@@ -123,9 +128,11 @@ export class Forwards {
       const sent = this.#findSentWithArguments(hop, getArguments);
       const peer = sent[0]?.dest;
       if (peer === undefined) break;
-      // A message back to a node of the chain belongs to another client with the same arguments.
+      // Stop if the message goes back to an earlier node. It then belongs to another client's request with
+      // the same arguments.
       if (chain.some(({ request }) => senderOf(request) === peer)) break;
-      // If another node replied to the client, there is no chain of replies to follow, but only one hop.
+      // If another node replied directly to the client, there are no replies to follow, so look for a single
+      // hop.
       const isAnsweredByOtherNode = hop === client && senderOf(client.reply) !== client.request.dest;
       if (isAnsweredByOtherNode) {
         return senderOf(client.reply) === peer ? this.#pickDirectForward(sent, client.request.src) : [];
@@ -139,7 +146,8 @@ export class Forwards {
   }
 
   /**
-   * The messages with all arguments that a node sent before it replied. None if they went to several peers.
+   * Finds the peer requests that a node sent before it replied, and keeps those containing all the client's
+   * arguments. Returns none if they went to several peers.
    */
   #findSentWithArguments(
     { request, reply }: Exchange,
@@ -166,7 +174,10 @@ export class Forwards {
     return request === undefined ? [] : [{ request, firstAttempt: request, reply: null, vote: NO_VOTE }];
   }
 
-  /** Picks the last message whose reply contains the results, or else the last that got a reply in time. */
+  /**
+   * Considers the messages that were answered before `outerReply` was sent. Picks the last, preferring those
+   * whose reply contains `results`.
+   */
   #pickAnswered(sent: readonly SendEvent[], outerReply: SendEvent, results: readonly string[]) {
     const journal = this.#journal;
     const answered: (Exchange & { readonly hasResults: boolean })[] = [];
@@ -198,7 +209,7 @@ export class Forwards {
   /** Compares multisets: a write of 0 to key 0 needs two zeros. */
   #containsAll(message: SendEvent, wanted: readonly string[]): boolean {
     const values = this.#getNestedValues(message);
-    // Most messages fail this test, which saves the copy.
+    // Fast path: this check rejects most messages without copying the array.
     if (!wanted.every((part) => values.includes(part))) return false;
     const unused = [...values];
     for (const part of wanted) {
@@ -214,7 +225,7 @@ export class Forwards {
   }
 }
 
-/** Abstains if there is no result, as for a write, because a handler and a backup then look alike. */
+/** Abstains if the operation has no result. For example, a handler and a backup reply alike to a write. */
 function castVote(results: readonly string[], areInPeerReply: boolean): number {
   if (results.length === 0) return NO_VOTE;
   return areInPeerReply ? VOTE_FOR : VOTE_AGAINST;

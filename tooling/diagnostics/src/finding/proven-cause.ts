@@ -2,7 +2,9 @@ import type { Finding } from "./finding.ts";
 import type { FindingKind } from "./kinds.ts";
 import { getTraits } from "./traits.ts";
 
-/** Whether the trace proves why a finding's first case happened. Otherwise its story has only the symptom. */
+/**
+ * Whether the trace proves the cause of a finding's first case. If not, the report shows only the symptom.
+ */
 export function hasProvenCause(finding: Finding): boolean {
   const { kind, signature, story } = finding;
   if (getTraits(finding).question !== null || story.failedAt !== undefined) return true;

@@ -1,5 +1,6 @@
 /**
- * Chooses the headline of a conflict. Scripts match on its id, which names the conflict's shape:
+ * Chooses the headline of a conflict. Scripts match on the headline's id. The id depends on the *partners*,
+ * the operations that contradict the unlinearizable operation:
  *
  *     partners                    example                                id
  *     none                        read 7, which nobody wrote             register-value-never-written
@@ -68,7 +69,10 @@ function nameObservation(conflict: Conflict, result: RegisterResult): HeadlinePh
     : phrase("register-reply-fits-no-order", result);
 }
 
-/** Whether the call is a null read or a state error. The checker drops all other failed operations. */
+/**
+ * Whether the call read null, or failed with error 20 or 22. Testing for `fail` is enough, because the
+ * checker has dropped all other failures.
+ */
 function isObservation({ f, outcome, expected }: RegisterCall): boolean {
   return outcome === "fail" || (f === "read" && expected === undefined);
 }
@@ -82,7 +86,7 @@ function findSoleEarlierPartner({ partners, unlinearizable }: Conflict): Registe
   return partners.find(({ completedAt }) => completedAt < unlinearizable.invokedAt);
 }
 
-/** Lists the updates, including failed ones, that tried to write the value that the wrong operation found. */
+/** Lists the updates that tried to write the value seen by `unlinearizable`. Includes failed updates. */
 function listSuppliers({ history, unlinearizable }: Conflict): readonly RegisterCall[] {
   return history
     .filter((call) => call !== unlinearizable && call.invokedAt < unlinearizable.completedAt)

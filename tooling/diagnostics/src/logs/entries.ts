@@ -83,12 +83,13 @@ export function listEntriesWhileOpen(run: Run, { node, at, until }: ClientReques
 /** Whether the trace proves that a node logged nothing while a client waited. */
 export function wasQuietWhileOpen(run: Run, request: ClientRequest): boolean {
   if (run.isReconstructed || listEntriesWhileOpen(run, request).length > 0) return false;
-  // The tail of a very long log loses its timestamps, and is recorded when the run ends.
+  // The tail of a very long log is stamped with the run's end time. Such an entry may really have been logged
+  // during the request.
   const next = listEntries(run, request.node).find(({ at }) => at > request.until);
   return next === undefined || next.at < (run.history.at(-1)?.time ?? 0);
 }
 
-/** Returns the exceptions that have a frame outside libraries. */
+/** Returns the exceptions whose stack trace includes user code. */
 export function listOwnExceptions(entries: readonly LogEntry[]): readonly LoggedError[] {
   return entries.flatMap(({ exception }) => (exception?.isInProject ? [exception] : []));
 }

@@ -7,7 +7,7 @@ import { listEntries, saysSomething } from "./entries.ts";
 /** Enough for an error and what led to it. The run's store has the whole log. */
 const MAX_QUOTED_LINES = 5;
 
-/** Returns a node's stderr without colour codes, which would also keep errors from being recognised. */
+/** Returns a node's stderr. Strips colour codes, because they would break error detection. */
 export function readStderr(run: Run, node: string): readonly LogEvent[] {
   return readAllStderr(run).get(node) ?? [];
 }

@@ -32,7 +32,7 @@ import { maxBy } from "./max-by.ts";
 /** Empty requests are reported if they make up this share of all messages. */
 const MIN_EMPTY_SHARE = 0.1;
 
-/** The cost per value lists the types that make up this share of all messages. */
+/** The cost breakdown lists a message type only if it makes up at least this share of all messages. */
 const MIN_LISTED_TYPE_SHARE = 0.1;
 
 /** Early retries are reported if they make up this share of the requests. */
@@ -83,7 +83,7 @@ function describeCostPerValue(messages: readonly SendEvent[], valueCount: number
   return phrase("messages-per-value", { costs });
 }
 
-/** Checks the causes after empty requests, from the most wasteful to the least. */
+/** Checks each cause of waste, worst first. The caller has already ruled out empty requests. */
 function explainWaste(
   run: Run,
   routes: ValueRoutes,
@@ -122,7 +122,10 @@ function explainWaste(
   return [isUnbatched ? phrase("advice-batch-values") : phrase("advice-batch-longer")];
 }
 
-/** Counts requests that repeat an earlier one within its round-trip time, taken as twice its latency. */
+/**
+ * Counts retries that were sent before a reply could have arrived. A round trip is estimated as twice the
+ * earlier request's latency.
+ */
 function countEarlyRetries(run: Run, requests: readonly SendEvent[]): number {
   const replyDueAt = new Map<string, Nanoseconds>();
   let count = 0;

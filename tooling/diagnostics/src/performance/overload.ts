@@ -26,10 +26,13 @@ export interface LoadFacts {
 
 const MS_PER_SECOND = 1e3;
 
-/** A node may consult others before it replies, but hardly over more network hops than this. */
+/** The most network hops that a request plausibly takes when its node consults other nodes. */
 const MAX_HOPS_PER_REQUEST = 10;
 
-/** Reports CPU starvation. Otherwise mentions slow replies, but only if the run shows nothing worse. */
+/**
+ * Reports CPU starvation if there was any. Otherwise reports slow replies, unless the run has a worse
+ * problem.
+ */
 export function diagnoseOverload(facts: LoadFacts): readonly Phrase[] {
   const { symptoms, valid, findings, machineLoad } = facts;
   const saturation = explainSaturation(facts);

@@ -110,8 +110,8 @@ function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<number>
 }
 
 /**
- * Whether the rest of a run could have disproved the finding: an update may still arrive, and a read may still
- * succeed. A wrong total comes from a final read, so that run did reach its end.
+ * Whether the finding is reliable only in a complete run. If a run is cut short, a missing update or
+ * successful read might still have come. `wrong-total` is exempt, because it is based on a final read.
  */
 function needsEndOfRun(finding: Finding): boolean {
   const { absence } = getTraits(finding);

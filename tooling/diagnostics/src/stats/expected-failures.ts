@@ -58,7 +58,7 @@ export function reportsExpectedFailures(run: Run, { kind, operations: [first] }:
     .every((failure) => isExpectedFailure(run, failure) || mayFollowFromLoss(run, failure));
 }
 
-/** Whether an operation got a regular error, or failed while the test had killed a node. */
+/** Whether an operation failed with one of `RESULT_CODES`, or while an injected kill had a node down. */
 function isExpectedFailure(run: Run, failure: Operation): boolean {
   const { reply } = exchangeOf(run, failure.index);
   if (reply !== undefined && hasResultCode(reply)) return true;
@@ -66,7 +66,7 @@ function isExpectedFailure(run: Run, failure: Operation): boolean {
   if (kills.length === 0) return false;
   if (foundNodeDown(run, failure)) return true;
 
-  // Any node counts, because the one that was asked may depend on it.
+  // A kill of any node counts, because the node handling the request may depend on the killed node.
   const invokedAt = findInvocation(run, failure).time;
   return kills.some(({ from, to }) => from <= failure.time && to >= invokedAt);
 }
@@ -76,7 +76,10 @@ export function listKillsByTest(run: Run): readonly Fault[] {
   return listCrashes(run).filter(({ startedBy }) => startedBy !== null);
 }
 
-/** Whether the test lost a message that the node sent while the operation was open, or the reply to one. */
+/**
+ * Whether message loss may explain the failure: the node sent a message during the operation, and the network
+ * dropped that message or its reply.
+ */
 function mayFollowFromLoss(run: Run, failure: Operation): boolean {
   const { request, reply } = exchangeOf(run, failure.index);
   if (request === undefined) return false;

@@ -37,7 +37,7 @@ import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
 
-/** The history has only the client's summary of these operations, so their steps quote the messages. */
+/** Steps quote the raw messages for these Kafka operations, because the history records only a summary. */
 const QUOTED_LOG_FUNCTIONS: ReadonlySet<string> = new Set([
   "assign",
   "poll",
@@ -89,7 +89,7 @@ export function requestStep(run: Run, operation: Operation, marks: StepMarks = {
   });
 }
 
-/** `c4 writes 7`, for a view that shows the node in another way. */
+/** Describes an invocation without naming the node, for views that already show it: `c4 writes 7`. */
 export function describeInvocation(run: Run, operation: Operation): Phrase {
   const client = nameClient(run, operation);
   return phrase("step-invokes", { client, request: describeRequest(findInvocation(run, operation), true) });
@@ -115,7 +115,8 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   // A leader may reply in place of the node that was asked.
   const node = senderOf(reply) ?? event?.node;
   const replier = node ?? `process ${completion.process}`;
-  // A history without a trace has no replies at all, so a missing reply alone does not show silence.
+  // Check the completion before claiming that the node did not reply. A history without a trace records no
+  // reply messages.
   const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
   // The exception in a Maelstrom history may show that the client rejected a reply, even if no event links
   // that reply to the operation.
@@ -188,13 +189,14 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
 }
 
 /**
- * `n0 sends n1 "gossip"`, and why it did not arrive. A client's message becomes the step of its operation.
+ * Returns a step such as `n0 sends n1 "gossip"`, with the reason if the message was not delivered. For a
+ * client's message, returns the operation's request or reply step.
  */
 export function messageStep(run: Run, messageOrId: SendEvent | number, marks: StepMarks = {}): Step {
   const message = typeof messageOrId === "number" ? run.messages.get(messageOrId) : messageOrId;
   if (message === undefined) throw new Error(`messageStep: the run has no message ${messageOrId}`);
   const { id, dest, at } = message;
-  // A reply whose addresses were not swapped is drawn as it was addressed.
+  // If a node forgot to swap `src` and `dest` in a reply, draw the addresses that it wrote.
   const src = message.writer === dest ? message.src : senderOf(message);
   if (isClient(src) || isClient(dest)) return clientMessageStep(run, message, marks);
 

@@ -1,6 +1,6 @@
 /**
- * Recognises retry loops that never end, because no node replies to their type of request. Each sends only one
- * message per timeout, so they stay below the limits on volume in storm.ts.
+ * Detects requests that are retried forever because no node ever replies to their type. A retry loop sends
+ * only one message per timeout, so the traffic limits in storm.ts miss it.
  *
  *     0.0 s   n0 → n1   gossip   message 5
  *     0.3 s   n0 → n1   gossip   message 6
@@ -32,7 +32,10 @@ const MIN_PILE_SIZE = 5;
 /** Jitter lets the delays before the first retries differ by up to this factor. */
 const MAX_JITTER_FACTOR = 2;
 
-/** If a link is silent for this share of a period, its messages are attributed to one shared timer. */
+/**
+ * If a link is silent for this fraction of the retry interval, we assume that a single timer sends all its
+ * messages in bursts.
+ */
 const MIN_SILENT_SHARE = 3 / 4;
 
 /** The copies of one request, oldest first. */
@@ -90,7 +93,7 @@ function examineLink(run: Run, sent: readonly SendEvent[]): EndlessRetries | nul
   return { requestCount: pile.length, first, second };
 }
 
-/** Whether each request was first repeated about equally long after it was sent. */
+/** Whether all requests had about the same delay before their first retry. */
 function shareTimeout(pile: readonly Copies[]): boolean {
   const repeated = pile.filter(({ length }) => length > 1);
   const delays = repeated.map((copies) => getTime(copies, 1) - getTime(copies, 0)).sort((a, b) => a - b);

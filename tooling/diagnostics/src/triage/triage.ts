@@ -52,13 +52,13 @@ export function triage(
 }
 
 /**
- * Adds uncaught exceptions to the findings. The first leads a failure report, as a crash would, because it is
- * a definite bug with a known line. All other errors are kept, because the node continued and the failure may
- * be unrelated.
+ * Adds uncaught exceptions to the findings. In a failed run, the first exception goes to the top like a
+ * crash, because it is a definite bug with a known line. All other errors are kept, because the node
+ * continued and the failure may be unrelated.
  *
- * There are two special cases. If the exception is about an invalid reply that the library refused to send, a
- * storm stays first, because it may have produced the bad value. A timeout during a fault stays a warning,
- * because correct nodes get those too.
+ * There are two special cases. A storm outranks the library's refusal to send an invalid reply, because the
+ * storm may have produced the bad value. A timeout during a fault stays a warning, because correct nodes time
+ * out too.
  */
 function addExceptions(
   findings: readonly Finding[],
@@ -100,8 +100,8 @@ export function listIndependentErrors(lead: Finding, findings: readonly Finding[
 }
 
 /**
- * Warnings that the short report does not list. It already mentions the first five with the lead finding, and
- * the rest concern the test rather than a node.
+ * The short report omits these kinds from its list of warnings. The first five already appear beside the top
+ * finding. The rest concern the test rather than a node.
  */
 const UNLISTED_WARNINGS: readonly FindingKind[] = [
   "data-race",
@@ -116,7 +116,10 @@ const UNLISTED_WARNINGS: readonly FindingKind[] = [
   "untold",
 ];
 
-/** Lists one warning of each kind about the nodes, except those that correct nodes get, or that restate the lead. */
+/**
+ * Lists the warnings about nodes, one per kind. Skips a warning if it repeats `lead`, or if correct nodes get
+ * it too.
+ */
 export function listNodeWarnings(run: Run, lead: Finding, findings: readonly Finding[]): readonly Finding[] {
   const seenKinds = new Set([lead.kind, ...UNLISTED_WARNINGS]);
   const warnings: Finding[] = [];
@@ -133,7 +136,7 @@ export function listNodeWarnings(run: Run, lead: Finding, findings: readonly Fin
 
 function accountsFor(first: Finding, second: Finding): boolean {
   if (first.kind === "uncaught-error") {
-    // The finding about a refused reply already says that its requests failed.
+    // If the library refused to send a reply, `first` already reports that the requests failed.
     const isAboutRefusals = classifyFailure(second) === "failed-requests" && sharesEvidence(first, second);
     return restates(second, first) || (isRefusedReply(first) && isAboutRefusals);
   }
@@ -255,8 +258,8 @@ function sharesEvidence(cause: Finding, { operations, messages }: Finding): bool
 
 /** Whether a finding should come after the anomalies, despite ranking before them. */
 function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Finding[]): boolean {
-  // Put a data race after the anomalies, which it need not have caused and must not hide. Reports still
-  // mention the race below them.
+  // Put a data race last, because it may be unrelated to the anomalies and must not hide them. Reports still
+  // mention the race.
   if (finding.kind === "data-race") return anomalies.length > 0;
   if (finding.kind === "late-reply") {
     // A late reply cannot have caused an earlier anomaly.
@@ -266,7 +269,8 @@ function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Findi
   const { absence } = getTraits(finding);
   // An operation that failed or got no reply never excuses a wrong answer.
   if ((absence === "success" || absence === "reply") && anomalies.some(violatesSafety)) return true;
-  // A missing reply does not explain why the node had refused the same request earlier.
+  // If the node rejected a request and later stopped replying to it, the missing reply cannot explain the
+  // rejection.
   if (absence === "reply" && anomalies.some((anomaly) => wasRefusedBefore(anomaly, finding))) return true;
   // Faults may excuse failed operations, but not a node that stays dead after them.
   const staysDead = anomalies.some(({ kind }) => kind === "no-final-answer");
@@ -281,15 +285,15 @@ function wasRefusedBefore({ kind, node, story }: Finding, missingReply: Finding)
   return story.steps.some(({ role, at }) => role === "answer" && at < (missingReply.at ?? 0));
 }
 
-/** Whether an anomaly is a wrong answer. The others report something that is missing, or came too late. */
+/** Whether an anomaly reports a wrong answer, as opposed to something missing or late. */
 function violatesSafety(anomaly: Finding): boolean {
   const { absence, mayBeDueToLoad, unavailability } = getTraits(anomaly);
   return absence === null && !mayBeDueToLoad && unavailability === null;
 }
 
 /**
- * Whether an injected fault may have stopped the cluster. False if no operation ever succeeded and no node
- * was killed, because the first failure then explains more.
+ * Whether an injected fault may have stopped the cluster. This requires a kill or at least one successful
+ * operation. Otherwise, the first failed operation is the better explanation.
  */
 function mayHaveDiedOfFault(run: Run): boolean {
   if (listKillsByTest(run).length > 0) return true;

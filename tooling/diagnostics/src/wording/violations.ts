@@ -18,7 +18,7 @@ export function formatViolation({ path, message }: Violation): string {
 export function rewordViolation(text: string): string {
   return text.replace(VIOLATION_TEXT, (original, subject: string, message: string) => {
     if (!subject.startsWith("/")) return `${subject} ${formatProblem(message)}`;
-    // A node's own error may begin with a file path, so require a message that a validator produces.
+    // A file path in a node's error looks like a JSON Pointer, so check that the wording is the validator's.
     const isFromValidator = formatProblem(message) !== message || /^must be (an? |"|null)/.test(message);
     return isFromValidator ? formatViolation({ path: subject, message }) : original;
   });

@@ -10,12 +10,15 @@ import { getOfficialOptions } from "./official-options.ts";
 const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv", "even-turns", "start-date"];
 /** Options that the challenges allow, but that distort the metrics to which limits apply. */
 const DISTORTING_OPTIONS = ["preempt", "probe-recovery"];
-/** Used together, these options extend a run without changing the part that Maelstrom would run. */
+/** Together, these options add a final phase. Everything before that phase still matches Maelstrom's run. */
 const FINAL_PHASE_OPTIONS = ["final-phase", "official-figures"];
 /** Only the transactional workloads and kafka read these. */
 const TRANSACTION_OPTIONS = ["key-count", "max-txn-length", "max-writes-per-key", "consistency-models"];
 
-/** Returns the official challenges that prescribe exactly this run. 3d and 3e prescribe the same one. */
+/**
+ * Returns the parts whose official test has exactly this run's options. There can be several: 3d and 3e share
+ * their options.
+ */
 export function matchParts(header: TraceHeader): readonly Part[] {
   // Fill in defaults for options that did not exist yet when the run was stored.
   const defaults = parseHeader("-w echo").options;

@@ -2,10 +2,10 @@
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { DEFAULT_RATE_LIMIT, LineSplitter, quoteLine, RateLimiter } from "@gossip-glomers/simulator/host";
 
-/** The number of lines that an `exited` fault includes, as for a process. */
+/** How many output lines an `exited` fault includes. Real processes have the same limit. */
 const MAX_TAIL_LINES = 32;
 
-/** The limit on a line, in UTF-16 code units, as for a process. */
+/** The maximum line length, in UTF-16 code units. Real processes have the same limit. */
 export const MAX_LINE_LENGTH: number = 2 ** 25;
 
 /**
@@ -67,7 +67,7 @@ export class GuestOutput {
     return this.#limiter.violation;
   }
 
-  /** Whether a process with this output would be blocked now, by the rate limit. */
+  /** Whether the rate limit would now block a real process that had written this output. */
   isThrottled(now: Nanoseconds): boolean {
     return now < this.#throttledUntil;
   }

@@ -95,7 +95,7 @@ export class MemoryDisk {
     return this.#root;
   }
 
-  /** The reach of the paths that have been looked up, other than in `readOnly`. */
+  /** The widest `IoReach` of any path looked up so far. Lookups inside `readOnly` do not count. */
   get reach(): IoReach {
     return this.#reach;
   }
@@ -105,7 +105,9 @@ export class MemoryDisk {
     this.#reach = "machine";
   }
 
-  /** Runs `action` without widening `reach`. Use it for operations that could not modify real files. */
+  /**
+   * Runs `action` without updating `reach`. Use it for operations that would not modify files on a real disk.
+   */
   readOnly<T>(action: () => T): T {
     const reach = this.#reach;
     try {
@@ -116,8 +118,8 @@ export class MemoryDisk {
   }
 
   /**
-   * Looks up an entry, and mirrors a real folder on first access. That is not logged as a change, so a power
-   * loss cannot undo it.
+   * Looks up an entry. The first lookup of a real folder creates an empty copy on this disk. The copy
+   * bypasses the change log, so it survives a power loss.
    */
   lookUp({ parent, name, path }: Place): Inode | undefined {
     if (!`${path}/`.startsWith(`${DATA_DIRECTORY}/`)) this.#reach = "machine";

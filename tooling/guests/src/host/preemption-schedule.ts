@@ -10,26 +10,28 @@ import { type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
 
 /**
- * After each pause, the node runs undisturbed for this many times as long. A thread may be preempted while
- * it holds a lock, and without this bound, requests would queue up behind it until a correct node timed out.
+ * After a pause, the node is not preempted again for this multiple of the pause's length. A paused thread may
+ * hold a lock. Without time to catch up, requests would queue until even a correct node timed out.
  */
 const REST_PER_PAUSE = 3;
 
-/** Most handlers take few steps, so step `k` is chosen with a probability proportional to `1 / (k + this)`. */
+/**
+ * Favours early pauses, because most handlers take few steps. Step `k` has the weight `1 / (k + STEP_BIAS)`.
+ */
 const STEP_BIAS = 4;
 
-/** The pause point is chosen among this many `Lock` calls. See `PlannedPause.locks`. */
+/** `PlannedPause.locks` is a random integer below this bound. */
 const LOCK_CHOICES = 4;
 
 /**
- * A node resumed this often in one instant counts as *spinning* until it idles for a millisecond. Do not
- * preempt it meanwhile, because the network and the message storm limit would take each pause for the end of
- * the spin.
+ * A node is *spinning* once it has been resumed this many times in one instant, and until it idles for a
+ * millisecond. We never preempt a spinning node. A pause would make the network and the message storm limit
+ * assume that the spin had ended.
  */
 const SPIN_RESUMES = 1_000;
 const SPIN_GAP_NS = 1e6;
 
-/** The pause comes after `steps` or after `locks`, whichever is reached first, if either is. */
+/** The program pauses as soon as it reaches either count, `steps` or `locks`. It may reach neither. */
 export interface PlannedPause {
   /** The number of preemption sites to pass before pausing. */
   readonly steps: number;

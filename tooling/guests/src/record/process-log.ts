@@ -14,7 +14,10 @@ import {
 } from "./drafts.ts";
 import { Waits } from "./waits.ts";
 
-/** An execution lists no more visits of one line than this, except the last and those that send a message. */
+/**
+ * How many times an execution records the same line. Beyond this limit, it keeps the last visit and any visit
+ * that sends a message.
+ */
 const MAX_VISITS_PER_LINE = 30;
 
 /** The goroutines and timers that these messages start usually live as long as the node. */
@@ -39,8 +42,8 @@ export class ProcessLog {
   }
 
   /**
-   * Returns the execution that handles a message. A reply continues the one that sent the request, so that a
-   * callback follows its call.
+   * Returns the execution that handles a message. For a reply, this is the execution that sent the request,
+   * so that an RPC and its callback are listed together.
    *
    * @param id - undefined if it is unknown which of several messages is being handled
    */
@@ -93,8 +96,8 @@ export class ProcessLog {
   }
 
   /**
-   * Whether the line also ran for `init`, and so only dispatches messages. If the reader blocks there, as on
-   * a full channel, the real stall is in the receiver.
+   * Whether the line only dispatches messages. We assume this if it also ran for `init`. The stdin reader may
+   * block on such a line, for example on a full channel, but then the channel's receiver is really at fault.
    */
   isDispatch({ statement }: DraftLine): boolean {
     return this.#drafts.find(({ type }) => type === "init")?.counts.has(statement) === true;
@@ -128,8 +131,8 @@ export class ProcessLog {
   }
 
   /**
-   * Whether a visit can be skipped: it is a late iteration of a long loop, and its message is not cited. Such
-   * loops dominate in a node that gossips its whole state.
+   * Whether recording can skip a statement. True in late iterations of a long loop, unless the report cites
+   * the message being handled. Such loops dominate when a node gossips its whole state.
    */
   isDispensable({ message, counts }: Draft, statement: Statement): boolean {
     const isCited = message !== null && this.run.cited.has(message);
@@ -160,8 +163,8 @@ export class ProcessLog {
 }
 
 /**
- * Replaces the previous surplus visit with this one. A long loop's last iteration is the one that panics,
- * blocks or returns.
+ * Keeps only the latest visit once a line exceeds `MAX_VISITS_PER_LINE`. The latest matters most, because a
+ * loop panics, blocks or returns in its last iteration.
  */
 function replaceSurplusVisit(line: DraftLine, run: RunRecords): void {
   const { draft, thread, statement } = line;

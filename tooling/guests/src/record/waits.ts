@@ -24,16 +24,16 @@ export class Waits {
   readonly #run: Pick<RunRecords, "now" | "plumbing">;
   readonly #stops = new Map<number, Stop>();
   /**
-   * The thread that ran each statement for `init`. If it blocks there later, it is just waiting for the next
-   * message.
+   * Maps each statement that ran for `init` to its thread. If that thread later blocks on the same statement,
+   * it is just waiting for the next message.
    */
   readonly #dispatchers = new Map<Statement, number>();
-  /** The loops that have waited for their first item, such as one over a channel, by `toLineKey`. */
+  /** Loops that blocked before their first iteration, such as a loop over a channel. Keyed by `toLineKey`. */
   readonly #waitingLoops = new Set<string>();
   #latestThread = 0;
   /**
-   * Whether the node has replied to `init`. Until then, a wait on a dispatch line may mean that the `init`
-   * handler is stuck.
+   * Whether the node has replied to `init`. Until then, we also record waits on the statements in
+   * `#dispatchers`, because the `init` handler may be stuck.
    */
   #isInitialized = false;
 
@@ -64,7 +64,10 @@ export class Waits {
     this.#latestThread = line.thread;
   }
 
-  /** Makes the sending line current again, since functions called in its arguments started after it. */
+  /**
+   * Makes the sending line current again. In `send(build())`, the most recently started line is inside
+   * `build`.
+   */
   noteSend(line: DraftLine): void {
     const stop = this.#stops.get(line.thread);
     if (stop !== undefined && line.thread === this.#latestThread)
@@ -73,7 +76,8 @@ export class Waits {
 
   /**
    * Ends a thread's wait.
-   * @param next - the thread's next line, if the wait may have happened on the way there
+   * @param next - the line that the thread is starting. Pass it if the wait may have happened between the two
+   * lines.
    */
   end(thread: number, next?: DraftLine): void {
     const stop = this.#stops.get(thread);
@@ -109,8 +113,8 @@ export class Waits {
         this.#waitingLoops.add(loop);
       if (this.#waitingLoops.has(loop)) return next.draft === previous.draft ? next : undefined;
     }
-    // Do not blame a `return`: in `sleep(backoff())`, the last line started is the `return` in `backoff`.
-    // Helpers are exempt, because their waits move to the caller anyway.
+    // Do not blame a `return`: in `sleep(backoff())`, the last line started is the `return` in `backoff`. A
+    // `return` in a message helper is fine, because a helper's waits are attributed to its caller.
     const { statement, messages } = previous;
     const mayHaveReturned = statement.action === "jump" && messages.length === 0;
     return mayHaveReturned && !this.#run.plumbing.has(statement) ? undefined : previous;

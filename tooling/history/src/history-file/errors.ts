@@ -18,7 +18,7 @@ export class HistorySyntaxError extends Error implements TextPosition {
 }
 
 interface FieldErrorOptions {
-  /** The operation's position in the history, if it is not the one being parsed. */
+  /** The position of the malformed operation in the history. Defaults to the operation being parsed. */
   readonly position?: number;
   readonly advice?: string;
 }

@@ -30,7 +30,9 @@ interface Interval {
   readonly endedBy: NemesisAct | null;
 }
 
-/** A kind of fault with its targets. Nodes recover one by one, so each has a fault of its own. */
+/**
+ * A fault's kind and targets. Each affected node gets a separate fault, because nodes recover independently.
+ */
 type Targeted =
   | { readonly kind: "partition" | "one-way"; readonly grudge: Grudge }
   | { readonly kind: "pause" | "exit"; readonly node: string }
@@ -49,7 +51,9 @@ interface FaultTraits {
   /** Whether the fault stops a node or a link for its whole duration. */
   readonly isOutage: boolean;
   readonly losesMemory: boolean;
-  /** Whether it can hold up a message for as long as it lasts, and so leave a correct node waiting. */
+  /**
+   * Whether the fault can delay a message until the fault ends. Even a correct node may then have to wait.
+   */
   readonly delaysMessages: boolean;
 }
 
@@ -85,13 +89,13 @@ export const listOutages: (run: Run) => readonly Fault[] = perRun((run) =>
   listFaults(run).filter(({ kind }) => TRAITS[kind].isOutage),
 );
 
-/** Returns the faults that stop a process: that of `node`, or of any node. */
+/** Returns the faults that stop a process, optionally filtered by `node`. */
 export function listStops(run: Run, node?: string): readonly ProcessFault[] {
   const stops = listOutages(run).filter(isProcessFault);
   return node === undefined ? stops : stops.filter((stop) => stop.node === node);
 }
 
-/** Returns the faults in which a process loses its memory: that of `node`, or of any node. */
+/** Returns the faults that erase a process's memory, optionally filtered by `node`. */
 export function listCrashes(run: Run, node?: string): readonly ProcessFault[] {
   return listStops(run, node).filter(({ kind }) => TRAITS[kind].losesMemory);
 }
@@ -138,8 +142,8 @@ function listInjectedFaults(run: Run): readonly Fault[] {
       if (current?.kind === "clock") {
         close(key, at, null);
       } else if (current !== undefined) {
-        // Skip a repeated start: it is a completion with the same value as its invocation. Partitions are the
-        // exception, and are merged.
+        // The fault is already active. Merge overlapping partitions. For other faults, skip the second start,
+        // because it is just a completion that repeats its invocation's value.
         if (!("grudge" in current && "grudge" in targeted)) continue;
         targeted = { ...targeted, grudge: mergeGrudges(current.grudge, targeted.grudge) };
         close(key, at, null);

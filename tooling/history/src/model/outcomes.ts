@@ -23,7 +23,10 @@ export type CallOutcome =
   | { readonly kind: "reply-lost"; readonly reply: SendEvent; readonly reason: DropReason }
   /** The request was still in the network. */
   | { readonly kind: "undelivered"; readonly reply?: undefined }
-  /** A reply to a client that has left never enters the network, so there may be no message. */
+  /**
+   * The reply came too late. `reply` is undefined if the client had already left, because such a reply never
+   * enters the network.
+   */
   | { readonly kind: "late"; readonly reply: SendEvent | undefined }
   /**
    * No reply is recorded, but there may have been a late one: the trace lists only a node's first few late
@@ -71,14 +74,14 @@ export function mayHaveReply({ kind, reply }: CallOutcome): boolean {
   return reply !== undefined || kind === "late" || kind === "possibly-late";
 }
 
-/** Whether a message asked for a reply and arrived, and its receiver sent none, not even a late or misaddressed one. */
+/** Whether a request was delivered but never answered. A late or misaddressed reply counts as an answer. */
 export function isUnanswered(run: Run, message: SendEvent): boolean {
   return Journal.of(run).isRequest(message) && findOutcome(run, message).kind === "unanswered";
 }
 
 /**
- * Whether a request is unanswered for a reason other than the run ending, or its sender or receiver being
- * stopped.
+ * Whether a request went unanswered although the receiver had time to reply. False if the run ended too soon,
+ * or if the sender or receiver was stopped.
  */
 export function isIgnored(run: Run, request: SendEvent): boolean {
   const arrivedAt = run.deliveries.get(request.id);
@@ -96,7 +99,10 @@ export function isUnread(run: Run, message: SendEvent): boolean {
   return Journal.of(run).arrivalPosition(message) > exit;
 }
 
-/** Whether the receiver of a message may have exited before it arrived, in a run that lacks the times of exits. */
+/**
+ * Whether a message may have arrived after its receiver exited. Applies only to runs that did not record exit
+ * times.
+ */
 export function mayBeUnread(run: Run, message: SendEvent): boolean {
   if (!run.hasUntimedExits) return false;
   const journal = Journal.of(run);

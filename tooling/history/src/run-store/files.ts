@@ -41,7 +41,7 @@ export function findTraceFile(directory: string, files: Files): string | null {
   return findFirstFile(directory, [COMPRESSED_TRACE_FILE, TRACE_FILE], files);
 }
 
-/** Skips the files that macOS (`._n0.log`) and Emacs (`.#n0.log`) put next to another, with the same extension. */
+/** Skips the hidden companion files that macOS (`._n0.log`) and Emacs (`.#n0.log`) create. */
 export function listWithExtension(files: Files, folder: string, extension: string): string[] {
   return (files.list(folder) ?? []).filter((name) => name.endsWith(extension) && !/^\.[_#]/.test(name));
 }

@@ -32,8 +32,8 @@ export class TraceFormatError extends Error {
 
 /** @throws {TraceFormatError} at the first malformed line */
 export function parseTrace(text: string): Trace {
-  // Testing the whole text once is much cheaper than testing each line. The header is left out, because a
-  // harmless 0.5 among its options would slow the test down.
+  // Check once whether `JSON.parse` could round any number, because checking each line is much slower. Skip
+  // the header, where a harmless option value such as 0.5 would slow the check down.
   const eventsNeedExactJson = mayBeRounded(text.slice(text.indexOf("\n")));
   let header: TraceHeader | null = null;
   const events: TraceEvent[] = [];

@@ -60,8 +60,8 @@ export async function download(url: URL, path: string, context: DownloadContext)
     } catch (error) {
       if (!(error instanceof TransientError) || context.signal.aborted) throw error;
       const size = fileSize(path);
-      // Progress resets the count: a connection that drops every few megabytes finishes eventually, but one
-      // that restarts and never gets further does not.
+      // Reset the count when the download gets further than before. A connection that drops every few
+      // megabytes can then finish, but we give up on a download that keeps restarting.
       failures = size > farthest ? 1 : failures + 1;
       farthest = Math.max(farthest, size);
       if (failures >= MAX_ATTEMPTS) throw unreachableError(url, error, size);

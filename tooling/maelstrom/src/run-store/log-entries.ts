@@ -44,7 +44,10 @@ export function parseEntryStart(line: string, layouts: readonly RegExp[] = LAYOU
   return null;
 }
 
-/** A crash quotes 64 lines of a node's output. Further lines of a longer entry are dropped. */
+/**
+ * Once an entry reaches this size, its remaining lines are dropped. Entries can be large, because a crash
+ * quotes 64 lines of a node's output.
+ */
 const MAX_ENTRY_CHARS = 2 ** 22;
 const MAX_FRAMES = 32;
 

@@ -63,7 +63,8 @@ export async function launch(request: LaunchRequest): Promise<LaunchExit> {
     try {
       writeFileSync(output, chunk);
     } catch {
-      // A full disk truncates this file but does not abort the run. Maelstrom reports it for its own store.
+      // If the disk is full, leave this file incomplete and continue the run. Maelstrom reports a full disk
+      // when it writes its store.
     }
   };
   try {

@@ -13,7 +13,8 @@ export interface Drag {
 }
 
 /**
- * Starts to resize the interval near an edge, to move it from inside, and otherwise to draw a new one.
+ * Starts a drag. Dragging an edge resizes the interval, dragging the inside moves it, and dragging elsewhere
+ * draws a new interval.
  *
  * @param tolerance the distance within which the pointer grabs an edge
  */

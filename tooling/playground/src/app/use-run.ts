@@ -2,9 +2,9 @@
  * Runs the node whenever the workspace changes. The displayed run belongs to the current workspace, or is marked
  * as stale.
  *
- * A change of the settings runs immediately, and an edit after a pause in typing. Half-written code usually
- * fails, so a new error first appears only as `pendingError`, over the previous result. It replaces that result
- * if the user stops typing for longer, or asks for a run.
+ * Changing a setting starts a run immediately. Editing the code starts a run after a pause in typing.
+ * Half-written code usually fails, so a new error first appears as `pendingError` while the previous result
+ * stays visible. The error replaces that result if the user stops typing for longer, or asks for a run.
  */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { describeFailure } from "../lessons/grading.ts";
@@ -29,7 +29,7 @@ export interface RunState {
   readonly isSlow: boolean;
   /** Whether the displayed run is about other code or other settings. */
   readonly isStale: boolean;
-  /** The error of code that may be half-written. */
+  /** A new error in code that the user may still be typing. */
   readonly pendingError: LineNote | null;
   readonly runNow: () => void;
   /** Shows a run that was made elsewhere. */
@@ -84,7 +84,8 @@ export function useRun(
       setPendingError(null);
       setDisplayed(createDisplayedRun(workspace, response, elapsedMs));
     };
-    // A superseded response is still shown, so that the page follows a partition while it is dragged.
+    // Only the latest response marks the page as idle. Older responses are still shown, so that the page
+    // updates while the user drags a partition.
     if (isLatest()) markIdle();
     const previous = displayed?.workspace.step === workspace.step ? displayed.response : null;
     const newError = isAfterTyping && previous !== null ? findNewCodeError(response, previous) : null;
@@ -149,8 +150,8 @@ export function useRun(
 }
 
 /**
- * Returns the code error unless the previous run had it too, in which case the half-written edit did not
- * cause it.
+ * Returns the code error if it is new. If the previous run had the same error, the current edit did not cause
+ * it.
  */
 function findNewCodeError(response: RunResponse, previous: RunResponse): LineNote | null {
   const error = findCodeError(response);

@@ -1,8 +1,8 @@
 /**
  * Packs the user's node as a project that runs with `glomers challenges` and on Maelstrom.
  *
- * It is the project of `glomers new --library`, so nothing needs to be installed, and `glomers` continues the course
- * with that template. The editor's code is `server.ts`, unchanged.
+ * The project uses the `glomers new --library` template, so nothing needs to be installed, and later parts
+ * use the same template. The editor's code is saved unchanged as `server.ts`.
  */
 import { strToU8, type Zippable, zipSync } from "fflate";
 import { getOfficialOptions, type Step } from "./steps.ts";

@@ -89,8 +89,8 @@ export function observeErrorLog(log: { error(...parts: never[]): void }, observe
 }
 
 /**
- * Returns the global timer functions, wrapped to catch what a callback throws or rejects with. As under `runServer`,
- * the node logs the error and goes on.
+ * Wraps the global timer functions to catch exceptions and rejections from their callbacks. The node logs the
+ * error and continues, just as it does under `runServer`.
  */
 export function observeTimers(timers: Timers, runtime: Runtime, observer: CodeObserver): Timers {
   const report = (error: unknown): void => {
@@ -239,7 +239,7 @@ function observeSends(node: Node, observer: CodeObserver): void {
 }
 
 function findSlipInSend(method: string, definition: AnyDefinition, payload: object = {}): string | null {
-  // The node reports a definition without a type.
+  // Skip a definition without a type, because the node already reports that mistake.
   if (typeof definition?.type !== "string") return null;
   const { type, replyType, checkRequest } = definition;
   if (replyType === undefined) {

@@ -122,7 +122,10 @@ export class FoldedExecution implements Excerpt {
     return isPlainCall ? [] : this.#listCalled(line);
   }
 
-  /** Ignores calls to the entry function, because a handler may share its name with a message type. */
+  /**
+   * Ignores apparent calls to the handler itself. The line may just mention a message type that has the
+   * handler's name.
+   */
   #calls(caller: ExecutedLine, callee: ExecutedLine): boolean {
     if (!this.#outline.calls(caller, callee)) return false;
     return this.#outline.locate(callee).scope !== this.#outline.locate(this.lines[0] ?? caller).scope;

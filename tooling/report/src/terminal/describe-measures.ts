@@ -9,7 +9,7 @@ import {
 
 type Measure = readonly [name: MetricName, value: number];
 
-/** Returns the traffic, and the measures that the part has requirements on. */
+/** Selects the measures to show: network traffic, plus any measure in the part's requirements. */
 export function selectMeasures(part: Part, measures: Metrics): readonly Measure[] {
   const names = new Set<MetricName>(["msgs/op"]);
   if (measures.get("server bytes") !== 0) names.add("server bytes");
@@ -46,7 +46,7 @@ function describeMeasure([name, value]: Measure): string {
     case "server messages":
       return `${amount} messages among nodes and stores`;
     case "server bytes":
-      // The bytes of the same messages, which include those to and from services.
+      // Like the message count, this total includes traffic to and from services.
       return `${formatMetric(name, value, 2)} total`;
     case "availability":
       // Round down, so that a few failures never show as 100 %.

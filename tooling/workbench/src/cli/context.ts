@@ -64,10 +64,13 @@ export interface Output {
   print(text: string): void;
   /** Writes text and a newline to stderr. Control characters are escaped. */
   printError(text: string): void;
-  /** Writes a command for GitHub's runner to stderr. The other methods escape whatever looks like one. */
+  /**
+   * Writes a GitHub Actions workflow command to stderr. The other methods escape text that looks like such a
+   * command.
+   */
   printWorkflowCommand(command: string): void;
   /** Clears the terminal. In a pipe it does nothing. */
   clearScreen(): void;
-  /** Shows temporary text, which the next call of any method here erases. Null only erases. */
+  /** Shows temporary text until the next call to any `Output` method. Pass null to clear the text. */
   status(text: string | null): void;
 }

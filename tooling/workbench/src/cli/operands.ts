@@ -88,7 +88,7 @@ export function createProgramArgsError(command: string, programArgs: readonly st
 }
 
 /**
- * Catches `test 3a --bin node.py`, for which Maelstrom would pass `3a` to the program and run lin-kv for a
+ * Catches the mistake `test 3a --bin node.py`. Maelstrom would pass `3a` to the program and run lin-kv for a
  * minute.
  */
 function adviseOnChallengeId(command: Command, operand: string): string | null {

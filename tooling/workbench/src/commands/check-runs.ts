@@ -42,7 +42,7 @@ const EXIT_CODES_BY_SEVERITY: readonly ExitCode[] = [
 /**
  * Returns the worst exit code of all runs. Each run gets the code that `test` would give it.
  *
- * @param findSizeError - is called before each run is read. It returns the error for one that is too large.
+ * @param findSizeError - called before each run is read. Returns an error message if the run is too large.
  */
 export async function checkCommand(
   { paths, settings, page, json }: CheckOptions,
@@ -58,8 +58,8 @@ export async function checkCommand(
   const found = paths.flatMap((path) =>
     markIncidentalRuns(collectInputError(errors, () => findRunsOrHistories(resolve(directory, path))) ?? []),
   );
-  // JSON output omits incidental runs: scripts expect a verdict for every entry, and a single object for a
-  // store with one history.
+  // Omit runs marked `isIncidental` from JSON output, because scripts expect every entry to have a verdict.
+  // If a store has only one history, scripts also expect an object rather than an array.
   const shownCount = found.filter(({ isIncidental }) => !(json && isIncidental)).length;
   const isSingleRun = paths.length === 1 && shownCount <= 1;
   const writePage = page ? (await import("./lazy-bundle.ts")).writePage : null;
@@ -132,8 +132,8 @@ export async function checkCommand(
 interface FoundRun {
   readonly path: string;
   /**
-   * Whether the run has no history while others in its folder do. Such a run does not affect the exit code,
-   * because nearly every store contains one from the user's first attempts.
+   * Whether this run has no history, but other runs in its folder do. Such runs do not affect the exit code,
+   * because the user's first attempts leave them in nearly every store.
    */
   readonly isIncidental: boolean;
 }

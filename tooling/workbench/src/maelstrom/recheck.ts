@@ -49,7 +49,10 @@ export function listRunWarnings(rechecked: Recheck): readonly string[] {
   return rechecked.run.findings.filter(isAboutRun).map(({ severity, summary }) => `${severity}: ${summary}`);
 }
 
-/** Renders the report of `glomers check`. If the run cannot be read, the nodes' stderr may show what went wrong. */
+/**
+ * Renders the report of `glomers check`. If the run is unreadable, shows the nodes' stderr instead, since it
+ * may explain the problem.
+ */
 export function renderRecheck(
   rechecked: Recheck,
   directory: string,

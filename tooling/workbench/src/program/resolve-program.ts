@@ -17,12 +17,12 @@ export interface BuiltProgram extends ChosenProgram, Program {
   readonly path: string;
   /** Null for `--bin`, whose language does not matter. */
   readonly language: Language | null;
-  /** The version that was built. Null if its passes are not stored. */
+  /** A snapshot of the inputs that were built. Null if we do not store this program's passing results. */
   readonly inputs: InputSnapshot | null;
 }
 
 /**
- * @param store - the absolute path of the store that keeps its passes, or null if there are none to keep
+ * @param store - the absolute path of the store for passing results, or null if they are not stored
  * @throws {OptionError} if the build fails, or the program does not exist
  */
 export async function resolveProgram(

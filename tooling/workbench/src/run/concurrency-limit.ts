@@ -23,8 +23,8 @@ export async function forEachConcurrently<Item>(
 }
 
 /**
- * Like `forEachConcurrently`, but passes the results to `consume` in the order of the items, and none after
- * `shouldStop` has returned true. So what is consumed does not depend on `concurrency`.
+ * Like `forEachConcurrently`, but passes the results to `consume` in item order, until `shouldStop` returns
+ * true. `consume` therefore sees the same results at any `concurrency`.
  *
  * @param task - gets a signal that aborts once its result is no longer needed
  */

@@ -89,7 +89,10 @@ export function renderBar(fraction: number): string {
   return "█".repeat(filled).padEnd(BAR_WIDTH, "░");
 }
 
-/** Returns the headline of an invalid run, which is known before the experiments. Null for any other run. */
+/**
+ * Returns an invalid run's headline, so that it can be shown before the cause is found. Returns null for
+ * other runs.
+ */
 export function renderEarlyHeadline(outcome: RunOutcome): string | null {
   if (outcome.kind === "crashed" || outcome.judged.valid !== false) return null;
   const [first] = outcome.judged.findings;

@@ -62,7 +62,7 @@ export async function saveCode(completed: CompletedRun, folder: string, signal: 
   if (code !== null) writeCodeFile(folder, code);
 }
 
-/** Records the execution that threw an exception, in a run that has passed all the same. */
+/** Records the execution that threw an exception in a passing run. */
 export function recordException(
   completed: CompletedRun,
   run: Run,
@@ -83,12 +83,15 @@ async function collectCode(
   const recorded = failure.isWorthRepeating ? await recordStory(subject, completed, failure, signal) : [];
   const code = { sources: pool.selectSources(listNamedFiles(failure, recorded)), executions: recorded };
   if (!isAboutValue(failure, failure.run)) return code;
-  // Following a value takes a large sample of executions. Store only those that a report shows.
+  // Tracing a value requires recording many executions. Store only the executions that a report shows.
   const executions = listShownExecutions(failure, code, failure.run);
   return { sources: pool.selectSources(listNamedFiles(failure, executions)), executions };
 }
 
-/** Stores the source files from which a server function sent messages. Only failed runs record those. */
+/**
+ * Stores the source files from which a server function sent messages. Only failed runs record where messages
+ * were sent from.
+ */
 export function saveSendingFiles({ outcome }: CompletedRun, folder: string, directory: string): void {
   if (outcome.kind === "crashed" || !hasFailed(outcome.judged.status)) return;
   const paths = [...listSendingFiles(outcome.judged.run)].map((file) => resolve(directory, file));
@@ -98,8 +101,8 @@ export function saveSendingFiles({ outcome }: CompletedRun, folder: string, dire
 
 function findFailure(outcome: RunOutcome): Failure | null {
   if (outcome.kind === "crashed") {
-    // Replay only failed starts. Any other crash means that the guest exceeded a limit, and would do so
-    // again.
+    // Replay a crash only if it happened during startup. Any other crash means that the program exceeded a
+    // limit, and the replay would exceed it too.
     if (outcome.hasSetupFailed !== true && !outcome.events.some(isFailedStart)) return null;
     const run = runOfEvents(outcome.events);
     return {
@@ -184,8 +187,8 @@ async function record(
 }
 
 /**
- * Marks whether the execution received a message that the finding cites. This is stored because a report may
- * show the whole run instead of the finding's steps, and then cannot compute it.
+ * Marks whether the execution received a message cited by the finding. We store this flag because computing
+ * it requires the finding's steps, and a report may show the whole run instead.
  */
 function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
   const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
@@ -195,7 +198,7 @@ function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run
   return { ...execution, isWitness: arrivals.length > 0, wasGivenValue };
 }
 
-/** Returns the first request of each type that no node has ever answered. */
+/** Finds the request types that no node ever answered, and returns the first unanswered request of each. */
 function listIgnoredRequests(run: Run): number[] {
   const requests = [...run.messages.values()].filter(
     (message) => isNode(message.dest) && Journal.of(run).isRequest(message),
@@ -208,8 +211,8 @@ function listIgnoredRequests(run: Run): number[] {
 function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
   if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) {
     if (hasEnded) return { kind: "no-reply" };
-    // We never know if a JavaScript handler has ended, so the reply may be missing only because the node or
-    // the run stopped.
+    // The handler may still be running, and in JavaScript we can never tell. So rule out that the node or the
+    // run stopped before the reply.
     return isClient(request.src) && isIgnored(run, request) ? { kind: "unanswered" } : null;
   }
   const deadline = clientRequests(run).find((asked) => asked.request === request)?.until;
@@ -220,8 +223,8 @@ function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineF
 }
 
 /**
- * Marks a missing or late reply on the handler's last line. Uses the first run, because the second ends
- * early.
+ * Marks a missing or late reply on the handler's last line. Looks for the reply in the original run, because
+ * the replay ends early.
  */
 function markOutcome(execution: Execution, run: Run): Execution {
   const request = execution.message === null ? undefined : run.messages.get(execution.message);

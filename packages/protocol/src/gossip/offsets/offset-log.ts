@@ -21,9 +21,9 @@ import { computeWatermark } from "./watermark.ts";
 /** All nodes must use the same options. */
 export interface OffsetLogOptions extends GossipLogOptions {
   /**
-   * Lets a node that has never run append without hearing from its peers. It is called once, and no append
-   * is possible before it resolves. Of all incarnations of a node, only the first for which it resolves may
-   * get true.
+   * Reports whether this node is starting for the first time. If so, the node can append without hearing from
+   * its peers. The log calls this function once, and allows no append until it resolves. Across all restarts
+   * of a node, only the first call to resolve may return true.
    */
   readonly isFirstStart?: (() => Promise<boolean>) | undefined;
 }

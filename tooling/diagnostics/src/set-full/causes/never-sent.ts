@@ -25,7 +25,7 @@ import { type Phrase, phrase } from "../../wording/phrase.ts";
 import { findProcessedPosition, listHolders, type MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
-/** A longer quotation would bury the cause before it. */
+/** Keeps a quoted log line short, so that it does not distract from the cause. */
 const MAX_QUOTED_LOG_WORDS = 9;
 
 export function explainNeverSent(missing: MissingValue): MissingValueCause | undefined {
@@ -55,8 +55,8 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
 }
 
 /**
- * Whether the message was meant for a single, different value. If the run is too short to prove which fields
- * carry values, assumes so for a body with one possible value and no list or object.
+ * Whether the message was meant for a single, different value. A short run may not reveal which fields carry
+ * values. In that case, returns true if the body has exactly one possible value and no list or object.
  */
 function mayBeForOtherValue(flow: ValueFlow, message: SendEvent): boolean {
   if (flow.hasCarrierType(message)) return flow.isForOneValue(message);
@@ -76,7 +76,7 @@ function findOmission(missing: MissingValue): SendEvent | undefined {
       .sentBetween(node, findProcessedPosition(missing, node), Number.POSITIVE_INFINITY)
       .filter(({ dest }) => lackingNodes.includes(dest)),
   );
-  // A reply to a message without a msg_id has no request, and only its type shows what it is.
+  // Check the type too, because a reply cannot be matched to a request that had no msg_id.
   const isReply = (message: SendEvent): boolean =>
     flow.journal.requestOf(message) !== undefined || typeOf(message).endsWith("_ok");
   return later.find((message) => flow.hasCarrierType(message)) ?? later.find((message) => !isReply(message));

@@ -27,10 +27,10 @@ export const ECHO_WORDING = {
     `${p.node ?? "the node"} echoes ${formatEcho(p.echo, renderer)}`,
 } as const;
 
-/** Clients send three words, so a fourth reveals any appended text. */
+/** Clients send three words. Quoting four shows whether the node appended any text. */
 const MAX_ECHO_WORDS = 4;
 
-/** @param echo a string is JSON that the node wrote */
+/** @param echo a value to format, or a string containing the node's raw JSON */
 function formatEcho(echo: Operand, renderer: Renderer): string {
   return firstWords(typeof echo === "string" ? echo : renderer.value(echo), MAX_ECHO_WORDS);
 }

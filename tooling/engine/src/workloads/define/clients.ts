@@ -1,4 +1,7 @@
-/** The simulator's part of a defined workload: its generators, and a client that sends one request per operation. */
+/**
+ * Builds what the simulator needs to run a defined workload: the generators, and a client that sends one
+ * request per operation.
+ */
 import { keyword, type Operation, type ReplyContract } from "@gossip-glomers/history";
 import { message as defineRpc, isRpcError, type Definition as Rpc } from "@gossip-glomers/protocol";
 import {
@@ -18,7 +21,7 @@ import { decodeValue, encodeValue, type Payload } from "./operation-value.ts";
 import { type CallList, generateFinalOperations, generateOperation } from "./requests.ts";
 import { findViolation, type Schema, sketchSchema } from "./schema.ts";
 
-/** As for lin-kv. A short timeout keeps clients busy during a partition. */
+/** The same timeout as in lin-kv. It is short so that clients keep sending requests during a partition. */
 const MIN_TIMEOUT_MS = 1000;
 const TIMEOUT_IN_LATENCIES = 10;
 
@@ -63,8 +66,8 @@ async function invoke(
 }
 
 /**
- * Drops request fields that share a name with a reply field, so that they cannot be mistaken for an omitted
- * optional reply field.
+ * Drops request fields that share a name with a reply field. The caller merges request and reply. If the
+ * reply omitted an optional field, the request's value would take its place.
  */
 function omitReplyFields({ reply }: Message, request: Payload): Payload {
   return Object.fromEntries(Object.entries(request).filter(([name]) => !Object.hasOwn(reply, name)));
@@ -100,7 +103,7 @@ interface GeneratorState {
   readonly clients: ReadonlyMap<number, ClientState>;
 }
 
-/** Asks `generate` for the request of the next idle client, and remembers the calls of each. */
+/** Calls `generate` to get a request for each idle client, and tracks every client's past calls. */
 function generateMainPhase(definition: Definition): Generator {
   const initial: GeneratorState = { index: 0, clients: new Map() };
   return unfold(

@@ -50,9 +50,9 @@ class KafkaClient implements WorkloadClient {
   }
 
   /**
-   * Replaces the assigned keys. A newly assigned key starts at offset 0, to match Maelstrom, whose client
-   * requests the committed offsets but looks for them in the wrong place (MAELSTROM.md 10.7). If we resumed
-   * from the commits, we would report messages as missed that Maelstrom sees.
+   * Replaces the assigned keys. A newly assigned key starts at offset 0 to match Maelstrom. Maelstrom's
+   * client requests the committed offsets, but looks for them in the wrong place (MAELSTROM.md 10.7).
+   * Resuming from the commits would skip messages that Maelstrom sees, and we would report them as missed.
    */
   async #assign(value: Datum, seekToBeginning: boolean): Promise<Completion> {
     const keys = toKeys(value);

@@ -25,8 +25,8 @@ import { isJavaScriptExtension, lexModuleSync, stripShebang } from "./source-fil
 import { buildJsonModule, buildScriptModule } from "./unlinked-module.ts";
 
 /**
- * @param built - the modules already built, which a computed specifier may also resolve to
- * @param seenFolder - the program's folder, as the program sees it
+ * @param built - the modules that are already compiled. A computed specifier may resolve to one of them.
+ * @param seenFolder - the simulated path of the program's folder
  */
 export async function prepareLateModules(
   built: readonly CompiledModule[],

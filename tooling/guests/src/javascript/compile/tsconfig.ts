@@ -39,7 +39,10 @@ export interface CompilerSettings {
 /** A path that `paths` or `baseUrl` offers for a specifier. It may lack its extension, or not exist. */
 export interface Alias {
   readonly path: string;
-  /** Whether it takes precedence over an installed package. False if its config is meant for other files. */
+  /**
+   * Whether the alias overrides an installed package. False if the alias comes from a config that covers only
+   * other files.
+   */
   readonly isPreferred: boolean;
 }
 
@@ -56,7 +59,9 @@ interface Config {
 /** Caches configs by folder, for callers that query many files. Edits do not invalidate it. */
 export type TsconfigCache = Map<string, readonly Config[]>;
 
-/** @param entry - the program's main file. As in `tsc`, its configuration also applies to what it imports. */
+/**
+ * @param entry - the program's main file. Like `tsc`, we apply the main file's config to imported files too.
+ */
 export function findCompilerSettings(file: string, entry: string): CompilerSettings {
   const cache: TsconfigCache = new Map();
   const config = isInstalled(file) ? undefined : (findOwner(file, cache) ?? findOwner(entry, cache));
@@ -91,7 +96,8 @@ export function listAliases(
   const aliases = [...new Set([importer, entry])].flatMap((file) => {
     const owner = findOwner(file, cache);
     const [config] = owner === undefined ? listCandidates(file, cache) : [owner];
-    // Prefer the package "uuid" to a `uuid.ts` in `baseUrl`, as `tsc` output would at run time.
+    // If "uuid" names both a package and a `uuid.ts` in `baseUrl`, choose the package. Code compiled by `tsc`
+    // would load the package too.
     const isCoincidence = (path: string): boolean =>
       path === join(String(config?.options.baseUrl), specifier) && namesPackage(importer, specifier);
     const paths = config?.matchPaths(specifier).filter((path) => !isCoincidence(path)) ?? [];
@@ -124,7 +130,7 @@ function namesPackage(importer: string, specifier: string): boolean {
   return folders.some((folder) => existsSync(join(folder, specifier)));
 }
 
-/** Lists the files whose edit may change the settings or the aliases of a file. */
+/** Lists the config files that can affect the settings or aliases of `file`. */
 export function listConfigFiles(file: string, cache: TsconfigCache = new Map()): readonly string[] {
   const files = toList(findDenoFile(file));
   for (const candidate of listCandidates(file, cache)) {
@@ -157,7 +163,7 @@ function readFolder(folder: string): readonly Config[] {
   return [...denoFiles, join(folder, FILE_NAME)].flatMap(readProjects);
 }
 
-/** Returns a configuration, and after it the projects that it refers to. */
+/** Returns the config at `path`, followed by the configs in its `references`. */
 function readProjects(path: string): readonly Config[] {
   const config = existsSync(path) ? readConfig(path) : null;
   if (config === null) return [];
@@ -218,7 +224,7 @@ interface Layer {
 }
 
 /**
- * Returns a file after those that it extends, so that a later layer overrides an earlier one.
+ * Returns the `extends` chain of `file`, base configs first, so that later layers override earlier layers.
  *
  * @param heirs - the files that extend this one, for cycle detection
  */

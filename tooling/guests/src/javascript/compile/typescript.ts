@@ -14,7 +14,10 @@ import { type CompilerSettings, findCompilerSettings } from "./tsconfig.ts";
 /** Matches a constructor that declares a field, as in `constructor(private node: Node)`. */
 const PARAMETER_PROPERTY = /\bconstructor\s*\([^{]*?\b(private|protected|public|readonly)\s/;
 
-/** Sucrase would silently drop the values in a namespace. With all these patterns, a false match only costs time. */
+/**
+ * Matches a namespace, because Sucrase would silently drop its values. A false positive in any of these
+ * patterns only slows compilation.
+ */
 const NAMESPACE = /(?<!\bdeclare\s+)\b(namespace|module)\s+[\w$.]+\s*\{/;
 
 /** In a class with parameter properties, Sucrase would move static fields to after the static block. */
@@ -24,9 +27,9 @@ const STATIC_BLOCK = /\bstatic\s*\{/;
 const NEWER_SYNTAX = /^(?![ \t]*(\/\/|\/?\*(?!.*\*\/))).*((?<!["'])@|\b(using|accessor)\s)/m;
 
 /**
- * @param text - without a shebang
+ * @param text - the source, without a shebang
  * @param entry - the program's main file
- * @param overrides - settings that hold whatever the configuration says
+ * @param overrides - settings that take precedence over the config file
  * @throws {SyntaxError} with the line and the column in `loc`
  */
 export function compileTypeScript(
@@ -73,7 +76,7 @@ function removeBareFields(code: string): string {
   simple(parseScript(code), {
     PropertyDefinition({ key, value, start, end }) {
       if (value || key.type === "PrivateIdentifier") return;
-      // The semicolon ends a previous field that has none.
+      // Leave a semicolon, in case the previous field does not end with one.
       const blank = `;${code.slice(start + 1, end).replace(/./g, " ")}`;
       result = result.slice(0, start) + blank + result.slice(end);
     },

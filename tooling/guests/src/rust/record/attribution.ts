@@ -9,7 +9,10 @@ import { bodyField } from "@gossip-glomers/history";
 import type { Draft } from "../../record/drafts.ts";
 import type { ProcessLog } from "../../record/process-log.ts";
 
-/** `timer` stands for an execution without a message, which is created only if it gets a line. */
+/**
+ * `timer` is a placeholder for an execution that no message triggered. We create the execution only when it
+ * has a line to record.
+ */
 type Cause = Draft | "timer" | null;
 
 interface Turn {
@@ -91,13 +94,13 @@ export class Attribution {
     this.#pause = { turn: this.#turn, draft: this.find(thread), isOvertaken: false };
   }
 
-  /** Returns the execution that the thread was in the middle of, if it cannot be followed further. */
+  /** Returns the paused thread's execution if we have lost track of it, and null otherwise. */
   endPause(thread: number): Draft | null {
     const pause = this.#pause;
     this.#pause = null;
     if (pause === null) {
-      // The cause is unknown, because shared threads that were blocked on this handler now resume their own
-      // work.
+      // The paused thread was a handler. Shared threads may have been blocked on it and now resume unrelated
+      // work, so the cause is unknown.
       this.#turn.cause = null;
     } else if (!pause.isOvertaken) {
       this.#turn.cause = pause.draft;
@@ -116,8 +119,8 @@ export class Attribution {
     if (own === undefined) return this.findCause();
     const { cause, hasRequest } = this.#turn;
     if (!hasRequest || cause === null || cause === own) return own;
-    // Another request woke this handler, so stop attributing it. It may have waited for that request's lock,
-    // or be a worker that was spawned late.
+    // Another request woke this thread, so we no longer know which message it handles. It may have waited for
+    // that request's lock, or be a worker that was spawned late.
     this.#handlers.set(thread, null);
     return null;
   }

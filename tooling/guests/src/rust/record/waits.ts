@@ -36,7 +36,8 @@ export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds)
     // mutex.
     return classify(waiter) !== "mutex" || !idleFunctions.has(waiter.call.caller);
   });
-  // If any wait is long, list them all, because the wait that closed a deadlock is its most recent.
+  // If any wait is long, report the short waits too. The wait that completes a deadlock is the most recent,
+  // so it may be short.
   if (blocked.every((waiter) => measure(waiter) < MIN_WAIT_NS)) return [];
   const oldestFirst = blocked.toSorted((a, b) => a.since - b.since);
   const groups = [...groupBy(oldestFirst, ({ call }) => toLineKey(call.source)).values()];

@@ -1,4 +1,4 @@
-/** Shows the headline and the story of a shrunk run, above that of the original. */
+/** Shows the headline and steps of a shrunk run. The original run appears below. */
 import { parseTrace, runOfEvents } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";

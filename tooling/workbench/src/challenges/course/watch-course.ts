@@ -1,7 +1,7 @@
 /**
- * Interactive `challenges --watch`. Keys show hints, the task and the list of parts, or move on to another
- * part. Moving on runs the same commands that a pass would otherwise print, so it has the same safeguards. In
- * particular, `glomers new` refuses a folder that is not empty.
+ * Interactive `challenges --watch`. The user presses keys to see hints, the task or the list of parts, or to
+ * switch parts. Switching runs the commands that we would otherwise suggest after a pass, so the same
+ * safeguards apply. In particular, `glomers new` refuses a non-empty folder.
  */
 import type { Part } from "@gossip-glomers/engine";
 import { layOutCommand } from "../../cli/command-layout.ts";
@@ -22,7 +22,7 @@ export interface CourseTools {
   readonly runCommand: Context["runCommand"];
 }
 
-/** A key and its effect. The effect is null if the watch goes on waiting for keys. */
+/** A key binding. `perform` returns null to keep waiting for keys. */
 interface Action extends Key {
   readonly perform: () => Effect | Promise<Effect>;
 }
@@ -45,8 +45,8 @@ class CourseWatch {
   readonly #tools: CourseTools;
   readonly #context: Context;
   /**
-   * The context for commands that the user would type. Their shell stays in its own folder when we move to
-   * another.
+   * The context for commands that the user would type. It keeps the shell's working directory, even after
+   * watch mode moves to another folder.
    */
   readonly #shell: Context;
   /** The number of hints that the user has seen, by the part's id. */
@@ -70,7 +70,8 @@ class CourseWatch {
       this.#printWayBack();
       return code;
     }
-    // Keep `--store` in the new folder, because progress is read from the same store name in every folder.
+    // Pass `--store` on when switching folders, because progress tracking expects every folder to use the
+    // same store name.
     const words = step.kind === "stay" ? step.words : listSharedWords(this.#options).store;
     const args = ["challenges", step.part.id, "--watch", ...words];
     const directory = "folder" in step ? step.folder : this.#context.directory;

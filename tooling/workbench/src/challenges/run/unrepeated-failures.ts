@@ -9,13 +9,13 @@ const DATA_DIR_ADVICE = "GLOMERS_DATA_DIR is a folder that no other run uses.";
 
 type Failure = Pick<ResultFinding, "kind" | "headline">;
 
-/** A failed attempt that a repeat has replaced. */
+/** A failed attempt that was retried. */
 interface EarlierFailure extends Failure {
   readonly run: RunName;
   readonly cause: Cause;
   /**
-   * Whether the last retry failed too, but the virtual-time pass stands because the test environment may be
-   * at fault.
+   * True if the last retry also failed, but the test environment may be at fault. The part then keeps its
+   * pass from virtual time.
    */
   readonly isUnsettled?: boolean;
   /** The display path of a leftover file that was hidden from the retry. */
@@ -34,7 +34,8 @@ export function keepReplacedRuns(
   const replaced = runs.flatMap((run) => {
     const cause =
       run.planned.name === "process" && run !== shown ? run.evidence.interference?.cause : undefined;
-    // Also warn about the process run's final failure, which is not reported when the pass stands.
+    // If the part passes although its last run as a real process failed, warn about that failure too. Nothing
+    // else reports it.
     const unshown = cause === undefined || run.signs.obstacle !== undefined ? [] : [{ failed: run, cause }];
     return [...run.unexplained, ...unshown].map((failure) => ({
       ...failure,
@@ -67,9 +68,9 @@ export function describeShortfall(part: Part, evidence: Evidence): Failure {
 }
 
 /**
- * Keeps the run of each failure that has not recurred, and returns a warning for it.
+ * Stores the run and returns a warning for each failure that did not recur.
  *
- * @param final - the failure that counts, or null if the part has passed
+ * @param final - the failure that decided the verdict, or null if the part passed
  */
 export function keepUnrepeated(
   failures: readonly EarlierFailure[],

@@ -7,7 +7,7 @@ export interface Mentions {
   /** Whether the text has an identifier, such as the name of a variable or of an imported module. */
   hasWord(word: string): boolean;
   readonly paths: ReadonlySet<string>;
-  /** Whether it computes a path into a parent folder, as scripts do to import from there. */
+  /** Whether the code builds a path to a parent folder, for example to import a module from there. */
   readonly reachesUp: boolean;
 }
 

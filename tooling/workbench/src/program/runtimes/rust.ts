@@ -14,7 +14,10 @@ import { isCommandLine } from "../command-line.ts";
 import { formatBuild } from "../find/discovery/candidate.ts";
 import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 
-/** A missing file may be our fault, because the process run sees only a partial copy of the disk. */
+/**
+ * A "file not found" error may be our fault, because we give the real process only a partial copy of the
+ * disk.
+ */
 const MISSING_FILE = /\bkind: NotFound\b|\(os error 2\)/;
 
 export const RUST: Runtime<RustProgram> = {
@@ -36,7 +39,7 @@ export const RUST: Runtime<RustProgram> = {
   findEntry: async (path, directory) => findCargoBinary(path, directory).entry,
   findSource,
   isUnsupported,
-  // `--bin` takes the main file too, and plans its build.
+  // Suggest the main source file, because `--bin` accepts it and knows how to build it.
   suggestProcess: ({ subject, path }, directory) => ({ ...subject, file: displayPath(path, directory) }),
   chooseSourceLines: () => "on repeat",
   describeUntested: ({ hasHooks }) =>

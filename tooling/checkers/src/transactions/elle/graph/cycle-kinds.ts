@@ -2,10 +2,10 @@
  * Finds which of Adya's phenomena a dependency graph has, under Elle's names, with a cycle for each
  * (MAELSTROM.md 15.5).
  *
- * Each strongly connected component is searched by itself: from the most severe kind to the mildest, first
- * with data dependencies alone, then with process order, then with real-time order. A kind that follows from
- * one that was found is skipped. (Elle may still report it, if the first cycle that it meets is of another
- * kind than the one that it is looking for.)
+ * Each strongly connected component is searched separately, from the most severe kind to the mildest. The
+ * search first uses only data dependencies, then adds process order, then real-time order. It skips any kind
+ * that an earlier result implies. Elle may still report such a kind, because its search for one kind can
+ * return a cycle of another.
  *
  * This order keeps each search simple. When the search for G0-process begins, the component has no G0, so any
  * cycle of ww and process edges needs a process edge. When the search for G2-item begins, no cycle has only
@@ -30,8 +30,8 @@ export interface ClassifiedCycle {
 }
 
 /**
- * A strongly connected component that proves that a prohibited cycle exists, even if no search finds the
- * cycle.
+ * A strongly connected component that must contain a prohibited cycle. It serves as proof even if no search
+ * finds the cycle.
  */
 export interface CycleProof extends Subgraph {
   /** For example, `PL-1-cycle-exists`. */
