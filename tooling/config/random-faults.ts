@@ -1,8 +1,8 @@
 /**
  * Tests a property of a cluster after a random history of partitions, restarts and writes.
  *
- * A time bound is easy to meet from a clean start. It breaks in the states that earlier faults leave behind,
- * such as a node that follows a former hub, or that has a wrong idea of what a peer holds.
+ * A freshly started cluster easily meets a time bound. The hard cases are the states left by earlier faults.
+ * For example, a node may still follow a former hub, or be wrong about which values a peer has.
  *
  * Set `FAULT_RUNS=10000` to test more histories, or `FC_SEED` to test different ones.
  */
@@ -25,12 +25,12 @@ interface ClusterOptions {
 }
 
 /**
- * A backlog that spans several messages, and a restarted node's time limit for catching up at 10 ms of
- * latency.
+ * Settings for testing how a restarted node catches up. The backlog needs several messages, and the time
+ * limit assumes 10 ms of latency.
  */
 export const BACKLOG = {
   entryCount: 15_000,
-  /** A second, and a round trip for every 5,000 entries. */
+  /** Allows one second, plus one round trip per 5,000 entries. */
   catchUpMs: 1_000 + 3 * 20,
   runs: 4,
 } as const;
@@ -61,7 +61,7 @@ type Event =
 interface History {
   readonly nodeIds: readonly string[];
   readonly seed: number;
-  /** A cut replaces the one before it, so an empty one heals the network. */
+  /** Each `cut` event replaces the previous partition. A cut with no nodes heals the network. */
   readonly steps: readonly { readonly event: Event; readonly pauseMs: number }[];
   readonly nodeId: string;
 }
@@ -84,8 +84,8 @@ function drawHistory(nodeCount: number): fc.Arbitrary<History> {
     fc.record({ kind: fc.constant("cut"), nodeIds: fc.subarray(nodeIds) }),
     fc.record({ kind: fc.constantFrom("restart", "write", "write"), nodeId }),
   );
-  // After a short pause, an event races with the previous event's messages. After a long one, it races with
-  // its timeouts.
+  // Mix short and long pauses. A short pause makes the next event race with messages in flight. A long pause
+  // makes it race with timeouts.
   const pauseMs = fc.oneof(fc.nat(MAX_PAUSE_MS / 10), fc.nat(MAX_PAUSE_MS));
   const steps = fc.array(fc.record({ event, pauseMs }), { maxLength: MAX_STEPS });
   return fc.record({ nodeIds: fc.constant(nodeIds), seed: fc.nat(1_000), steps, nodeId });

@@ -13,7 +13,7 @@ const common: Options = {
   target: "node20",
   platform: "node",
   outDir: "dist",
-  // turbo restores dist/ as a whole; a stale file from an older entry list must not survive beside it.
+  // Delete the output of removed entry points, because Turborepo caches and restores all of dist/.
   clean: true,
   dts: false,
   sourcemap: true,
@@ -36,10 +36,11 @@ export function bin(entry: Record<string, string>): Options {
 }
 
 /**
- * A challenge: its server as a library for workbench and tests, and its bin for Maelstrom.
+ * Builds a challenge's solution twice: as a library for the workbench and tests, and as a bin for Maelstrom.
  *
- * @param attemptsFrom - The bin warns on any Node that `engines` excludes. From this version on, it still
- * runs after the warning, as released bins do. The default is the first Node with the global `crypto`.
+ * @param attemptsFrom - the oldest Node on which the bin tries to run. If `engines` excludes such a version,
+ * the bin warns and continues, like the bins already released. The default is the first Node with the global
+ * `crypto`.
  */
 export function challenge({ attemptsFrom = "19" } = {}): Options[] {
   const banner = { js: renderNodeCheck(attemptsFrom) };

@@ -5,9 +5,11 @@ import { bin } from "@gossip-glomers/config/tsup";
 import { defineConfig, type Options } from "tsup";
 
 /**
- * Defers loading a built-in module until it is first used. A static import would load it at every start,
- * along with everything that its exports need: worker threads for `util`, sockets for `child_process`.
- * The proxy is the module's prototype, because esbuild eagerly copies own properties of a CommonJS module.
+ * Replaces built-in modules with proxies that load them on first use. A static import would load the module
+ * and its dependencies at every start: worker threads for `util`, sockets for `child_process`.
+ *
+ * We make the proxy the prototype of `module.exports`, because esbuild eagerly copies a CommonJS module's own
+ * properties.
  */
 const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
   name: "lazy-builtins",

@@ -76,7 +76,7 @@ export class SharedLog<Command extends Json, Result> {
     });
   }
 
-  /** Applies every command that was stored before this call. The keys of one request share the reads. */
+  /** Applies every command stored before this call. Calls in the same tick share one catch-up. */
   sync(): Promise<void> {
     this.#nextSync ??= Promise.resolve().then(() => {
       this.#nextSync = undefined;
@@ -90,7 +90,7 @@ export class SharedLog<Command extends Json, Result> {
     this.#pending.set(id, command);
     if (this.#isProposing) return;
     this.#isProposing = true;
-    // Starting after the current handler lets all keys of its request share a slot.
+    // Start after the current handler, so that all commands of its request can share one slot.
     this.#runInBackground(Promise.resolve().then(() => this.#proposeUntilDone()));
   }
 
@@ -102,7 +102,7 @@ export class SharedLog<Command extends Json, Result> {
           this.#helpPeers();
         } else if (this.#pending.size > 0) {
           this.#announce();
-          // Read the lost slot from the store only if the winner's message has not delivered it yet.
+          // Another node won the slot. Read it from the store, unless the winner has already sent it.
           if (this.#slots.length === index) await this.#catchUpOrPause();
         }
       }

@@ -52,8 +52,8 @@ export function seqKv<Value extends Json = Json>(node: Node, options: KvOptions<
   const store = new Store<Value>(node, "seq-kv", options);
   const syncKey = (): string => `sync/${node.id}`;
   const readBarrier: ReadBarrier = async (operation) => {
-    // Retries can reuse the number: if it is already stored, an earlier attempt has made the change. The key
-    // is never read, so a late attempt overwrites nothing of value.
+    // Retries can reuse the random number. If the number is already stored, an earlier attempt has acted as
+    // the barrier. An attempt that arrives late is harmless, because nobody reads this key.
     const request = { key: syncKey(), value: node.runtime.random() };
     await operation.retryAcceptingLateReplies((rpcOptions) =>
       node.rpc(store.name, kv.write, request, rpcOptions),

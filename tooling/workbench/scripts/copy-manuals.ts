@@ -1,8 +1,9 @@
 /**
  * Adds the manuals to the libraries that `copy-libraries.ts` has copied, in the `dist` of the current folder.
  *
- * The build runs this script last, but neither hashes nor caches the manuals, so editing a README causes no
- * rebuild. The `manuals` task owns them, and runs the script again.
+ * The build task runs this script last, but excludes the manuals from its cache key and cached output.
+ * Editing a README therefore causes no rebuild. The separate `manuals` task tracks the manuals, and runs this
+ * script again.
  */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";

@@ -46,8 +46,8 @@ const context: Context = {
   readKey: hasKeys ? readKeyInTerminal : undefined,
 };
 
-// A clone's `start` script sets `GLOMERS_COMMAND` if the user's own Node is too old to run the detected
-// command.
+// In a clone of this repository, the user's Node may be too old to run the detected command. The `start`
+// script then overrides it with `GLOMERS_COMMAND`.
 setCliName(
   process.env.GLOMERS_COMMAND ?? detectCliName(context.entryPoint, context.directory, process.env.PATH ?? ""),
 );

@@ -31,8 +31,8 @@ function serveBroadcast(node: Node): void {
   // All nodes get the same list of IDs, so they agree on the hub.
   const [hub = node.id] = node.nodeIds;
 
-  // Each start of a node is a new writer. Under its old name, it would count from 0 again, and its peers would
-  // take its new values for ones that they already have.
+  // Pick a new writer name at each start. A restarted node counts its values from 0 again, so under the old
+  // name its peers would discard the new values as duplicates.
   const ownWriter = `${node.id}-${Math.floor(node.runtime.random() * 2 ** 32).toString(36)}`;
   const ownLog: Json[] = [];
 

@@ -17,7 +17,8 @@ export type ServiceBody = { readonly [field: string]: Json | undefined };
 export type Service = (src: string, request: ServiceBody) => ServiceBody | undefined;
 
 /**
- * Which state seq-kv serves in place of one that is more than 31 changes old, and has been dropped.
+ * seq-kv drops states that are more than 31 changes old. This selects what it serves in place of a dropped
+ * state.
  *
  * - `wrapping`: as in Maelstrom, the newer state that has taken its slot in the ring buffer.
  * - `clamped`: the oldest retained state, which makes the store truly sequentially consistent.

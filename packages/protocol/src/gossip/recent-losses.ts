@@ -1,14 +1,15 @@
 /**
  * Tells whether the network is losing packets, from the gaps in the peers' sequence numbers.
  *
- * On a network with varying latency, most gaps are packets that were overtaken. So a gap stops counting as a loss
- * when it is filled. The time that this took becomes the *reordering window*, for which later gaps do not count
- * either. On a network that keeps the order, the window is 0, and a gap counts at once.
+ * When latency varies, most gaps come from reordering. So a packet no longer counts as lost once it arrives.
+ * The time for which it was missing becomes the *reordering window*. A later gap counts as a loss only after
+ * it has stayed open for that long. If the network never reorders packets, the window is 0, and every gap
+ * counts immediately.
  */
 
 /**
- * After seeing a loss on any link, a node sends redundant packets on all links for this long. A value is late
- * if any node misses it, so a hub cannot wait until each link has lost a packet.
+ * After seeing a loss on any link, a node sends redundant packets on all links for this long. A hub cannot
+ * wait for a loss on each link, because a value counts as late if even one node misses it.
  */
 const LOSSY_FOR_MS = 2_000;
 
@@ -29,7 +30,10 @@ export class RecentLosses {
     this.#reorderingWindowMs = now - missedAt;
   }
 
-  /** Whether some packet has recently outlasted the reordering window, and is still missing. */
+  /**
+   * Whether a missing packet became overdue recently. A packet is overdue once the reordering window has
+   * passed.
+   */
   isLossy(now: number): boolean {
     for (const [packet, missedAt] of this.#missedAt) {
       const overdueMs = now - missedAt - this.#reorderingWindowMs;

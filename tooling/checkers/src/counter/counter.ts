@@ -47,7 +47,8 @@ export interface CounterAnalysis {
   /** Reads that miss acknowledged adds. Empty unless `findStaleReads` ran (see `forbidsStaleReads`). */
   readonly stale: readonly BoundedRead[];
   /**
-   * Whether the caller requested the stale-read check. It also runs on bare histories with no final reads.
+   * Whether the caller requested the stale-read check. A bare history without final reads gets this check
+   * even if it was not requested.
    */
   readonly forbidsStaleReads: boolean;
   /** Whether at least one read was checked for missing acknowledged adds. */

@@ -1,10 +1,13 @@
 /**
  * Finds observations that no order can explain, in O(n log n) and without a search.
  *
- * An operation that observed a value is refuted if no write of that value began before the operation
- * completed. It is also refuted if the value was certainly overwritten: another write began after all writes
- * of the value had completed, and completed before the operation began. Compare Gibbons and Korach, "Testing
- * shared memories", 1997.
+ * Suppose an operation observed the value v. The operation is refuted in two cases:
+ *
+ * - No write of v began before the operation completed.
+ * - v was certainly overwritten. Another write began after all writes of v had completed, and it completed
+ *   before the operation began.
+ *
+ * Compare Gibbons and Korach, "Testing shared memories", 1997.
  */
 import { countBefore } from "@gossip-glomers/history";
 import { type EncodedHistory, type Entry, NIL, NONE } from "./entries.ts";
@@ -14,7 +17,8 @@ export function findRefutedOp<Op>({ completed, indeterminate }: EncodedHistory<O
   const completedWrites = completed.filter(({ written }) => written !== NONE);
   const writes = [...completedWrites, ...indeterminate].sort((a, b) => a.invokedAt - b.invokedAt);
 
-  // For each value, the latest completion among its writes that have been invoked by a given time.
+  // Given a value and a time, considers the writes of that value invoked by then, and gives their latest
+  // completion time.
   const lastWriteEnd = new Map<number, RunningMaximum>();
   for (const { written, invokedAt, completedAt } of writes) {
     const ends = lastWriteEnd.get(written) ?? new RunningMaximum();

@@ -7,7 +7,7 @@ import { checkModel, type KeyResult, type ModelOptions } from "./check-model.ts"
 import type { AnyOperation, Specification } from "./model.ts";
 import { recordCalls } from "./recorded-operations.ts";
 
-/** results.edn lists this many violations of the invariant, and counts all. */
+/** results.edn lists at most this many invariant violations. Its count includes all of them. */
 const MAX_LISTED_VIOLATIONS = 10;
 
 export interface SpecificationAnalysis {

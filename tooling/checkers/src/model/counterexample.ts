@@ -23,7 +23,7 @@ export interface Counterexample {
   readonly suspectFailures: readonly DescribedCall[];
 }
 
-/** @param calls of all keys, including the failed ones that are in no partition */
+/** @param calls the calls on all keys. Unlike `partition`, this includes failed calls. */
 export function deferCounterexample(
   model: AnyModel,
   calls: readonly RecordedCall[],
@@ -46,9 +46,9 @@ export function deferCounterexample(
 }
 
 /**
- * Repeats the search without the model's `leadsTo` hint, or returns null if that takes too long. The hint
- * merges all states that no read can observe, including the states that the report should list for the
- * blocked read.
+ * Repeats the search without the model's `leadsTo` hint. With the hint, the search merges all states that no
+ * read can observe. But the report needs to list those states for the blocked read. Returns null if the
+ * search takes too long.
  */
 function searchWithoutMerging(
   model: AnyModel,

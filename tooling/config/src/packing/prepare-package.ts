@@ -1,6 +1,6 @@
 /**
- * Prepares the package in the current folder for packing, by editing its pages and, with `--manifest`, its
- * package.json. `--restore` undoes the edits, and `--keep` makes them permanent.
+ * Prepares the package in the current folder for packing, by rewriting the links in its docs. `--manifest`
+ * also edits package.json. `--restore` undoes the edits, and `--keep` makes them permanent.
  */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";

@@ -1,9 +1,9 @@
 /**
  * A package inherits the changesets of the packages that it bundles or has as peers.
  *
- * Changesets is unaware of bundling, and gives a dependent only a patch bump. But a breaking change in a
- * bundled package breaks the bundle too, as does a new peer range that excludes the user's version.
- * `npm update` must install neither.
+ * The Changesets tool is unaware of bundling, and gives a dependent only a patch bump. `npm update` would
+ * then install two kinds of breaking release: a bundle that contains a breaking change, and a package whose
+ * new peer range excludes the user's version.
  */
 import { basename } from "node:path";
 import type { readChangesets } from "@changesets/read";
@@ -19,7 +19,10 @@ const BUMPS: readonly Release["type"][] = ["none", "patch", "minor", "major"];
 /** Separates the id of the original changeset from the folder of the package that inherits it. */
 const ID_SEPARATOR = ".inherited-by-";
 
-/** Replaces the original's id in a summary of patches. It contains the separator, so no original can have this id. */
+/**
+ * The base id of a changeset that summarizes several patches. It cannot collide with an original changeset's
+ * id, because those never contain the separator.
+ */
 const PATCHES_ID = `patches${ID_SEPARATOR}summary`;
 
 /** Lists the inherited changesets that are not among `changesets` yet. */
@@ -36,7 +39,8 @@ export function listInheritedChangesets(
 }
 
 /**
- * Copies to `heir` each changeset that bumps one of its bundled or peer packages further than `heir` itself.
+ * Returns the changesets that `heir` inherits. A changeset is inherited if it gives a bundled or peer package
+ * a bigger bump than it gives `heir`.
  */
 function inherit(
   originals: readonly Changeset[],
@@ -44,8 +48,9 @@ function inherit(
   workspace: readonly Package[],
 ): readonly Changeset[] {
   const sources = listSources(heir, workspace);
-  // Summarize patches in `packages/`, because most library notes do not concern a dependent's users. The CLI keeps
-  // the full text, because it gives its users the libraries and solutions themselves.
+  // An heir in `packages/` gets one summary for all patches, because most of a library's release notes do not
+  // concern the heir's users. The CLI keeps the full notes, because its users work with the libraries and
+  // solutions directly.
   const summarizesPatches = heir.relativeDir.startsWith("packages");
   const inherited: Changeset[] = [];
   const patches: Release[] = [];
@@ -77,7 +82,10 @@ function createChangeset(id: string, heir: Package, type: Release["type"], summa
   };
 }
 
-/** Names the packages that changed, unless one is the workbench, which is the same CLI as `glomers`. */
+/**
+ * Prefixes the summary with the names of the changed packages. A workbench change gets no prefix, because the
+ * workbench and `glomers` are the same CLI.
+ */
 function prefixWithSources(summary: string, changed: readonly Release[]): string {
   if (changed.some(({ name }) => name === "@gossip-glomers/workbench")) return summary;
   return `From ${formatNames(changed)}: ${summary}`;

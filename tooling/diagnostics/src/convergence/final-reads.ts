@@ -1,4 +1,7 @@
-/** Warns of the nodes whose final state was not checked, in the workloads that end with a read on each node. */
+/**
+ * Some workloads end with a read on each node. Warns if such a read failed, because that node's final state
+ * is then unchecked.
+ */
 
 import { type Call, groupBy, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";

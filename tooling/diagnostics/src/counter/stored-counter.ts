@@ -35,7 +35,7 @@ export function explainStoredCounter(
   const storesPlainNumbers = listCounterUpdates(run).length > 0;
   if (storesPlainNumbers && !isAcceptable(sumStoredNumbers(run))) return explainWrongUpdates(run, read);
 
-  // Stale data explains only a total with missing adds.
+  // Stale data can be the cause only if the total is missing some adds.
   if (!mayBePartialSum(run, read.total)) return undefined;
   return (
     explainStaleInput(run, read.operation) ??

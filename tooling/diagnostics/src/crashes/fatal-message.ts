@@ -1,14 +1,14 @@
 /**
- * Finds the message that a node was handling when it crashed, if the trace shows it.
+ * Finds the message that a node was handling when it crashed. Any of these clues identifies the message:
  *
- * 1. Its last words quote the message:    No handler for {"id":14,"src":"n0",…}
- * 2. They quote its type:                 No handler for request type 'broadcast_ok'
- * 3. They name its handler:               main.(*server).handlePoll(…)
- * 4. It is the only input since the node's last output, and either a client still waits for its reply, or the error
- *    came in the very instant of its arrival.
+ * 1. The crash output quotes the message: `No handler for {"id":14,"src":"n0",…}`
+ * 2. The output quotes the message's type: `No handler for request type 'broadcast_ok'`
+ * 3. The output names the handler: `main.(*server).handlePoll(…)`
+ * 4. The message is the only input since the node's last output. It must also be an unanswered client
+ *   request, or have arrived at the instant of the error.
  *
  * Arriving last is not enough, because a timer or an earlier handler can also raise an error. If the exit
- * time is unknown, only 1 and 2 apply: any other message may have arrived afterwards.
+ * time is unknown, only clues 1 and 2 apply, because any other message may have arrived after the crash.
  */
 
 import {
@@ -24,7 +24,10 @@ import {
 
 export interface FatalMessage {
   readonly message: SendEvent;
-  /** Whether it is a client's request that the node had not replied to. A peer's `msg_id` need not ask for a reply. */
+  /**
+   * Whether the message is an unanswered client request. Peer messages do not count, because a peer may set
+   * `msg_id` without expecting a reply.
+   */
   readonly awaitsReply: boolean;
   /** The line of the node's output that quotes the message or its type, if there is one. */
   readonly quotedIn: string | null;
@@ -37,7 +40,7 @@ export interface LastWords {
   readonly frame: string;
   /** When the error was logged. A message that arrived later cannot have caused it. */
   readonly at: Nanoseconds;
-  /** Whether the host has seen that the node was running a timer's callback. */
+  /** Whether the host reported that the error occurred in a timer callback. */
   readonly isInTimer: boolean;
 }
 
@@ -100,7 +103,7 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   return message === undefined ? null : blame(message, null);
 }
 
-/** Returns the last messages that arrived without the node sending anything in between. */
+/** Returns the last burst of received messages. The node sent nothing between their arrivals. */
 function listLastBatch(journal: Journal, received: readonly SendEvent[]): readonly SendEvent[] {
   const last = received.at(-1);
   if (last === undefined) return [];
@@ -130,7 +133,10 @@ function findByQuotedType(messages: readonly SendEvent[], line: string): SendEve
   return undefined;
 }
 
-/** Returns the first message of the type that an error such as `unknown message type: read` names without quotes. */
+/**
+ * Handles errors that name a type without quotes, such as `unknown message type: read`. Returns the first
+ * message of that type.
+ */
 function findByRejectedType(received: readonly SendEvent[], line: string): SendEvent | undefined {
   if (!REJECTION.test(line)) return undefined;
   // Check only the last word. Elsewhere, "read" or "send" is more likely a verb.

@@ -10,7 +10,10 @@ export function adviseOnStartError(errno: number | null): Phrase {
   return phrase(errno === ENOENT ? "advice-correct-bin-path" : "advice-run-doctor");
 }
 
-/** `env: 'python3\r': No such file or directory`. Some systems print the character itself, which ends the line. */
+/**
+ * Matches `env: 'python3\r': No such file or directory`. Some systems print a raw carriage return instead of
+ * `\r`, so the error spans two lines.
+ */
 const CARRIAGE_RETURN_IN_SHEBANG = /\benv: \W?\w[\w.]*(\\r|\r|\n: No such file)/;
 const MISSING_INTERPRETER = /\benv: \W?([\w.-]+)\W?: No such file/;
 const UNKNOWN_TYPESCRIPT = /Unknown file extension "\.m?ts"/;

@@ -38,7 +38,7 @@ export class WrittenValues {
     return this.#byKey.get(key)?.get(value);
   }
 
-  /** Finds a number under every key to which it was written. */
+  /** Returns one entry for each key to which clients wrote `value`. */
   withValue(value: number): readonly WrittenValue[] {
     return this.#byValue.get(value) ?? [];
   }

@@ -16,7 +16,7 @@ import type { Step } from "./story.ts";
  * diagram shows.
  */
 interface StatedCause {
-  /** In reading order. Their params come from messages, calls and faults of the model. */
+  /** The facts, in reading order. Their params come from the run's messages, calls and faults. */
   readonly facts: readonly Phrase[];
   /** A fix or rule that follows from the facts. It must not be a question. */
   readonly advice?: Advice | undefined;
@@ -40,7 +40,10 @@ export interface Cause extends StatedCause {
   readonly endsInOverwrite?: boolean | undefined;
   /** Whether the mistake is inside a node, so that no message is the root cause. */
   readonly isInternal?: boolean;
-  /** Whether the last cited message is highlighted because its receiver failed to act afterwards. */
+  /**
+   * Whether the mistake is that a node received the last cited message and then failed to act. That message
+   * is highlighted.
+   */
   readonly endsInSilence?: boolean;
 }
 
@@ -49,7 +52,9 @@ export function cause(fact: Phrase, advice?: Advice): Cause {
   return { facts: [fact], advice };
 }
 
-/** States one cause after another. The advice for either part may not fit the whole, so it is dropped. */
+/**
+ * Concatenates two causes. Drops their advice, because advice for a single cause may not fit the combination.
+ */
 export function joinCauses(first: Cause, second: Cause): Cause {
   const { cited = [] } = second;
   return {

@@ -63,14 +63,18 @@ export function explainKafka(kafka: KafkaAnalysis): readonly Finding[] {
 function explainFailure(kafka: KafkaAnalysis, hasAnomalies: boolean): readonly Finding[] {
   const { log, failure, blindSpot, isByDefinition } = kafka;
   if (failure === undefined) return [];
-  // Omit "nothing was checked" if it would contradict a reported anomaly, or repeat the blind spot's finding.
+  // Omit the finding "nothing was checked" if it would contradict a reported anomaly, or if
+  // `explainBlindSpot` already says the same.
   const isSuperseded = isByDefinition && (hasAnomalies || blindSpot !== null);
   return failure.kind === "nothing-polled" && isSuperseded
     ? []
     : explainMaelstromFailure(log, failure, isByDefinition);
 }
 
-/** If every poll has the same mistake, replaces all findings with one, which keeps the first error's kind. */
+/**
+ * If every poll has the same mistake, replaces all findings with a single finding about that mistake. The new
+ * finding has the kind of the first error.
+ */
 function replaceSymptomsByPattern(run: Run, findings: readonly Finding[]): readonly Finding[] {
   const firstError = findings.find(isError);
   if (firstError === undefined) return findings;
@@ -104,7 +108,7 @@ function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {
     for (const { kind, cases } of tier) {
       const addsKey = cases.some(({ key }) => !reportedKeys.has(key));
       if (!addsKey) continue;
-      // Skip keys with a more fundamental anomaly, which probably caused this one.
+      // Skip a key if an earlier tier reported it. The earlier anomaly probably caused the current anomaly.
       const ownCases = cases.filter(({ key }) => !keysOfEarlierTiers.has(key));
       const explained = ownCases.slice(0, MAX_EXPLAINED_CASES).map(({ explain }) => explain);
       const omittedCount = ownCases.length - explained.length;
@@ -135,15 +139,16 @@ function groupAnomalies(
 }
 
 /**
- * Separates the records that one poll skipped from those that no poll ever returned, because no headline is
- * true of both. The group of the first missing record comes first.
+ * Splits the missing records into two groups: skipped by one poll, and never returned by any poll. Each group
+ * needs its own headline. The group that contains the first missing record comes first.
  */
 function groupMissingRecords(kafka: KafkaAnalysis): readonly CaseGroup[] {
   const { log: analysis, anomalies, unseen } = kafka;
   const missing = listMissingRecords(analysis, anomalies, unseen);
   const skipped = missing.filter((record) => wasPolled(analysis, record));
   const neverPolled = missing.filter((record) => !wasPolled(analysis, record));
-  // Use the `nothing-polled` kind, which triage drops if another finding says why the polls failed.
+  // If no poll returned anything, use the kind `nothing-polled`. Triage drops that kind when another finding
+  // explains why the polls failed.
   const isNothingPolled = [...analysis.acknowledgedReads.values()].every((values) => values.size === 0);
 
   function toGroup(records: readonly MissingRecord[]): CaseGroup {

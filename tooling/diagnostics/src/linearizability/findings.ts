@@ -52,16 +52,21 @@ export function explainLinearizability(run: Run, analysis: LinearizabilityAnalys
 /** Warns of replies to reads that are suspicious by themselves, whatever the verdict is. */
 function warnOfSuspiciousReads(run: Run, analysis: LinearizabilityAnalysis): readonly Finding[] {
   const findings: Finding[] = [];
-  // If observations are checked, a wrong null is a violation, and any other null is correct.
+  // Warn about null reads only if the checker ignored them. Otherwise it has already reported the wrong ones
+  // as violations.
   if (!analysis.areObservationsChecked) findings.push(...warnOfNullReads(analysis.keyedRun()));
   if (hasFailedRead(run)) findings.push(...warnOfReadsWithError22(analysis.keyedRun()));
   return findings;
 }
 
-/** Warns of mistakes that a valid verdict hides. Beside a violation, these would only distract from it. */
+/**
+ * Warns of mistakes in a run that is still valid. Invalid runs omit these warnings, to keep the focus on the
+ * violation.
+ */
 function warnOfHiddenMistakes(run: Run, analysis: LinearizabilityAnalysis): readonly Finding[] {
   const findings: Finding[] = [];
-  // If observations are checked, a wrong error 20 is a violation, so a valid run has none.
+  // Warn about error 20 (missing key) only if the checker ignored error replies. Otherwise a wrong error
+  // would have made the run invalid.
   if (!analysis.areObservationsChecked && hasFailedRead(run)) {
     findings.push(...warnOfMissingKeys(analysis.keyedRun()));
   }
@@ -79,8 +84,8 @@ function hasFailedRead(run: Run): boolean {
 /** All keys form one finding, because one bug usually breaks many. */
 function explainViolations({ keyedRun, registers, maelstromRegisters }: LinearizabilityAnalysis) {
   const run = keyedRun();
-  // List the keys that Maelstrom rejects first. Its verdict uses only successful operations, which are
-  // clearer evidence.
+  // Start with the keys that Maelstrom also rejects. Their evidence is clearer, because Maelstrom considers
+  // only successful operations.
   const rejectedByBoth = maelstromRegisters.filter(({ valid }) => valid === false);
   const keys = new Set(rejectedByBoth.map(({ key }) => identityOf(key)));
   const others = registers.filter(({ key }) => !keys.has(identityOf(key)));
@@ -89,7 +94,7 @@ function explainViolations({ keyedRun, registers, maelstromRegisters }: Lineariz
     explain: lazily(() => explainConflict(run, violation.register, violation.firstUnlinearizable)),
   }));
 
-  // A key with a known cause leads. The others keep their order.
+  // Move a key with a known cause to the front. The other keys keep their order.
   const lead =
     conflicts.slice(0, MAX_LEAD_CANDIDATES).find(({ explain }) => explain().hasCause) ?? conflicts[0];
   if (lead === undefined) return [];
@@ -132,12 +137,13 @@ function labelConflict(register: RegisterResult, explained: FindingCase): Findin
 }
 
 /**
- * Labels the first case, and notes if its key is sequentially consistent. Only the first case's details are
- * shown.
+ * Labels the first case, and adds a detail if its key is sequentially consistent. Later cases skip this
+ * check, because their details are never shown.
  */
 function labelLeadConflict(register: RegisterResult, explained: FindingCase): FindingCase {
   const described = labelConflict(register, explained);
-  // Skip keys with errors, because the check ignores what errors report about the state.
+  // Skip keys with failed operations. An error reply reveals something about the register's value, but
+  // `isSequentiallyConsistent` ignores that information.
   const hasErrors = register.ops.some(({ end }) => end.type === "fail");
   if (hasErrors || !isSequentiallyConsistent(register.ops)) return described;
   const key = formatValue(register.key);

@@ -50,7 +50,7 @@ export interface RegisterCall extends RegisterOp {
   readonly findHandling: () => Handling | null;
 }
 
-/** The first operation that cannot be linearized, and the fewest others that contradict it. */
+/** The first operation that cannot be linearized, and a minimal set of operations that contradict it. */
 export interface Conflict {
   /** All operations on the key, failed ones included. */
   readonly history: readonly RegisterCall[];
@@ -133,7 +133,10 @@ export function describeCall(
   return { operation: outcome === "info" ? invocation : end, reply };
 }
 
-/** Whether a message between nodes has an update's value with its key, in a field that may hold values. */
+/**
+ * Whether a message between nodes contains the update's key and new value. Only fields that may hold written
+ * values count.
+ */
 export function carriesUpdate(run: Run, message: SendEvent, { key, newValue }: RegisterCall): boolean {
   const flow = ValueFlow.of(run);
   return flow

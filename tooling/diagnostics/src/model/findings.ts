@@ -52,7 +52,8 @@ export function explainSpecification(
     ...explainViolations(run, violations),
     ...explainKeys(run, "not-linearizable", "error", invalid),
   ];
-  // An undecided key is the reason for the verdict only if nothing is known to be wrong.
+  // Report undecided keys as errors only if there is no other error, because only then do they determine the
+  // verdict.
   const severity = errors.length === 0 ? "error" : "warning";
   return [...errors, ...explainKeys(run, "undecided", severity, undecided)];
 }
@@ -113,8 +114,8 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const { deadEnd, witness, assumedCount } = counterexample;
   const { blocked, states, linearization } = deadEnd;
   const lastUpdate = linearization.findLast(({ hasChangedState }) => hasChangedState);
-  // If the witness is just the blocked call and relies on earlier operations, also show the update that set
-  // the state.
+  // The witness may consist of the blocked call alone, with earlier operations taken as given. In that case,
+  // also show the last update, to explain the state.
   const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
   const refused = deadEnd.refused.at(-1);
   const contradictory = needsUpdate ? [lastUpdate, blocked] : witness;
@@ -126,20 +127,21 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const abbreviate = createOutcomeAbbreviator(deadEnd);
   const allowed = listAllowedOutcomes(deadEnd);
   const headline = buildHeadline(blocked, allowed, abbreviate);
-  // With one state, whose outcomes the headline lists, quoting the states would only repeat it.
+  // If only one state is possible and the headline lists its allowed outcomes, the details would add nothing.
   const isHeadlineComplete = allowed !== null && states.length === 1;
 
   const duplicate = findDuplicatedUpdate(run, deadEnd, calls);
   const kill = findKill(run, calls);
   const facts = [...(kill?.facts ?? []), ...describeDuplicate(duplicate)];
   const cited = duplicate === null ? [] : [duplicate.message];
-  // Blame a failed update only if no kill or duplicate was found, because it may explain the result by
-  // coincidence.
+  // A failed update may fit the result by coincidence, so blame it only if we found no kill or duplicate
+  // message.
   const failure = facts.length > 0 ? null : findSuspectFailure(run, counterexample);
   let because = joinPhrases(describeState(deadEnd, lastUpdate), facts, describeWitness(counterexample));
   if (failure !== null)
     because = joinPhrases(describeSuspectFailure(failure), phrase("advice-definite-error"));
-  // The model may be at fault, which matters more than anything that the nodes did.
+  // If the model refused an operation of unknown outcome, the model itself may be wrong. That overrides any
+  // other explanation.
   if (refused !== undefined) because = describeRefusal(refused);
   const operations = failure === null ? calls : [failure, ...calls];
   const suspects: WitnessOperation[] = [];
@@ -158,14 +160,20 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
 
 type OutcomeAbbreviator = (outcome: DescribedOutcome) => DescribedOutcome;
 
-/** Shortens the observed result and the allowed ones alike, to the part in which they differ. */
+/**
+ * Returns a function that shortens an outcome. It keeps the part where the observed and allowed outcomes
+ * differ.
+ */
 function createOutcomeAbbreviator({ blocked, states }: DeadEnd): OutcomeAbbreviator {
   const outcomes = [blocked.outcome, ...states.flatMap(({ allowed }) => allowed)];
   const abbreviateOutput = abbreviateToDifference(outcomes.flatMap(outputOf), MAX_VALUE_CHARS);
   return (outcome) => abbreviateOutcome(outcome, abbreviateOutput);
 }
 
-/** Returns null unless the model allows a few outcomes, and all of them are known. */
+/**
+ * Lists the outcomes that the model allows. Returns null if the list is empty, too long or possibly
+ * incomplete.
+ */
 function listAllowedOutcomes({ states, hasMoreStates }: DeadEnd): readonly DescribedOutcome[] | null {
   const outcomes = states.flatMap(({ allowed }) => allowed);
   const distinct = [...new Map(outcomes.map((outcome) => [JSON.stringify(outcome), outcome])).values()];
@@ -245,7 +253,10 @@ function describeWitness({ witness, assumedCount }: Counterexample): Phrase {
   return phrase("model-witness-with-earlier", { count: witness.length, earlierCount: assumedCount });
 }
 
-/** Names a node that confirmed one of the earlier calls, and was killed before the last one completed. */
+/**
+ * Finds a node that acknowledged one of the updates in `calls`, and was then killed before the last call
+ * completed.
+ */
 function findKill(run: Run, calls: readonly DescribedCall[]): CauseWithFaults | undefined {
   const [last, ...earlier] = calls.toReversed();
   if (last === undefined) return undefined;
@@ -296,7 +307,7 @@ function explainViolation(run: Run, { message, calls }: ViolatedInvariant): Find
   };
 }
 
-/** Puts `last` at the end even if an operation of unknown outcome timed out after it. */
+/** Sorts the calls by completion, but always puts `last` at the end, even if another call timed out later. */
 function sortByCompletion(calls: readonly DescribedCall[], last: DescribedCall): readonly DescribedCall[] {
   const earlier = calls.filter(({ invocation }) => invocation !== last.invocation);
   return [...earlier.sort((a, b) => endIndex(a) - endIndex(b)), last];

@@ -57,7 +57,8 @@ export function explainVerdict(
     case "specification":
       return explainSpecification(run, analysis);
     case "stats":
-      // A bare history is valid even if a function never succeeded.
+      // Only warn if the verdict is valid. A bare history stays valid even if one kind of operation never
+      // succeeded.
       return explainStats(run, analysis, valid === true ? "warning" : "error");
     case "transactions":
       return explainTransactions(run, analysis, valid);

@@ -13,7 +13,10 @@ import { explainVerdict } from "./explain.ts";
 
 const SETUP_TYPES: readonly string[] = ["init", "topology"];
 
-/** Returns the steps of a node's fault, such as a deadlock, followed by the failed setup request. */
+/**
+ * Returns the steps that explain a failed setup: first any node fault, such as a deadlock, and then the
+ * failed request.
+ */
 export function listFailedSetupSteps(run: Run): readonly StoryStep[] {
   const exception = findSetupException(run);
   const thrownStep = exception && renderStep(run, { ...throwStep(exception), isGuilty: true });
@@ -55,8 +58,8 @@ function findSetupException(run: Run): LogEntry | undefined {
 }
 
 /**
- * Says which fault a node was restarting from when its setup failed, and when it last lost writes before that.
- * Returns nothing if this was its first start.
+ * Describes a setup failure during a restart. Names the fault that killed the node, and the last fault that
+ * lost writes. Returns nothing if the node never restarted.
  */
 export function describeRestart(run: Run, node: string): readonly Phrase[] {
   const kills = listCrashes(run, node).filter((fault) => fault.kind === "kill");

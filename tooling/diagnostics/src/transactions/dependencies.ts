@@ -38,7 +38,10 @@ export function describeDependency(context: TransactionContext, dependency: Depe
   }
 }
 
-/** The data dependencies of a cycle, followed by those of the cycles that justify them, and so on. */
+/**
+ * Lists a cycle's data dependencies. A dependency may be justified by another cycle (`otherwise`), so those
+ * cycles are included recursively.
+ */
 export function collectDataDependencies(mainCycle: Cycle): readonly DataDependency[] {
   const cycles = new Set([mainCycle]);
   const dependencies: DataDependency[] = [];
@@ -54,8 +57,8 @@ export function collectDataDependencies(mainCycle: Cycle): readonly DataDependen
 }
 
 /**
- * Explains how the checker knows which of a ww or rw dependency's two versions is older. Undefined if it
- * recorded no reason.
+ * A ww or rw dependency orders two versions of a key. Explains how the checker inferred that order, or
+ * returns undefined if it recorded no reason.
  */
 export function justifyVersionOrder(dependency: DataDependency): Phrase | undefined {
   const { type, fromStep, toStep, source, revealedBy, otherwise } = dependency;

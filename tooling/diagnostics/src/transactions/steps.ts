@@ -13,7 +13,7 @@ export function describeTransaction(
   return { operation: completion, focus: { on: "keys", keys }, reply: { isWrong } };
 }
 
-/** Prefixes the requests of `transactions` with the names that the list of dependencies uses. */
+/** Labels each transaction's request step with a name such as `T7`, to match the list of dependencies. */
 export function labelRequests(steps: readonly Step[], transactions: readonly Transaction[]): readonly Step[] {
   return steps.map((step) => {
     const txn = transactions.find(({ invocation }) => invocation.index === step.operation);

@@ -31,7 +31,10 @@ export interface Hop {
 /** A delivered message: either a request to handle, or the reply to the receiver's own request. */
 type Input = { readonly received: Hop } | { readonly answered: Hop };
 
-/** The messages that a node receives at one instant before it sends any. It may read them all at once. */
+/**
+ * Messages that reach a node at the same instant, before the node sends anything. The node may read them all
+ * at once.
+ */
 class Batch {
   readonly at: Nanoseconds;
   /** For each type, the received request with the fewest hops. */
@@ -64,8 +67,8 @@ class Batch {
   }
 
   /**
-   * If `request` forwards a request in this batch, returns its hop. Returns undefined otherwise, or if the
-   * batch mixes request types, so that the cause is ambiguous.
+   * Returns the hop for `request` if it forwards a request in this batch. Returns undefined for a batch with
+   * several request types, because the cause is then ambiguous.
    */
   findNextHop(request: SendEvent): Hop | undefined {
     const previous = this.shortestByType.get(typeOf(request));
@@ -76,8 +79,8 @@ class Batch {
     this.#answeredFields ??= new Set(this.#answered.flatMap(listFields));
     const copied = listFields(request).filter((field) => this.#receivedFields?.has(field));
     if (copied.length === 0) return undefined;
-    // Do not count a possible retry as an extra hop. For example, two nodes that poll each other's locks may
-    // each receive a poll and a refusal in one batch.
+    // If the request may be a retry, do not count an extra hop. For example, when two nodes poll each other's
+    // locks, one batch may contain both the peer's poll and the refusal of the node's own poll.
     const mayBeRetry = copied.every((field) => this.#answeredFields?.has(field));
     const count = previous.count + 1;
     return { request, count: mayBeRetry ? Math.min(count, this.#fewestAnsweredHops) : count };
@@ -111,7 +114,10 @@ export class HopCounter {
     this.#isResuming = isResuming;
   }
 
-  /** Takes every event in order. Returns the hop if the event sends a looping request, or the reply to one. */
+  /**
+   * Call this for every event, in order. Returns a hop if the event sends a looping request or replies to
+   * such a request.
+   */
   record(event: TraceEvent): Hop | undefined {
     if (event.kind === "recv") this.#noteDelivery(event.id, event.at);
     if (event.kind === "recv" || event.kind === "drop") this.#inFlight.delete(event.id);
@@ -162,13 +168,14 @@ export class HopCounter {
     const batch = this.#batchesByNode.get(src);
     if (batch?.at !== at) return undefined;
     batch.isClosed = true;
-    // A lone message is handled before the next delivery. Anything later at this instant comes from a timer.
+    // A node handles a single message before the next delivery happens. If it sends after that delivery, the
+    // cause is a timer and not this batch.
     return batch.size > 1 || this.#latestReceiver === src ? batch : undefined;
   }
 
   /**
-   * Returns the hop count of a request with no known cause, which is normally 1. If the sender has just
-   * resumed from an injected preemption, that pause hid the cause, so the previous count is kept.
+   * Returns the hop count for a request with no known cause. Normally such a request starts at 1. But an
+   * injected preemption can hide the cause, so a sender that has just resumed keeps the previous count.
    */
   #countWithoutCause(request: SendEvent): number {
     const latest = this.#isResuming(request) ? this.#latestHopByReceiver.get(request.src) : undefined;
@@ -176,8 +183,9 @@ export class HopCounter {
   }
 
   /**
-   * Records a service call. If the node made it while handling a peer's request, the service's reply counts
-   * as receiving that request again, so that a later forward continues its hop count.
+   * Records a service call. A node may receive a peer's request, call a service, and only then forward the
+   * request. To preserve the hop count, we treat the service's reply as a second delivery of the peer's
+   * request.
    */
   #noteServiceCall(call: SendEvent, batch: Batch | undefined): void {
     const [handled] = batch?.shortestByType.values() ?? [];

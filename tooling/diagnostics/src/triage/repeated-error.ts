@@ -33,7 +33,7 @@ const MIN_OCCURRENCES = 3;
 /** Kept small, because a node's later errors often follow from its first. */
 const MAX_ERRORS_PER_NODE = 3;
 
-/** The error is quoted in a headline. */
+/** How many words of the error the headline quotes. */
 const MAX_ERROR_WORDS = 10;
 
 /**
@@ -70,7 +70,10 @@ export function explainRepeatedErrors(run: Run): readonly Finding[] {
   return findings;
 }
 
-/** Finds a repeated error that a node first logged between two times, as the reason for a missing reply. */
+/**
+ * Looks for a repeated error that could explain a missing reply. The node must have first logged it between
+ * `from` and `to`.
+ */
 export function findErrorRepeatedSince(
   run: Run,
   node: string,

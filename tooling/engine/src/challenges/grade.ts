@@ -31,7 +31,10 @@ export interface Baseline {
 /** Returns the run of another challenge, or the reason why there is none to compare with. */
 export type LookUpMetrics = (challengeId: string) => Baseline | string;
 
-/** The lookup for a challenge that is graded alone, or while the others still run. */
+/**
+ * A lookup that never finds a baseline. Used when a part is graded alone, or the other parts are still
+ * running.
+ */
 export const noOtherMetrics: LookUpMetrics = (id) => `part ${id} was not run`;
 
 type Evaluation =
@@ -81,7 +84,7 @@ export function formatRequirement(requirement: Requirement): string {
   return means ?? `${measure} ${relation} ${formatMetric(measure, than)}`;
 }
 
-/** @param bound - the requirement's fixed limit, or the metric of the part that it compares with */
+/** @param bound - the fixed limit or, for a comparison, the other part's measured value */
 export function isWithinBound(requirement: Requirement, value: number, bound: number): boolean {
   const allowsTie = "than" in requirement && requirement.relation !== "<";
   return allowsTie ? value <= bound : value < bound;
@@ -102,7 +105,7 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
     const bound = requirement.than;
     if (isWithinBound(requirement, value, bound)) return { status: "met" };
     const text = `${label}, not ${measured}`;
-    // A prose label needs no rewording for beginners.
+    // Omit the beginner-friendly `screenText` if the label is already plain prose.
     if (requirement.means !== undefined) return { status: "missed", text };
     const demand = `${requirement.relation === "<" ? "below" : "at most"} ${formatMetric(measure, bound)}`;
     return { status: "missed", text, screenText: `${describeMeasure(measure, value)} (must be ${demand})` };

@@ -21,10 +21,12 @@ import { lookup } from "./metrics.ts";
 
 /**
  * - `failed`: the program is wrong for the challenge.
- * - `passed`: the run has shown nothing against it.
- * - `too short`: one kind of operation never succeeded, which a node that is still electing a leader may cause.
- * - `waits for seq-kv`: the nodes kept asking a stale seq-kv. Maelstrom's would have caught up by chance.
- * - `too slow`: no result was wrong, but requests failed at a node that was slowed.
+ * - `passed`: the run found no bug.
+ * - `too short`: one kind of operation never succeeded, perhaps because the nodes were still electing a
+ *   leader.
+ * - `waits for seq-kv`: the nodes kept polling a stale seq-kv. Maelstrom's seq-kv would eventually have
+ *   returned a fresh value by chance.
+ * - `too slow`: no result was wrong, but requests failed at a node that we slowed down.
  */
 export type ExtraTestVerdict = "failed" | "passed" | "too short" | "waits for seq-kv" | "too slow";
 
@@ -42,7 +44,7 @@ export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraT
   if (judged.fatalMistake !== undefined || hasMalformedReply(judged.findings)) return "failed";
   if (options.slowMs.size > 0 && mayFailFromTimeouts(judged)) return "too slow";
   if (judged.status === "crashed") return "failed";
-  // Unless the user interrupts it, only a message storm ends a run early.
+  // Treat an early end as a message storm. The only other possible cause is a user interrupt.
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return "passed";
   if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
@@ -64,9 +66,9 @@ export function hasMalformedReply(findings: readonly Finding[]): boolean {
 }
 
 /**
- * Whether the failure may be due to the delay that we added to one node. We add it only to force an order of
- * events. The official test has no such delay, so a correct node may use timeouts that expire here. After a
- * request has failed, therefore, only a wrong result proves a bug.
+ * Whether the run may have failed because we slowed one node down. We add that delay only to force an order
+ * of events, and the official test has none. It may therefore trigger timeouts in a correct node. So once a
+ * request has failed, only a wrong result proves a bug.
  */
 function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult): boolean {
   const hasFailedRequest = [...run.operationEvents.values()].some(
@@ -77,8 +79,8 @@ function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult):
 }
 
 /**
- * Whether a node's own timeout can explain the finding. The node may then exit or hang, and never deliver its
- * messages. A poll that skips a message is never excused.
+ * Whether a timeout inside a node can explain the finding. After a timeout, the node may exit or hang, and
+ * never deliver its messages. But a timeout never excuses a poll that skips a message (`lost-write`).
  */
 function mayFollowTimeout(finding: Finding): boolean {
   const { question, absence, mayBeDueToLoad } = getTraits(finding);
@@ -86,7 +88,7 @@ function mayFollowTimeout(finding: Finding): boolean {
   return question === "crash" || finding.kind === "repeated-error" || absence !== null || mayBeDueToLoad;
 }
 
-/** Whether the run is invalid for no other reason than that a kind of operation never succeeded. */
+/** Whether the run's only problem is that one kind of operation never succeeded. */
 function lacksOnlySuccess({ results, run }: RunResult): boolean {
   return failsOnly("stats", { results, run }) && !rejectsRequests(run);
 }
@@ -98,8 +100,8 @@ function failsOnly(checker: string, { results, run }: Pick<RunResult, "results" 
 }
 
 /**
- * Whether the only failure is an add that hung when retried in the final phase, while its node was calling
- * seq-kv.
+ * Whether the run failed only because an add hung while its node was calling seq-kv. This applies to adds
+ * that the final phase retries.
  */
 function waitsForSeqKvAtEnd(judged: RunResult): boolean {
   const { history, messages } = judged.run;
@@ -109,8 +111,8 @@ function waitsForSeqKvAtEnd(judged: RunResult): boolean {
 }
 
 /**
- * Whether any request succeeded. Even a node that must first elect a leader has time for this, because the
- * final phase retries for ten seconds.
+ * Whether any request succeeded. The final phase retries for ten seconds, so even nodes that must first elect
+ * a leader have time to answer.
  */
 export function hasAnsweredRequest({ operationEvents }: Run): boolean {
   return [...operationEvents.values()].some(({ op, reply }) => op.type === "ok" && reply !== undefined);
@@ -141,7 +143,8 @@ function pollsSeqKv({ run }: RunResult): boolean {
 function pollsSeqKvUntilTimeout({ run }: RunResult): boolean {
   const calls = [...run.messages.values()].filter(({ dest }) => dest === "seq-kv");
   return clientRequests(run).some(({ node, at, until, hasTimedOut, isInterrupted }) => {
-    // Ignore the first half of the wait, in which a handler that merely forgets to reply also calls seq-kv.
+    // Count only calls in the second half of the wait. Earlier calls may come from a handler that simply
+    // forgot to reply.
     const midpoint = (at + until) / 2;
     if (!hasTimedOut && !isInterrupted) return false;
     return calls.some((call) => call.src === node && call.at > midpoint && call.at < until);

@@ -7,8 +7,8 @@
  *     seq-kv → n0   cas_ok
  *     n0 → c1       txn_ok
  *
- * One such sequence may be chance: a node that saves its state in the background overlaps some transactions with
- * a call. It does not overlap them all.
+ * One such sequence may be a coincidence. If a node saves its state in the background, some transactions
+ * overlap with a service call. So we require the sequence in every writing transaction.
  */
 import {
   bodyField,
@@ -22,7 +22,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 
-/** Fewer transactions could all overlap with calls by chance. */
+/** With fewer transactions than this, all of them might overlap with service calls by coincidence. */
 const MIN_TRANSACTION_COUNT = 10;
 
 export interface ServiceDependency {
@@ -33,10 +33,13 @@ export interface ServiceDependency {
   readonly count: number;
 }
 
-/** Returns null unless every acknowledged transaction with a write has waited for a service. */
+/**
+ * Reports a dependency if every acknowledged writing transaction waited for a service. Otherwise returns
+ * null.
+ */
 export function findServiceDependency(run: Run, { clock, options }: TraceHeader): ServiceDependency | null {
-  // Skip real-time runs without latency. A service may answer between a node's call and its reply, even if
-  // the node did not wait.
+  // Skip real-time runs without latency. There, a service may answer before the node replies to its client,
+  // even if the node did not wait for the service.
   if (clock !== "virtual" && options.latency === 0) return null;
   // Avoid building the costly journal if no service replied, which is the usual case.
   if (!run.events.some((event) => event.kind === "send" && isService(event.src))) return null;
@@ -57,7 +60,10 @@ function hasWrite(request: SendEvent): boolean {
   return isExactList(steps) && steps.some((step) => isExactList(step) && step[0] === "w");
 }
 
-/** Finds a call that the node began after the request had arrived, and that returned before its reply. */
+/**
+ * Finds a service call that started and finished while the node was handling `request`. Returns the service's
+ * reply.
+ */
 function findAwaitedReply(run: Run, request: SendEvent, reply: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
   const start = journal.arrivalPosition(request);

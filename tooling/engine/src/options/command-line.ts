@@ -87,7 +87,7 @@ export function parseRunOptions(argv: readonly string[]): TestOptions {
   return parseTestArguments([...argv, "--bin", "any"]);
 }
 
-/** Returns the names, as in `TestOptions`, of the run's options that the arguments set. */
+/** Lists the run options that `argv` sets, by their field names in `TestOptions`. */
 export function listGivenOptions(argv: readonly string[]): readonly string[] {
   const reader = new OptionReader(testOptions, {}, argv);
   return Object.entries<OptionEntry>(runOptions)

@@ -1,6 +1,7 @@
 /**
- * Handles a retry loop against a handler that only throws, in virtual time. Such a loop looks like a wait for a lock
- * (polls.ts), but it may run in the background, where no client's timeout shows that it is futile.
+ * In virtual time, handles nodes that keep retrying a request whose handler always throws. Such a loop looks
+ * like a wait for a lock (polls.ts). But it may run in the background, and then no client times out to show
+ * that the loop is stuck.
  *
  * A `crash` error alone does not prove a bug. A handler may throw until its node is ready, and Go's library
  * sends that code for any plain error, such as "locked". So the loop fails the run only when it reaches the
@@ -32,17 +33,17 @@ const CRASH_CODE = 13;
 const BACKOFF_SHARE = 0.1;
 
 /**
- * The length of a typical official test, including recovery. We extrapolate to it, because an extra test may
- * end before its loops reach the limit.
+ * The length of a typical official test, including recovery. An extra test may end before its loops reach the
+ * message limit, so we extrapolate the message count to this length.
  */
 const OFFICIAL_TEST_NS: Nanoseconds = 30_000 * NS_PER_MS;
 
 /** A period in which every request of one type has received a `crash` error. */
 interface Outage {
   readonly since: Nanoseconds;
-  /** The repeated requests and their replies. */
+  /** The number of messages spent on retries, counting both requests and replies. */
   repeats: number;
-  /** When the latest error was sent, plus its delay. */
+  /** The send time of the latest error reply. During a backoff, this includes the backoff delay. */
   lastErrorAt: Nanoseconds;
   /** An estimate of the messages that the loops would have sent during the delays. */
   savedMessages: number;
@@ -53,24 +54,24 @@ interface Outage {
 
 interface Host {
   /**
-   * The round-trip time. It is never below that of the default latency, so that loops without latency are
-   * counted at a realistic pace.
+   * The round-trip time that we use to estimate message counts. It assumes at least the default latency, to
+   * keep the estimate realistic in runs without latency.
    */
   readonly roundTrip: Nanoseconds;
-  /** How much faster than `roundTrip` the network is. */
+  /** `roundTrip` minus the network's actual round-trip time. */
   readonly roundTripShortfall: Nanoseconds;
   getMaxRepeats(): number;
-  /** Ends the run if it would be too large with the saved messages. */
+  /** Ends the run if it exceeds the message limit. `savedMessages` count as if they had been sent. */
   limitSize(reply: SendEvent, savedMessages: number): void;
 }
 
 export class CrashLoops {
   readonly #host: Host;
-  /** The loop of each open request, by its sender and `msg_id`. */
+  /** Maps each unanswered request (sender and `msg_id`) to its retry loop. */
   readonly #openLoops = new Map<string, RetryLoop>();
   readonly #outagesByType = new Map<string, Outage>();
   readonly #slowedTypes = new Set<string>();
-  /** The loop of each error that is in flight during a backoff, by the id of the message. */
+  /** During a backoff, maps the message id of each in-flight error reply to its retry loop. */
   readonly #loopsByError = new Map<number, RetryLoop>();
   /** When each node last received a request from a client. */
   readonly #lastAskedAt = new Map<string, Nanoseconds>();
@@ -179,7 +180,8 @@ export class CrashLoops {
 
   #backOff(reply: SendEvent, loop: RetryLoop, outage: Outage): void {
     const { at } = reply;
-    // Delay by at least 1 ms, because without latency no time may have passed yet.
+    // Add 1 ms so that the delay is never 0. Without latency, the clock may not have advanced since the
+    // outage began.
     const delay = NS_PER_MS + Math.round((at - outage.since) * BACKOFF_SHARE);
     const isStale = (time: Nanoseconds): boolean => at - time > this.#host.roundTrip + delay;
     if (isStale(outage.lastErrorAt)) {
@@ -191,7 +193,8 @@ export class CrashLoops {
 
     outage.probe ??= loop;
     const { request, failedAt } = outage.probe;
-    // Replace a probe whose message was lost, because it no longer shows what the other loops would do.
+    // If the probe's message was lost, make this loop the probe. A stalled probe cannot show whether the
+    // other loops would keep retrying.
     if (failedAt === null && isStale(request.at)) outage.probe = loop;
 
     if (loop === outage.probe) {
@@ -205,7 +208,7 @@ export class CrashLoops {
     }
   }
 
-  /** Treats the loops as endless if the probe is still retrying after any client would have timed out. */
+  /** Treats the loops as endless once the probe has been retrying for longer than the client timeout. */
   #limitEndlessLoops(reply: SendEvent, outage: Outage): void {
     const timeWithoutFault = reply.at - Math.max(outage.since, this.#lastFaultAt);
     if (timeWithoutFault <= CLIENT_TIMEOUT_MS * NS_PER_MS) return;

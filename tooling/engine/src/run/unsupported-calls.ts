@@ -1,9 +1,9 @@
 /**
- * A program in virtual time gets an error for a call that only a real process can make, and may catch it. If its
- * run then fails, that error may be why, so the node is not judged.
+ * Some calls work only in a real process, and fail with an error in virtual time. The program may catch the
+ * error and continue. If the run later fails, that error may be the cause, so we do not judge the node.
  *
- * The exception is a feature probe after which the node started successfully. Libraries look for optional
- * features as they load.
+ * Libraries also probe for optional features as they load. We ignore a failed probe if the node then started
+ * successfully.
  */
 import type { NodeFaultEvent, Run } from "@gossip-glomers/history";
 import type { RealTimeNeed } from "../options/parsers.ts";

@@ -65,7 +65,8 @@ function inferDropsInQueue(
     const partition = faults.find((fault) => at <= fault.to && cutsLink(fault, message));
     // The nemesis cuts each link at some time between its invocation and its completion.
     const earliestCutAt = partition?.startedBy?.invokedAt ?? Number.POSITIVE_INFINITY;
-    // A later partition counts only if the receiver was still reading by then.
+    // If the partition began after the send, blame it only if the receiver was still reading its queue at
+    // that time.
     if (partition !== undefined && earliestCutAt <= Math.max(at, drainedUntil)) {
       drops.push({ kind: "drop", at: Math.max(at, partition.from), id, reason: "partition" });
     } else if (index > lastReceivedIndex) {

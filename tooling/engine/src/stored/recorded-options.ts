@@ -1,8 +1,9 @@
 /**
- * The options of one of our runs, as its run.json records them for `shrink` and `debug`.
+ * The options that a run records in run.json, for `shrink` and `debug`.
  *
- * They are the arguments of `glomers test`, because every later release accepts those. Unlike the
- * command that the user typed, they need no other file: a script is spelled out in them.
+ * We store them as `glomers test` arguments, because every later release accepts that format. The user's
+ * original command may refer to a script file. The stored arguments inline the script, so they need no other
+ * file.
  */
 import { type Files, joinPath, shellQuote, splitShellWords } from "@gossip-glomers/history";
 import { DEFAULT_START_DATE } from "@gossip-glomers/simulator/vocabulary";
@@ -22,7 +23,10 @@ export type RecordedOptions = {
   readonly seed: number;
 };
 
-/** Options without a version are from the releases in which clients took even turns, and a module had no latency. */
+/**
+ * The format version. Older releases recorded none, and had different defaults: clients took even turns, and
+ * `--module` runs had no latency.
+ */
 const VERSION = 2;
 
 /** The virtual start date used by releases that did not record one. */
@@ -54,7 +58,7 @@ export function readRecordedOptions(directory: string, files: Files): RecordedOp
   return { ...recorded, testArguments: [...testArguments, ...listFormerDefaults(testArguments, content)] };
 }
 
-/** Returns the command that repeats a run in this release, given the one that was stored with it. */
+/** Updates a stored command so that it still repeats the run in this release. */
 export function updateRepeatCommand(command: string, directory: string, files: Files): string {
   const words = splitShellWords(command);
   const subcommand = findRepeatSubcommand(words);
@@ -68,8 +72,8 @@ export function updateRepeatCommand(command: string, directory: string, files: F
 }
 
 /**
- * Whether defaults have changed, so that the commands stored with a run and in its HTML report no longer
- * repeat it.
+ * Whether a default has changed since the run was stored. If so, the commands in its folder and HTML report
+ * no longer repeat the run.
  */
 export function hasFormerDefaults(directory: string, files: Files): boolean {
   const content = readRunJson(directory, files);
@@ -102,7 +106,8 @@ function readStartDate(content: unknown): string | null {
   const recorded = parseRecordedOptions(content);
   if (recorded !== null)
     return readFlag(recorded.testArguments, "--module") === null ? null : FORMER_START_DATE;
-  // A run whose message order only `explore` can repeat records no options, and always uses virtual time.
+  // A run has no recorded options if only `explore` can reproduce its message order. Such a run always uses
+  // virtual time.
   const words = splitCommand(content);
   return words[findRepeatSubcommand(words)] === "explore" ? FORMER_START_DATE : null;
 }
@@ -121,7 +126,9 @@ function parseRecordedOptions(content: unknown): RecordedOptions | null {
   return typeof content.command === "string" ? migrateCommand(content.command) : null;
 }
 
-/** Returns the path of the run's workload file, as the user typed it. Null if the workload has a name. */
+/**
+ * Returns the path of the run's workload file, as the user typed it. Returns null for a built-in workload.
+ */
 export function findWorkloadFile({ testArguments }: RecordedOptions): string | null {
   const reference = parseStoredFlag(testArguments, ["-w", "--workload"], String);
   return reference !== null && isWorkloadFile(reference) ? reference : null;

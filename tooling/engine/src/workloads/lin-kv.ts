@@ -20,7 +20,7 @@ import {
 import { createStage, type FinalPhase, findUnusedKey, mapNodes } from "./final-phase.ts";
 import type { WorkloadOptions } from "./workload-options.ts";
 
-/** Bounds the concurrency in one key's history, on which the cost of checking depends exponentially. */
+/** Limits the concurrency per key, because the cost of checking a key grows exponentially with it. */
 const MAX_PROCESSES_PER_KEY = 20;
 /** Values are 0 … 4, few enough for a cas to succeed now and then. */
 const VALUE_COUNT = 5;
@@ -63,8 +63,8 @@ export function createLinKvWorkload({
 }
 
 /**
- * Whether the failure is a normal refusal. A correct store refuses most cas operations, and with bad luck all
- * of them, but never a write.
+ * Whether a correct store could return this error. Most cas operations are normally refused, and in an
+ * unlucky run all are. A write must never be refused.
  */
 export function isLinKvRefusal(completion: Operation): boolean {
   const error = readErrorName(completion);
@@ -90,7 +90,10 @@ export const linKvFinalPhase: FinalPhase = {
   ],
 };
 
-/** Returns a cas whose precondition holds, because nothing changes a key that the final phase has written. */
+/**
+ * Returns a cas that must succeed. It uses a key written in the final phase, because such a key never changes
+ * again.
+ */
 export function createMatchingCas(history: readonly Operation[]): ExactRecord | null {
   const write = history.findLast(({ type, f, final }) => type === "ok" && f === "write" && final === true);
   if (write === undefined) return null;
@@ -120,8 +123,8 @@ function generatePerKey({ nodes, concurrency }: GeneratorOptions): Generator {
         "each. Use --concurrency 2n, or a multiple of it such as 4n",
     );
   }
-  // Raise the limit for more than 10 nodes, where a group would exceed it from the start, and get no
-  // operations.
+  // With more than 10 nodes, a group has more threads than the limit allows, and would get no operations. So
+  // raise the limit to the group size.
   const processes = Math.max(MAX_PROCESSES_PER_KEY, groupSize);
   return independentKeys(concurrency / groupSize, groupSize, (key) =>
     processLimit(processes, reserve(nodes.length, generateReads(key), generateUpdates(key))),
@@ -146,13 +149,16 @@ interface OwnKeysState {
   readonly unusedValue: number;
   /** The value of each key's latest acknowledged update. */
   readonly values: ReadonlyMap<Json, Json>;
-  /** The keys that have had an indeterminate update since then. */
+  /** The keys that have had an indeterminate update since their latest acknowledged update. */
   readonly uncertainKeys: readonly Json[];
   /** The keys with an update in flight. */
   readonly busyKeys: readonly Json[];
-  /** The keys that were uncertain until a recent update, and that another thread should now read. */
+  /**
+   * Keys move here from `uncertainKeys` when an update succeeds. A thread other than the owner should then
+   * read them.
+   */
   readonly keysToVerify: readonly Json[];
-  /** The current key of each thread that has moved on from its first one. */
+  /** Each thread's current key. A thread has no entry while it uses its first key. */
   readonly keysByThread: ReadonlyMap<Json, number>;
 }
 
@@ -160,10 +166,11 @@ interface OwnKeysState {
  * Each thread updates a key of its own, and reads any thread's key. Without contention, a store stays on its fast
  * path, such as a Paxos that skips the prepare phase. No value is written twice, so a stale read cannot pass by luck.
  *
- * An indeterminate update may have reached only some replicas. An early read would make the store repair them, so
- * random reads skip a key whose update is in flight or indeterminate. Once a later update succeeds, another thread
- * reads the key. Its owner moves on to a new one, because further updates would overwrite any disagreement between
- * the replicas. Thread t owns the keys t, t + concurrency, and so on.
+ * An indeterminate update may have reached only some replicas, and we want to expose that disagreement. An
+ * early read would make the store repair the replicas, so random reads skip a key whose update is in flight
+ * or indeterminate. Once a later update succeeds, another thread reads the key. The owner then switches to a
+ * new key, because further updates would overwrite the disagreement. Thread t owns the keys t, t +
+ * concurrency, and so on.
  */
 function generateOwnKeys({ concurrency }: GeneratorOptions): Generator {
   return unfold<OwnKeysState>(

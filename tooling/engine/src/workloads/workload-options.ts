@@ -1,8 +1,8 @@
 import type { Layout } from "@gossip-glomers/protocol/topology";
 
 /**
- * The options of a test that workloads read. They are declared here, and not picked from `TestOptions`, because
- * parsing those needs the workloads.
+ * The test options that workloads read. Deriving this type from `TestOptions` would create an import cycle,
+ * because option parsing depends on the workloads.
  */
 export interface WorkloadOptions {
   readonly nodes: readonly string[];

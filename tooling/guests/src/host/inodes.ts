@@ -20,8 +20,8 @@ export interface DirectoryInode {
   modifiedAtMs: number;
   readonly entries: Map<string, Inode>;
   /**
-   * Set if this mirrors a real folder. Each name is looked up on the machine only once, so a removed folder
-   * does not reappear.
+   * Set if this directory mirrors a real folder. Lists the names already looked up on the real disk. We never
+   * repeat a lookup, because a folder that the node removed would reappear.
    */
   readonly namesLookedUp?: Set<string>;
 }

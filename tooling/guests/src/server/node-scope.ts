@@ -1,6 +1,6 @@
 /**
- * The globals and built-in modules that a server's own modules see on one node. Those that tell the time, set timers,
- * draw random numbers or print belong to the node. All others are real.
+ * Provides the globals and built-in modules for the user's server code. Each node gets its own clock, timers,
+ * random numbers and console. Everything else is the real Node.js API.
  */
 import { Writable } from "node:stream";
 import { promisify } from "node:util";
@@ -9,8 +9,9 @@ import { createConsole } from "../javascript/run/process.ts";
 import { overrideReal, requireReal } from "../javascript/run/real-modules.ts";
 
 /**
- * Globals that are shadowed by per-node variables in each module, as in the playground. The real globals also
- * delegate to the running node, but cannot identify it while several nodes await during startup.
+ * Each module shadows these globals with per-node variables, as in the playground. The real globals also
+ * delegate to the running node, but that is not enough. When several nodes await during startup, the real
+ * globals cannot tell which node is running.
  */
 export const SCOPED_GLOBALS = [
   "Math",
@@ -33,7 +34,7 @@ export interface NodeScope {
   getBuiltin(specifier: string): unknown;
 }
 
-/** @param createRequire - replaces the function of `node:module` */
+/** @param createRequire - replaces `createRequire` in `node:module` */
 export function createNodeScope(node: ScopedNode, createRequire: (from: string | URL) => unknown): NodeScope {
   const simulated = node.globals;
   const streams = { stdout: createOutput(node, "stdout"), stderr: createOutput(node, "stderr") };
@@ -61,8 +62,8 @@ export function createNodeScope(node: ScopedNode, createRequire: (from: string |
 }
 
 /**
- * Creates a stream for a console, which writes whole lines. Bypasses buffering, which would schedule a tick
- * per line.
+ * Creates an output stream for a console. Assumes that each write ends with a newline. Overrides `write`,
+ * because normal buffering would schedule a tick per line.
  */
 function createOutput(node: ScopedNode, stream: "stdout" | "stderr"): Writable {
   function write(text: string): boolean {
@@ -73,8 +74,8 @@ function createOutput(node: ScopedNode, stream: "stdout" | "stderr"): Writable {
 }
 
 /**
- * Falls back to the real object for missing members. Its methods are bound, because they reject any other
- * `this`.
+ * Wraps `simulated` so that missing members come from the real object. Real methods are bound to the real
+ * object, because they reject any other `this`.
  */
 function overlay<Simulated extends object>(getReal: () => object, simulated: Simulated): Simulated {
   return new Proxy(simulated, {

@@ -54,7 +54,7 @@ const TOO_SLOW: RealTimeNeed = {
 export interface JobListener<Note> {
   /** Receives the events of the job's final run. */
   onEvent(event: TraceEvent): void;
-  /** Gets the whole log of each node that prints more than the trace keeps. */
+  /** Receives a node's full log if the log is too long for the trace. */
   onLogFile?(node: string, text: string): void;
   onNote(note: Note): void;
   /** Whether to drop what a server prints. */
@@ -102,8 +102,8 @@ export class GuestWorker {
   }
 
   /**
-   * Call this before the first job, and between jobs to replace the program. It waits only for a server, whose module
-   * runs as it loads.
+   * Loads a program. Call this before the first job, or between jobs to replace the program. It waits for the
+   * worker only if the program is a server module, because loading a module runs its code.
    *
    * @throws {InvalidValue} if that module throws, or lacks an export
    * @throws {NeedsIsolation} if it cannot be evaluated twice
@@ -182,7 +182,8 @@ export class GuestWorker {
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
       const reason = describeStop(resultOrCause, node, frames, this.#program?.language);
       if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
-      // If the run timed out but no step did, virtual time was just too slow, so move to real time.
+      // If the run exceeded its time limit but no single step did, the simulation was just too slow. Ask for
+      // a real-time run.
       const realTimeNeed = resultOrCause.kind === "run" ? TOO_SLOW : undefined;
       const crash = { reason, isNodesFault: true, hasExceededLimit: true, realTimeNeed };
       return { run: { options: job.options, seed: job.seed, crash, files: [], stopReason: null } };

@@ -19,7 +19,7 @@ const DEFAULT_MEMORY_MEGABYTES = 2_048;
 /** Below this, a worker thread cannot even load the simulator. */
 const MIN_MEMORY_MEGABYTES = 64;
 
-/** A run's budget of real time has a fixed part: this many times the limit of a step. */
+/** A run's real-time budget starts at this multiple of `stepSeconds`. */
 const STEP_LIMITS_PER_RUN = 30;
 
 /** The rest of the budget grows with `--time-limit`: this many real seconds for each simulated second. */

@@ -129,7 +129,8 @@ function parseLine(bytes: Uint8Array, head: LineHead, position: number): Operati
     valueOffset = reader.offset;
     const value = reader.read();
     const rest = decodeUtf8(bytes.subarray(reader.offset));
-    // After a space, more text on an invocation or an `ok` is probably a value that lacks its brackets.
+    // Trailing text is an error column only after a tab, or in a `fail` or `info`. Elsewhere it probably
+    // belongs to a value with missing brackets.
     const mayHaveError = rest.startsWith("\t") || head.type === "fail" || head.type === "info";
     const hasError = mayHaveError && rest.trim() !== "";
     if (!hasError) reader.expectEnd();

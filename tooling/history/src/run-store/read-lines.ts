@@ -33,7 +33,10 @@ export interface Tail {
   readonly lineCount: number;
 }
 
-/** Returns the last lines of a file: all, or at least as many as fill `minChars`, and at most twice that. */
+/**
+ * Returns the last lines of a file, about one to two times `minChars` in total. A shorter file is returned in
+ * full.
+ */
 export function readLastLines(files: Files, path: string, minChars: number): Tail {
   let earlier: string[] = [];
   let latest: string[] = [];

@@ -1,8 +1,8 @@
 /**
  * Repairs the history.edn of a kafka run of Maelstrom 0.2.3 (MAELSTROM.md 10.7).
  *
- * That file has the final polls without their results, and the final assigns with integers for keys. The
- * run's history.txt has the true values, but no times, so the two files are combined.
+ * In that file, the final polls lack their results, and the final assigns have integer keys. The run's
+ * history.txt has the correct values but no timestamps, so we combine the two files.
  */
 import { itemsOf } from "../datum.ts";
 import { HistorySyntaxError } from "../history-file/errors.ts";
@@ -10,7 +10,10 @@ import { parseHistory } from "../history-file/parse-history.ts";
 import type { Operation } from "../operation.ts";
 import { type Files, joinPath } from "./files.ts";
 
-/** Returns the same history if no poll lacks its result, or if the folder has no history.txt that fits. */
+/**
+ * Fills in missing poll results from history.txt. Returns `history` unchanged if it is complete, or there is
+ * no matching history.txt.
+ */
 export function restorePollResults(
   history: readonly Operation[],
   directory: string,

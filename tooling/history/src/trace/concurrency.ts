@@ -2,8 +2,8 @@
  * What the hooks in a program observe about its threads: data races, deadlocks and long waits. Here a "thread" is a
  * goroutine, unless its `unit` says that it is a thread of Python or Rust, or a task of asyncio.
  *
- * A `message` is the id of the message for which a thread was started, or null for any other thread. An
- * `age` is the time from the start of a wait, a hold or a preemption to the event that reports it.
+ * A `message` field holds the id of the message that the thread was started to handle, or null if there is
+ * none. An `age` field says how long before the reporting event the wait, lock hold or preemption began.
  *
  * These are declared with `type`, because they are printed as JSON, and TypeScript rejects an `interface` there.
  */
@@ -25,8 +25,8 @@ export type MemoryAccess = {
   /** Set for a write whose thread held an `RWMutex` for reading. */
   readonly holdsReadLock?: boolean;
   /**
-   * Set for a read by a package of the standard library, such as `encoding/json`. The `source` is then the line
-   * that passed the data on, and the `expression` is that of the conflicting write.
+   * The standard library package that made the read, if any, such as `encoding/json`. In that case, `source`
+   * is the line that passed the data to the package, and `expression` is copied from the conflicting write.
    */
   readonly reader?: string;
 };
@@ -57,13 +57,16 @@ export type LockCall = {
 export type LockWait = {
   readonly waiter: LockCall;
   readonly blocker: LockCall;
-  /** Whether the blocker does not hold the mutex, but is a writer that waits ahead of a reader. */
+  /**
+   * Whether the blocker is itself still waiting for the mutex. This happens when a writer is queued ahead of
+   * a reader.
+   */
   readonly isQueued: boolean;
 };
 
 /**
- * Waits for mutexes that can never end. In a `cycle`, each blocker is the next waiter, and the last is the
- * first. A `leak` has one wait, whose blocker has ended without unlocking.
+ * Threads that will wait for a mutex forever. In a `cycle`, each thread is blocked by the next, and the last
+ * by the first. In a `leak`, there is one waiter, and the mutex's holder has ended without unlocking.
  */
 export type Deadlock = {
   readonly fault: "deadlock";
@@ -99,36 +102,43 @@ export type ThreadWait = {
 };
 
 /**
- * At the end of the run, threads had been waiting at one line for at least 5 s. A handler may have replied. Any
- * other thread is listed only if it cannot be waiting for work: it sends, locks, or is in a call.
+ * Threads that had been waiting at the same line for at least 5 s when the run ended. A handler is listed
+ * even if it has replied. Other threads may just be idle, so they are listed only if they are blocked in a
+ * send, a lock or a call.
  */
 export type BlockedHandler = {
   readonly fault: "blocked-handler";
   /** The waiting threads, oldest first. `wait` and `holder` describe the oldest. */
   readonly handlers: readonly { readonly message: number | null; readonly age: Nanoseconds }[];
   readonly wait: ThreadWait;
-  /** The thread that holds the mutex, if they wait for one. */
+  /** The thread that holds the awaited mutex. Null for other kinds of wait. */
   readonly holder: {
     readonly lock: LockCall;
     readonly hasEnded: boolean;
     readonly wait: ThreadWait | null;
   } | null;
-  /** The first few messages that came later, if one of the waiting threads is the node's main loop. */
+  /** The first few messages that arrived during the wait. Set only if the node's main loop is blocked. */
   readonly queued?: readonly number[];
-  /** Whether no thread of the node has a timer, so that only a message can wake one. Recorded only for Rust. */
+  /**
+   * True if the node has no pending timers, so only a message can wake its threads. Recorded only for Rust.
+   */
   readonly isAtRest?: boolean;
 };
 
 export type ConcurrencyFault = DataRace | Deadlock | BlockedHandler;
 
-/** Two critical sections of one thread, between which another thread locked the mutex for writing. */
+/**
+ * A thread unlocked a mutex and later locked it again. In between, another thread locked the mutex for
+ * writing.
+ */
 export type LockGap = {
   readonly mutex: string;
   readonly unlock: SourceLine;
   readonly lock: SourceLine;
   /**
-   * If helper functions do the unlocking and locking, their call sites in the innermost common caller. A
-   * field is absent if that caller unlocks or locks directly. Both are absent if the caller is unknown.
+   * The unlock and the lock may happen in helper functions. These fields give the lines that call the
+   * helpers, in the innermost common caller. A field is absent if that caller unlocks or locks directly. Both
+   * are absent if the caller is unknown.
    */
   readonly unlockCaller?: SourceLine;
   readonly lockCaller?: SourceLine;
@@ -141,7 +151,7 @@ export type Preemption = {
   readonly duration: Nanoseconds;
   readonly source: SourceLine;
   readonly message: number | null;
-  /** The first few messages whose handlers ran meanwhile. */
+  /** The first few messages that the node handled while this thread slept. */
   readonly overtakenBy: readonly number[];
   /** Set if the preemption occurred within a `LockGap`. */
   readonly gap: LockGap | null;

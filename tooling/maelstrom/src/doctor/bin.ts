@@ -10,7 +10,10 @@ import { shellQuote } from "@gossip-glomers/history";
 import { type Finding, failed, ok, onAnySystem, warning } from "./finding.ts";
 import type { Machine } from "./machine.ts";
 
-/** Source files that `chmod +x` does not fix, unless a shebang names a runner such as `rust-script`. */
+/**
+ * Source files of compiled languages. `chmod +x` makes them runnable only if a shebang names a runner such as
+ * `rust-script`.
+ */
 const COMPILED_SOURCE = /\.(c|cc|cpp|cs|go|kt|rs|swift|zig)$/;
 
 /** @param bin - the value of `--bin`, absolute or relative to the working directory */
@@ -136,9 +139,10 @@ async function checkShebang(path: string, text: string, machine: Machine): Promi
 }
 
 /**
- * Returns the program that `env` would look up, given the rest of the shebang line, or null if none is named.
+ * Parses the shebang text after `env`. Returns the program that `env` would look up, or null.
  *
- * @param systemSplitsArgument - true on macOS, which splits the line at spaces; on Linux only `env -S` does
+ * @param systemSplitsArgument - whether the OS splits that text at spaces. macOS does, but Linux needs
+ * `env -S`.
  */
 export function parseEnvProgram(argument: string, systemSplitsArgument: boolean): string | null {
   const splitFlag = /^(?:-S\s*|--split-string[= ]\s*)/.exec(argument);

@@ -113,8 +113,8 @@ export function describeFailure(response: RunResponse): string | null {
 }
 
 /**
- * Returns a warning about a missed goal or an uncaught error. Passing grading runs are never displayed, so
- * the user would not otherwise see the error.
+ * Returns a warning about a missed goal or an uncaught error. Without the warning, the user would miss the
+ * error, because we display a grading run only if it fails.
  */
 function findWarning(response: RunResponse): LimitExplanation | null {
   const missedGoal = explainMissedGoal(response);
@@ -126,7 +126,7 @@ function findWarning(response: RunResponse): LimitExplanation | null {
   return { headline: `Line ${error.line} threw an error, and the node kept running:`, because: error.text };
 }
 
-/** Explains the first goal of the lesson that a run misses. That is a warning, and fails nothing. */
+/** Explains the first lesson goal that the run missed. A missed goal is only a warning. */
 export function explainMissedGoal(response: RunResponse): LimitExplanation | null {
   if (response.kind === "stopped") return null;
   for (const { violation, cause, isGoal } of response.limits) {

@@ -43,7 +43,10 @@ export function listStepMessages({ message, operation, role }: StoryStep, run: R
   return [message, request].filter((id) => id !== undefined);
 }
 
-/** Returns the executions that ran the step's line, that handled its message, and that sent or awaited it. */
+/**
+ * Returns the executions involved in a step. Each either ran the step's source line, or sent, handled or
+ * awaited the step's message.
+ */
 export function findExecutions(
   step: StoryStep,
   executions: readonly Execution[],

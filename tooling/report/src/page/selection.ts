@@ -9,7 +9,7 @@ import type { Span } from "./timeline/span.ts";
 
 /** A field is null until the user selects something. */
 export interface Selection {
-  /** The value of a broadcast or set whose case or propagation is shown. */
+  /** The selected value in a broadcast or set workload. The page shows its failure case, or how it spread. */
   readonly value: string | null;
   /** The index of a finding. */
   readonly finding: number | null;
@@ -36,7 +36,7 @@ export function toMissingValue(value: string, finding: number | null): Partial<S
   return { value, finding, other: null, follow: null };
 }
 
-/** Follows another value through a valid run. No case is open then, so none needs clearing. */
+/** Selects another value to follow in a valid run. A valid run has no open case to clear. */
 export function toSampleValue(value: string): Partial<Selection> {
   return { value, window: null, follow: null };
 }

@@ -47,14 +47,16 @@ function formatTime(seconds: number): string {
 function renderTestSuite(test: ReportedTest, command: string, dialect: JunitDialect): string {
   const { name, verdict, findings } = test;
   const classname = `glomers ${command}`;
-  // Dashboards track suites by name, so omit the run name for `test`, where it includes the seed.
+  // For `glomers test`, omit the run name, because it includes the seed. Dashboards need a stable name to
+  // track a suite.
   const suiteName = command === "test" ? classname : `${classname}: ${name}`;
   const [first] = findings;
   const file = first?.file ?? null;
   const place = dialect === "jenkins" ? {} : { file, line: first?.line };
   const time = formatTime(test.seconds);
   const element = JUNIT_ELEMENTS[verdict];
-  // Put the frame last, because consumers use the last mention of the file in the text.
+  // Put the stack frame last, because JUnit consumers take the location from the text's last mention of the
+  // file.
   const frame = file === null ? "" : `\nSource (${file}:${first?.line}:1)`;
   const report = [...findings.map(describeFinding), describeRun(test)].join("\n\n").trim();
   const text = escapeXml(`${report}${frame}`);

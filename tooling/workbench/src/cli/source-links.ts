@@ -11,8 +11,9 @@ const SOURCE_PLACE = /\u001b\[\d+m|(?<=^|[\s("]|\u001b\[\d+m)([\p{L}\d_@+./-]+\.
 const SOURCE_PATH = /(?<=^|[\s("])[\p{L}\d_@+./-]+\.(?:go|[cm]?[jt]s)\b/gu;
 
 /**
- * A link always leads to the file that its text names, so a node's text cannot point one elsewhere.
- * @param text - with all other control characters escaped
+ * Links each source location to the file that it names. The target comes from the visible text, so a node's
+ * output cannot create a misleading link.
+ * @param text - must have its control characters escaped, except for colour codes
  */
 export function linkSourcePlaces(text: string, directory: string): string {
   const mentioned = [...new Set(stripVTControlCharacters(text).match(SOURCE_PATH))];

@@ -1,4 +1,7 @@
-/** `glomers workloads`: lists what `-w` accepts, and prints the JSON of a workload or service, or an example's source. */
+/**
+ * `glomers workloads`: lists the names that `-w` accepts. Given a workload or service, prints its JSON
+ * messages. Given an example, prints its source.
+ */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,7 +1,7 @@
 /**
- * Collects the tests of a command, and at its end writes them in the formats that were asked for.
+ * Collects a command's test results, and writes them in the requested formats when the command ends.
  *
- * It lives outside of the command, so that there is a result however the command ends.
+ * The reporter is created outside the command, so that it writes a result no matter how the command ends.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
@@ -41,7 +41,10 @@ export class ResultReporter {
     this.#surroundings = surroundings;
   }
 
-  /** @throws {OptionError} if the result could not be written, so that we fail before a long run */
+  /**
+   * Checks up front that the result can be written, to avoid wasting a long run.
+   * @throws {OptionError} if it cannot
+   */
   validate(): void {
     const { isJson, junitFile, argv } = this.#request;
     const flag = INCOMPATIBLE_FLAGS.find((candidate) =>

@@ -17,8 +17,8 @@ import { join } from "node:path";
 import { RunFolders } from "@gossip-glomers/simulator/node";
 
 /**
- * A placeholder starts with this many bytes of the real file. Otherwise a node that reads only the first line
- * would load gigabytes of zeros.
+ * A placeholder starts with this many bytes of the real file. A file of only zeros has no newline, so a node
+ * that reads the first line would load gigabytes.
  */
 const HEAD_BYTES = 2 ** 16;
 
@@ -38,7 +38,8 @@ export class Placeholders {
       for (const [file, size] of sizesByFile)
         this.#pathsByFile.set(file, this.#create(String(this.#pathsByFile.size), readHead(file), size));
     } catch {
-      // A file is unreadable, or the file system lacks hard links. The use of the remaining files stays unknown.
+      // A file is unreadable, or the file system lacks hard links. `findUse` returns "unknown" for the
+      // remaining files.
     }
   }
 

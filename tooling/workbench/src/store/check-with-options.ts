@@ -16,8 +16,9 @@ export interface LenientCheck {
 }
 
 /**
- * As in `test`, an inapplicable option is not an error. A script may pass the same options for every
- * workload, and in a mixed store, `--consistency-models serializable` is meant only for the transaction runs.
+ * Ignores inapplicable options, like `glomers test`. A script may pass the same options for every workload. A
+ * store may also mix workloads, and then `--consistency-models serializable` is meant only for its
+ * transaction runs.
  */
 export function checkWithApplicableOptions(
   path: string,

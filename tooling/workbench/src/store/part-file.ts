@@ -1,4 +1,7 @@
-/** Writes why a part did not pass into the folder of its run, for `glomers check` and the page. */
+/**
+ * Records why a part did not pass. The file goes in the run's folder, for `glomers check` and the HTML
+ * report.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { PART_FILE, type StoredPart } from "@gossip-glomers/engine/stored";

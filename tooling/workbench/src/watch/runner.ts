@@ -45,7 +45,8 @@ export class Runner {
       { hasKeys: this.#options.hasKeys },
       folders,
     );
-    // Replace the runner if the cancel signal arrived too late, or the signal would hit the next round.
+    // If the round ended before the cancel signal arrived, replace the runner. Otherwise the signal would
+    // cancel the next round.
     const hasPendingSignal = this.#isCancelled && !wasInterrupted;
     if (!isReusable || hasPendingSignal || !this.#options.mayReuse) {
       this.end();
@@ -68,8 +69,9 @@ export class Runner {
   }
 
   /**
-   * Call this before the terminal enters raw mode. Node notes the terminal's mode when it starts, and restores that mode
-   * when it exits. So a runner that is starting would later restore raw mode, and one that is exiting would end it.
+   * Waits until no runner is starting or exiting. Call this before putting the terminal in raw mode. Node
+   * saves the terminal's mode at startup, and restores it on exit. So a starting runner would save raw mode
+   * and restore it later, and an exiting runner would turn raw mode off.
    */
   async waitUntilSettled(): Promise<void> {
     await this.#settled;

@@ -58,7 +58,10 @@ function withoutRedundantProofs(anomalies: Anomalies): Anomalies {
   );
 }
 
-/** `not` and `also-not` follow from `all` anomalies, including those that the requested models allow. */
+/**
+ * Builds the result map. The fields `not` and `also-not` are computed from every anomaly, even if the
+ * requested models allow it.
+ */
 function resultMap(reported: Anomalies, all: Anomalies): DatumRecord {
   const kinds = [...reported.keys()].sort();
   const casesOf = (kind: ElleAnomalyName): Datum =>

@@ -1,9 +1,9 @@
 /**
  * A directed acyclic graph that maintains a topological order as edges are added and removed.
  *
- * The order makes reachability local: a path from `a` to `b` visits only nodes that lie between the two. An
- * edge against the order is repaired by moving the ancestors of its source in front of its target
- * (Marchetti-Spaccamela, Nanni and Rohnert 1996, mirrored).
+ * The order keeps searches short: a path from `a` to `b` visits only nodes that lie between the two. If a new
+ * edge points backwards, we repair the order by moving the source and its ancestors in front of the target (a
+ * mirror image of Marchetti-Spaccamela, Nanni and Rohnert 1996).
  */
 import type { WorkMeter } from "./work-meter.ts";
 
@@ -38,7 +38,7 @@ export class PredecessorLists {
   }
 }
 
-/** The nodes of a path from its first to its last, and the labels of the added edges on it. */
+/** A path's nodes in order, and its edge labels. Only edges from `addEdges` have labels. */
 export interface Path<Label> {
   readonly nodes: readonly number[];
   readonly labels: readonly Label[];
@@ -54,7 +54,9 @@ export type SortResult =
   /** The first and the last node are the same. */
   | { readonly kind: "cycle"; readonly nodes: readonly number[] };
 
-/** Sorts topologically. Nodes come in the order of `preferred`, except that ancestors are moved forward. */
+/**
+ * Sorts topologically. Keeps the order of `preferred`, but moves each node's ancestors in front of that node.
+ */
 export function sortTopologically(graph: PredecessorLists, preferred: Iterable<number>): SortResult {
   const { nodeCount, offsets, predecessors } = graph;
   const UNSEEN = 0;
@@ -169,7 +171,7 @@ export class AncestorSearch<Label = never> {
     return this.#reachedIn[node] === this.#runCount;
   }
 
-  /** A shortest path to a target from a node that was reached. */
+  /** Returns a shortest path from `start` to a target. The last run must have reached `start`. */
   pathFrom(start: number): Path<Label> {
     const nodes = [start];
     const labels: Label[] = [];

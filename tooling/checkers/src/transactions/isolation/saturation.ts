@@ -2,11 +2,13 @@
  * Decides read atomic and causal consistency in polynomial time, by saturating the commit order (Biswas and
  * Enea, "On the Complexity of Checking Transactional Consistency", OOPSLA 2019).
  *
- * Both have one axiom: if a transaction reads a key from W, and another writer V of that key is visible to
- * it, then V commits before W. They differ in what is visible. For read atomic it is the transactions that
- * the reader read from or that precede it in the client order; for causal consistency, also whatever is
- * visible to those. Visibility does not depend on the commit order, so nothing has to be guessed: the history
- * is valid exactly if the edges V → W close no cycle.
+ * Both models have the same axiom. Suppose transaction R reads a key from W, and V also writes that key. If V
+ * is visible to R, then V commits before W.
+ *
+ * The models define visibility differently. Under read atomic, V is visible to R if R read from V, or V
+ * precedes R in the client order. Causal consistency uses the transitive closure of that relation. Visibility
+ * does not depend on the commit order, so nothing has to be guessed: the history is valid exactly if the
+ * edges V → W close no cycle.
  *
  * An edge is added only once the candidate order contradicts it.
  */
@@ -25,7 +27,7 @@ type VisibilityTest = (reader: Transaction, writes: readonly Write[]) => Visible
 
 interface VisibleWrite {
   readonly write: Write;
-  /** The path by which it is visible. */
+  /** The dependency path from the writer to the reader. */
   readonly path: Path<never>;
 }
 
@@ -50,7 +52,10 @@ export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutatio
     return writes;
   }
 
-  /** Moves every write that is visible to `read` in front of the version that it returned. */
+  /**
+   * `read` returned `version`, so moves every other write that is visible to the reader in front of
+   * `version`.
+   */
   function enforceAxiom(version: Version, read: Read): Refutation | null {
     for (;;) {
       const writes = writesBetween(version, read);
@@ -110,7 +115,7 @@ function directVisibility({ dependencies }: CandidateOrder): VisibilityTest {
 
 function transitiveVisibility(candidate: CandidateOrder, meter: WorkMeter): VisibilityTest {
   const { dependencies, graph } = candidate;
-  // Visibility is a subset of the commit order, so commit positions can prune this search too.
+  // A visible transaction always commits before its reader, so this search can also prune by commit position.
   const search = new AncestorSearch(dependencies.build(dependencies.observedWrites), graph.positions, meter);
   return (reader, writes) => {
     const oldest = writes[0]?.transaction ?? reader;

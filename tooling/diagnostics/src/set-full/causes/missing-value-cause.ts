@@ -7,13 +7,13 @@ import type { TracedRead } from "../missing-value.ts";
 export interface MissingValueCause extends CauseWithFaults {
   /** The node at which the value's route ends: it dropped the value, or failed to pass it on. */
   readonly node: string;
-  /** That node's first read without the value, if it dropped it. */
+  /** The first read on `node` that lacks the value. Set only if the node dropped the value. */
   readonly read?: TracedRead | undefined;
   /** Further messages to show. Those that are cited are shown anyway. */
   readonly messages?: readonly SendEvent[];
   /** The messages that the node received between its last read with the value and its first without. */
   readonly suspects?: readonly SendEvent[];
-  /** A message that could have carried the value to a node which lacks it, and did not. */
+  /** A message that omitted the value, although its receiver still needed the value. */
   readonly omission?: SendEvent | undefined;
   /** The default is the last cited message. */
   readonly rootCause?: SendEvent | undefined;

@@ -74,7 +74,10 @@ export const KAFKA_WORDING = {
     `Each message's offset is ${Math.abs(p.shift)} ${p.shift > 0 ? "higher" : "lower"} in polls than in the reply to its send request.`,
 
   // Conflicting offsets
-  /** `nodes` is empty unless every one of the records was acknowledged with this offset. */
+  /**
+   * `nodes` lists the nodes that acknowledged the records. It is filled only if every acknowledgement had
+   * this offset.
+   */
   "offset-shared": (p: {
     nodes: readonly string[];
     key: string;

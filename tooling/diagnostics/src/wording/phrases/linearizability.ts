@@ -46,8 +46,8 @@ interface ValueAtNode {
 }
 
 /**
- * Formats the headline that all kinds of register conflict share. The diagram shows how they differ. The
- * params that this function ignores exist for users' scripts.
+ * Formats the headline for a register conflict. All kinds of conflict share this headline, and only their
+ * diagrams differ. Some phrases have extra params that only users' scripts read.
  */
 function describeResult(p: RegisterResult): string {
   const call = `${p.f} of key ${p.key}${p.from === null ? "" : ` from value ${p.from}`}`;

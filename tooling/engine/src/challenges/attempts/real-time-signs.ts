@@ -1,6 +1,6 @@
 /**
- * Collects the facts about a real-time attempt that the retry rules use. The runner supplies those that the
- * trace lacks.
+ * Collects facts about a real-time attempt, as input for the retry rules. Most come from the trace, and the
+ * runner supplies the rest.
  */
 import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
 import { involvesClient, type Run, type SendEvent } from "@gossip-glomers/history";
@@ -21,9 +21,14 @@ export interface RealTimeFacts {
   readonly overlap: Overlap;
   /** A file in the program's folder that was written during the part. */
   readonly writtenFile?: string | undefined;
-  /** Whether a file that cannot be hidden was read and written during the part. */
+  /**
+   * Whether a file was both read and written during the part, and we cannot hide that file from later runs.
+   */
   readonly hasUsedFile?: boolean;
-  /** Whether an earlier run may have left a file that we cannot hide, and a short run can check that. */
+  /**
+   * Whether an earlier run may have left behind a file that we cannot hide. Set only if we can test this
+   * suspicion by repeating a short run.
+   */
   readonly mayCarryFile?: boolean;
 }
 
@@ -46,8 +51,8 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
   };
   if (evidence.problem === null) return signs;
 
-  // Do not blame another cluster if a node that uses no files stops replying. A port conflict would have
-  // stopped it from starting.
+  // If a node uses no files and stops replying, do not blame a concurrent cluster. That cluster could cause a
+  // port conflict, but then the node would not have started.
   const isOwnSilence = evidence.hasFallenSilent === true && writtenFile === undefined && !hasUsedFile;
   const mayTimeCure =
     !evidence.isProven && !evidence.hasFallenSilent && judged !== null && hasAnsweredRequest(judged.run);
@@ -64,13 +69,15 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
 }
 
 /**
- * Requires stronger evidence before the process run can overturn a pass. That run competes with the
- * simulation for CPU, so its failure is proven only if not even a short delay can explain it.
+ * The process run confirms a virtual-time pass with real processes. It competes with the simulation for CPU,
+ * so we require stronger evidence to overturn the pass. If even a short delay could explain the failure, the
+ * failure counts as unproven.
  */
 function doubtProcessRun(signs: Signs, { run }: ExaminedAttempt, overlap: Overlap): Signs {
   const { outcome, machineLoad } = run;
   const mayBeDelayed = mayFollowShortDelay(run);
-  // Always suspect other parts, whose processes may use the same port. Simulated runs can only cause a delay.
+  // An overlap with other parts can explain any failure, because their processes may use the same port. An
+  // overlap with simulated runs can only cause a delay.
   const hasOverlapped =
     overlap === "other parts" || (overlap !== "none" && (!signs.isProven || mayBeDelayed));
   // Blame CPU load for a failed setup if the starting nodes starved each other.
@@ -83,9 +90,9 @@ function doubtProcessRun(signs: Signs, { run }: ExaminedAttempt, overlap: Overla
 }
 
 /**
- * Whether a short delay may have caused the failure, by triggering a node's own RPC timeout. That can explain
- * an exit or a wrong answer, but not malformed output. In a run with a partition, only calls to services
- * count, because nodes must then tolerate slow peers.
+ * Whether a short delay may have caused the failure by triggering a node's RPC timeout. A timeout can explain
+ * an exit or a wrong answer, but not malformed output. In a run with a partition, nodes must tolerate slow
+ * peers, so only a slow service call excuses a failure.
  */
 function mayFollowShortDelay({ outcome, options }: ExaminedAttempt["run"]): boolean {
   const hasPartition = outcome.events.some((event) => event.kind === "op" && event.op.process === "nemesis");
@@ -98,7 +105,10 @@ function mayFollowShortDelay({ outcome, options }: ExaminedAttempt["run"]): bool
   return hasCalls && !outcome.judged.findings.some(isBadOutput);
 }
 
-/** Whether a node sent a message to a node or service after a short recovery, and before the final operations. */
+/**
+ * Whether nodes still sent messages to peers or services after the first `SHORT_RECOVERY_SECONDS` of
+ * recovery. Messages during the final operations do not count.
+ */
 function sendsLate(run: Run): boolean {
   const recovery = findRecovery(run);
   const from = recovery.from + seconds(SHORT_RECOVERY_SECONDS);

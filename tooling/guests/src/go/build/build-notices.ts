@@ -6,13 +6,16 @@ import { type GoPackage, type GoProject, isOwnPackage, listPackages, toNativePro
 import { findUnmetRequirement } from "./required-version.ts";
 import { GO_DOWNLOAD_URL, GoCommandError, type GoToolchain } from "./toolchain.ts";
 
-/** Go 1.22 gave each iteration of a loop its own variables. Older releases compile the same code silently. */
+/**
+ * Since Go 1.22, each loop iteration has its own variables. Older releases compile the same code with shared
+ * variables, and give no warning.
+ */
 const LOOP_VARIABLES_MINOR_VERSION = 22;
 
 const SYSTEM_IN_NAME = /_(linux|darwin)(_\w+)?\.go$/;
 const SYSTEM_IN_CONSTRAINT = /^\/\/go:build\b.*\b(unix|linux|darwin)\b/m;
 
-/** Enough for a licence above the constraint. */
+/** How much of a file to search for a `//go:build` line. Leaves room for a licence header. */
 const HEAD_BYTES = 4_096;
 
 const MAX_NAMED_FILES = 3;
@@ -64,8 +67,9 @@ function describeSkippedFiles(files: readonly string[]): string | null {
 }
 
 /**
- * Lists the files for this operating system that the build skipped, the user's own first. Ignores files that
- * are CPU-specific (only faster variants) or exclude only `js` (written with this target in mind).
+ * Lists the OS-specific files that a native build uses but our build skipped. The user's files come first.
+ * CPU-specific files are ignored, because they are only faster variants. Files that exclude only `js` are
+ * ignored, because their authors planned for our target.
  */
 async function listSkippedSystemFiles(
   project: GoProject,

@@ -37,10 +37,10 @@ export interface Instrumenter {
   /** Part of the key in the cache, so it must change whenever the rewriting does. */
   readonly version: string;
   /**
-   * Called only if the cache does not have the program.
+   * Called only on a cache miss.
    *
-   * @param packages - all but those of the standard library; see `isOwnPackage`
-   * @param base - the patches of the standard library. A file in the result replaces the same one here.
+   * @param packages - all packages outside the standard library; see `isOwnPackage`
+   * @param base - our patches to the standard library. Files in the returned overlay override these.
    * @throws {GoCommandError} if the source has errors. The compiler's own message is then shown.
    */
   createOverlay(project: GoProject, packages: readonly GoPackage[], base: Overlay): Promise<Overlay>;
@@ -124,7 +124,7 @@ async function loadOrCompile(build: Build): Promise<{ module: WasmModule; binary
   const listing = listPackages(build.project);
   const binary = optimizeGoBinary(compiled);
   const packages = await listing;
-  // A fallback is not cached, so that every command gives the notice.
+  // Do not cache an uninstrumented build, because later commands would then omit the warning about it.
   if (!isFallback && hashInputs({ ...build, packages }) === key) cache.write(key, binary);
   return { module: compileWasm(binary), binary };
 }
@@ -143,7 +143,8 @@ function listCompilerFlags({ toolchain }: GoProject, packages: readonly GoPackag
     .map(({ ImportPath }) =>
       ImportPath === COMMAND_LINE_PACKAGE ? "-gcflags=-l" : `-gcflags=${ImportPath}=-l`,
     );
-  // Since Go 1.21, a default.pgo in the folder would recompile everything for a profile of another target.
+  // Disable profile-guided optimization. Since Go 1.21, a default.pgo file turns it on, and Go would
+  // recompile everything using a profile from another target.
   const noProfile = toolchain.minorVersion >= 21 ? ["-pgo=off"] : [];
   return ["-buildmode=exe", ...noProfile, ...noInlining];
 }

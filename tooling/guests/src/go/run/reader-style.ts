@@ -17,7 +17,10 @@ const SPLITTING_READERS: ReadonlySet<string> = new Set([
 
 export class ReaderStyle {
   #hasSplittingReader: boolean | null = null;
-  /** A reader fills its buffer up to the end, so this address identifies it. */
+  /**
+   * The end address of the last read's buffer. It identifies the buffer, because a reader may start at any
+   * offset but always reads up to the end.
+   */
   #bufferEnd = 0;
   #hasKeptBuffer = false;
 

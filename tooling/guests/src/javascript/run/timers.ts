@@ -75,7 +75,9 @@ class Timer {
     return this;
   }
 
-  /** Assigns a numeric id on demand, so that other timers need no table entry. */
+  /**
+   * Assigns a numeric id on first use. A timer that is never converted to a number needs no entry in `#ids`.
+   */
   [Symbol.toPrimitive](): number {
     this.#id ??= ++this.#ids.last;
     this.#ids.timers.set(this.#id, this);

@@ -24,7 +24,8 @@ export async function runStep(
   const status = await new Promise<number | null>((resolve, reject) => {
     const child = spawn(executable, args, { ...options, stdio: ["pipe", "pipe", "ignore"] });
     child.on("error", reject).on("close", resolve);
-    // Use our own timeout. The one in `spawn` ends with the launcher, whose children may keep the pipe open.
+    // The `timeout` option of `spawn` is not enough. It stops applying when a launcher exits, but the
+    // launcher's children may keep the pipe open.
     function abandon(): void {
       child.kill();
       child.stdout.destroy();

@@ -1,4 +1,4 @@
-/** Describes a pause that fell between two critical sections. The runner's `gaps.py` finds those. */
+/** Describes a thread's pause between two critical sections. The runner detects such pauses in `gaps.py`. */
 import type { LockGap, SourceLine } from "@gossip-glomers/history";
 import type { Frame } from "./source-files.ts";
 

@@ -1,4 +1,7 @@
-/** Runs an unchanged Python program as a guest: each node is a process, forked from one that has loaded the runner. */
+/**
+ * Runs an unmodified Python program as a guest. A fork server loads the runner once, and then forks a process
+ * for each node.
+ */
 import { isDeepStrictEqual } from "node:util";
 import type { CreateGuest } from "../../host/guest.ts";
 import type { ServerCommand } from "../../process/fork-server.ts";
@@ -78,7 +81,10 @@ function listVariables({ environment, env }: PythonProgram): NodeJS.ProcessEnv {
   return { TZ: "UTC", ...environment, ...env, GLOMERS_DATA_DIR: DATA_DIRECTORY };
 }
 
-/** Returns the hash seed that the user has fixed, on which a correct program may rely. */
+/**
+ * Returns the user's fixed `PYTHONHASHSEED`, or null. We keep that seed, because a correct program may rely
+ * on it.
+ */
 function readHashSeed({ PYTHONHASHSEED: seed = "" }: NodeJS.ProcessEnv): string | null {
   return seed === "" || seed === "random" ? null : seed;
 }

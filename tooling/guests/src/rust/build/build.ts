@@ -25,7 +25,7 @@ export async function buildRustProgram(
 ): Promise<RustProgram> {
   const toolchain = await findToolchain(folder);
   const hookFlags = await prepareHooks(toolchain);
-  // The hooks nearly always pass their self-test, so the build does not wait for it.
+  // Build with the hooks while their self-test is still running, because it nearly always passes.
   const [built, shim] = await Promise.allSettled([
     build(hookFlags),
     prepareShim(toolchain, options.runSelfTest),

@@ -130,7 +130,10 @@ function drawArrowHead(context: Context, line: Segment, colour: string): void {
   context.fill();
 }
 
-/** Draws each operation as a bar above its node's line, with a label unless that would cover another, a message or a fold. */
+/**
+ * Draws each operation as a bar above its node's line. Omits a bar's label if it would overlap another label,
+ * a message or a fold in the time axis.
+ */
 function drawOperations(context: Context, { tracks, span, theme, layout, labelOperation }: DrawState): void {
   const visible = findUnfoldedOperations(tracks, span).filter(({ lane }) => lane !== null);
   if (visible.length >= OPERATION_DETAIL_LIMIT || layout.isCompact) return;

@@ -9,7 +9,7 @@ import { COURSE, listLaterParts, locateNodeFolder } from "./next-step.ts";
 export interface Route {
   /** Undefined if no part is left to solve. */
   readonly next: Part | undefined;
-  /** If `next` has performance limits, the first unsolved part that has none. */
+  /** The first unsolved part without performance limits. Set only if `next` has such limits. */
   readonly afterLimits: Part | undefined;
 }
 
@@ -45,8 +45,8 @@ export function hasLimits({ limit }: Part): boolean {
 /**
  * Returns the parts that are solved in this folder, or in the other folders of the same course.
  *
- * @param program - the absolute path of a node of the course
- * @param justPassed - these count even if the folder does not remember their program
+ * @param program - the absolute path of any node in the course
+ * @param justPassed - parts to count as solved, even if the folder has no record of their program
  */
 export function listSolvedParts(
   program: string,

@@ -1,4 +1,4 @@
-/** Describes a challenge by the run that decided it, for `--json` and `--junit`. */
+/** Builds a part's result for `--json` and `--junit`, from the run that decided its verdict. */
 import {
   describeError,
   describeMessage,

@@ -2,7 +2,7 @@
 import { PART_IDS } from "@gossip-glomers/engine";
 
 export class FailureOrder {
-  /** Whether each part that has started fails. */
+  /** For each started part, a promise that resolves to true if the part fails. */
   readonly #failures = new Map<string, Promise<boolean>>();
 
   /** @param failedIds - the parts that are known to have failed */
@@ -10,7 +10,10 @@ export class FailureOrder {
     for (const id of failedIds) this.start(id)(true);
   }
 
-  /** Returns the function that takes the part's outcome. Only its first call counts. */
+  /**
+   * Marks a part as started, and returns a callback for reporting its outcome. The callback ignores repeated
+   * calls.
+   */
   start(id: string): (hasFailed: boolean) => void {
     let settle = (_hasFailed: boolean): void => {};
     const outcome = new Promise<boolean>((resolve) => {

@@ -13,8 +13,8 @@ const RETIRED_FOLDERS = /(^|\/)(archived?|backups?|old)\//;
 /**
  * Lists the project's files, using `.gitignore` to skip build output.
  *
- * Some users ignore their solutions to keep them private. So ignored sources are included if `.gitignore`
- * hides a template's files, or hides all code that uses the Maelstrom protocol.
+ * Some users add their solutions to `.gitignore` to keep them private. So we include ignored sources in two
+ * cases: a template's files are ignored, or all code that uses the Maelstrom protocol is ignored.
  */
 export function listCodeFiles(root: string, onSkipped?: () => void): readonly string[] {
   const files = listProjectFiles(root, { withTracked: true, onSkipped });
@@ -32,7 +32,7 @@ function speaksProtocol(root: string, files: readonly string[]): boolean {
   );
 }
 
-/** Leaves out the folders that have no programs to test. */
+/** Excludes third-party code, tests, backups and Maelstrom's demos. */
 export function selectLiveFiles(files: readonly string[]): readonly string[] {
   return omitMaelstrom(files).filter((path) => !FOREIGN_FOLDERS.test(path) && !RETIRED_FOLDERS.test(path));
 }

@@ -1,5 +1,6 @@
 /**
- * Finds the project's other nodes that a program does not use, so that editing them keeps its passes valid.
+ * Finds the other nodes in a project that a program does not use. Editing those nodes should not invalidate
+ * the program's passing results.
  */
 import { basename, dirname, join, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
@@ -11,8 +12,8 @@ import type { Mentions } from "./mentions.ts";
 import type { InputScope } from "./scope.ts";
 
 /**
- * Lists the entry files of the project's other nodes. Returns none if the program is not a discovered node or
- * has a custom build, because it may then be built from any of them.
+ * Lists the entry files of the project's other nodes. Returns an empty list if the program has a custom build
+ * or was not found by discovery. Such a program could be built from any of those files.
  */
 export function listOtherEntries({ subject, root, path }: InputScope, disk: DiskCache): readonly string[] {
   const nodes = disk.listNodes(root);

@@ -1,6 +1,6 @@
 /**
- * Selects a program's own code and data from its inputs. The full list deliberately includes too much, but
- * editing a neighbouring program should not mark a pass as outdated.
+ * Narrows a program's inputs to its own code and data. The full input list is deliberately broad. If we used
+ * it, editing a neighbouring program would mark this program's pass as outdated.
  */
 import { dirname } from "node:path";
 import { isGoProgram } from "@gossip-glomers/guests/node";
@@ -14,26 +14,28 @@ import { listImportedPackages } from "./go-imports.ts";
 import type { Inputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";
 
-/** Logs and backups change without an edit. */
+/** Logs and backups. These are not inputs, because they change without the user editing them. */
 const BY_PRODUCTS = /(\.log|~)$/;
 
 const IMPORT_KEYWORD = /\b(import|require|require_relative|include|use|mod|load|source)\b/;
 
-/** Bounds the polling, because a script may be in the user's home directory. */
+/**
+ * Limits how many data files we poll for changes. A script's folder may be the user's entire home directory.
+ */
 const MAX_DATA_FILES = 1_000;
 
 /** All paths are absolute. */
 export interface OwnInputs {
-  /** The sources and manifests, and the executable if it has no build. */
+  /** The sources and manifests. Without a build command, this also includes the executable. */
   readonly code: readonly string[];
   /** The sources of other nodes in the same folders. */
   readonly neighbours: readonly string[];
   /**
-   * Lists the data files, which are the non-code files that Git does not ignore. A build or command line may
-   * write such files itself, so in that case only the files named in the command are listed.
+   * Lists the data files: all non-code files that Git does not ignore. If the program uses a build or a
+   * command line, lists only the files named in the command, because the command may generate the others.
    */
   listData(): readonly string[];
-  /** The folders in which a new file would count too. A compiled executable has none. */
+  /** A new file in one of these folders would also be an input. Empty for a compiled executable. */
   readonly folders: readonly string[];
 }
 
@@ -42,15 +44,16 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
   const isCommand = runsCommand(subject, directory);
   const isGo = subject.kind === "module" && statIfPresent(path) !== undefined && isGoProgram(path);
   const outsideFolders = inputs.folders.filter((folder) => !isWithin(folder, root));
-  // Include outside folders only for a guest, whose build follows those imports. For a process, they are just
-  // our guess.
+  // Include folders outside the project only for `--module`, because its build follows the imports. For
+  // `--bin`, we can only guess that the program uses those folders.
   let dependencies = subject.kind === "module" ? outsideFolders : [];
   if (isGo) dependencies = [...listImportedPackages(root, inputs.files, disk)];
 
   function isOwnCode(file: string): boolean {
     if (!isSource(file) && !isManifest(file)) return false;
     if (!isWithin(file, root)) return isGo ? dependencies.includes(dirname(file)) : subject.kind === "module";
-    // Skip ignored sources if a command runs, because it may generate them with a timestamp.
+    // If the program runs a command, skip Git-ignored sources. The command may regenerate them with a new
+    // timestamp.
     return isWithin(file, codeRoot) && (!isCommand || disk.listUnignored(root).has(file));
   }
   const sources = [...new Set([...inputs.files, ...inputs.otherEntries])].filter(isOwnCode);
@@ -75,7 +78,10 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
   return { code: [...code], neighbours, listData, folders };
 }
 
-/** Returns the entries of other nodes that no code imports, and the rest of their Go packages. */
+/**
+ * Returns the sources that belong to other nodes: their entry files, unless imported, and all files in their
+ * Go packages.
+ */
 function selectNeighbours(
   sources: readonly string[],
   inputs: Inputs,
@@ -83,8 +89,8 @@ function selectNeighbours(
   disk: DiskCache,
 ): readonly string[] {
   const goPackages = new Set(inputs.otherEntries.filter(isGoFile).map((entry) => dirname(entry)));
-  // Never treat the program's own folder as another node's package. Go programs that share a folder are one
-  // file each.
+  // Never treat the program's own folder as another node's package. If several Go programs share a folder,
+  // each consists of a single file.
   goPackages.delete(isGoFile(path) ? dirname(path) : path);
   const otherEntries = new Set(inputs.otherEntries);
   const files = new Set(inputs.files);
@@ -98,8 +104,8 @@ function selectNeighbours(
 }
 
 /**
- * Whether `importer` has an import line that names `entry`. This is stricter than `listInputs`, which accepts
- * any mention of the name, although many nodes mention a word like `echo`.
+ * Whether `importer` has an import line that names `entry`. `listInputs` accepts any mention of the name.
+ * That is too loose here, because many nodes contain a word like `echo`.
  */
 function hasImportOf(importer: string, entry: string, disk: DiskCache): boolean {
   if (isFolderModule(entry)) return true;

@@ -56,8 +56,9 @@ function planProcess({ subject, path }: LocatedGuest, directory: string): Subjec
 }
 
 /**
- * Plans the process that confirms a pass, using the interpreter path that the build resolved. A wrapper such
- * as uv would not find Python from the scratch home folder.
+ * Plans the real process that confirms a virtual-time pass. It starts the interpreter directly, by the path
+ * that the build resolved. The process has a temporary home folder, so a wrapper such as uv would not find
+ * Python.
  */
 async function planConfirmation(
   guest: LocatedGuest,
@@ -81,14 +82,17 @@ async function planConfirmation(
       ...(program.workingDirectory === program.directory && { cwd: directory }),
     },
     copy: { sources: [...sources.keys()], script },
-    // Any startup crash may be our fault. The script runs in a copy of the project, and may inspect its
-    // surroundings and notice the difference.
+    // Any startup crash may be our fault, because we run the script in a copy of the project. The script may
+    // depend on its original location or surroundings.
     mayBeOurFault: ({ hasStarted, isProven, errors }) =>
       (!hasStarted && isProven) || MISSING_FILE.test(errors),
   };
 }
 
-/** Returns the folder of `pip install --user`, as Python's `site` derives it from the home. */
+/**
+ * Returns the folder that `pip install --user` installs into. Derives it from `HOME`, like Python's `site`
+ * module.
+ */
 function findUserBase(version: string, { HOME = homedir() }: PythonProgram["environment"]): string {
   const macFrameworkBase = join(HOME, "Library", "Python", version.split(".", 2).join("."));
   return existsSync(macFrameworkBase) ? macFrameworkBase : join(HOME, ".local");

@@ -74,7 +74,8 @@ export function groupByKey(transactions: readonly Transaction[]): ReadonlyMap<Id
 function addAppend({ appends }: ListAccesses, transaction: Transaction, step: MicroOperation): void {
   const element = identityOf(step.value);
   const earlier = appends.get(element)?.transaction;
-  // Elle checks only the requests for duplicates. If two replies claim the same append, the later one counts.
+  // Like Elle, reject a duplicate append only if both transactions requested it. If only the replies contain
+  // the duplicate, keep the later append.
   if (earlier !== undefined && wasRequested(earlier, step) && wasRequested(transaction, step)) {
     throw new UncheckableHistory({
       kind: "duplicate-append",

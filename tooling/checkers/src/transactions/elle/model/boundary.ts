@@ -1,5 +1,6 @@
 /**
- * Connects anomalies.ts and consistency-models.ts: what models prohibit, and which models anomalies rule out.
+ * Maps consistency models (consistency-models.ts) to the anomalies that they prohibit (anomalies.ts), and
+ * anomalies to the models that they rule out.
  */
 import { anomaliesImplying, impliedAnomalies } from "./anomalies.ts";
 import {
@@ -21,8 +22,8 @@ export function modelsUnknownToElle(models: readonly string[]): readonly string[
 }
 
 /**
- * Returns the models, such as read-your-writes, under which Elle prohibits nothing and so passes every
- * history.
+ * Returns the models that Elle does not check, such as read-your-writes. It prohibits no anomaly for them, so
+ * every history passes.
  */
 export function uncheckedModels(models: readonly string[]): readonly string[] {
   return models.filter((name) => anomaliesProhibitedBy([name]).size === 0);

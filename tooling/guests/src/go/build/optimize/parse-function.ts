@@ -13,10 +13,13 @@
  */
 import { ByteReader, EMPTY_BLOCK_TYPE, OP, UnexpectedCode } from "./binary.ts";
 
-/** The function's parameter: 0 for a call, or the place at which a goroutine resumes. */
+/**
+ * The index of the local that holds PC, the function's parameter. PC is 0 in a normal call. Otherwise it says
+ * where a goroutine resumes.
+ */
 export const PC_LOCAL = 0;
 
-/** `depth` counts the constructs that are open within the basic block. */
+/** A piece of a basic block. `depth` is its nesting level (`block`, `loop`, `if`) within the basic block. */
 export type Piece =
   | { readonly kind: "code"; readonly bytes: Uint8Array }
   | { readonly kind: "jump"; readonly target: number; readonly depth: number }
@@ -36,7 +39,9 @@ export interface GoFunction {
   readonly blocks: readonly BasicBlock[];
 }
 
-/** `global.get SP; local.set 1`, with which every function that follows Go's calling convention begins. */
+/**
+ * The bytes of `global.get SP; local.set 1`. Under Go's calling convention, every function starts with them.
+ */
 const COPY_STACK_POINTER = [0x23, 0, OP.localSet, 1];
 
 /** @throws {UnexpectedCode} if the function has no dispatch table, or is written in unusual assembly */
@@ -81,7 +86,7 @@ function expect(reader: ByteReader, ...bytes: readonly number[]): void {
 /**
  * Reads up to and including the `end` that closes a basic block.
  *
- * @param loopLabel - the label of the dispatch loop, outside of any construct within the basic block
+ * @param loopLabel - the branch label of the dispatch loop, as seen from the top level of this basic block
  */
 function parseBasicBlock(reader: ByteReader, loopLabel: number, blockByPc: readonly number[]): BasicBlock {
   const pieces: Piece[] = [];

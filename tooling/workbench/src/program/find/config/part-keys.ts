@@ -1,4 +1,7 @@
-/** The keys of `"parts"`: a part, a challenge's number, or ranges and lists of these, as `--list` prints them. */
+/**
+ * Parses the keys of the `"parts"` setting. A key is a part id, a challenge number, or a range or list of
+ * these. `--list` prints the same format.
+ */
 import { PART_IDS } from "@gossip-glomers/engine";
 
 export const PART_KEYS: readonly string[] = [
@@ -35,8 +38,8 @@ function listRangeParts(range: string): readonly string[] {
 }
 
 /**
- * Returns the parts that two keys share, unless one key is a strict subset of the other and so takes
- * precedence.
+ * Returns the parts for which two keys conflict. If one key is a strict subset of the other, the narrower key
+ * wins, and there is no conflict.
  */
 export function listContestedParts(key: string, otherKey: string): readonly string[] {
   const parts = listKeyParts(key);
