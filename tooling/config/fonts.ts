@@ -9,7 +9,8 @@ const PRINTABLE_ASCII = [...Array(95).keys()].map((code) => String.fromCharCode(
 const OTHER_CHARACTERS = "\u00a0\u2009·×µ–—‘’“”…→←−≤≥äöüßéèáà";
 
 /**
- * The entries of the font's name table with its copyright and licence, which the licence requires us to keep.
+ * The IDs of the copyright and licence entries in the font's name table. The licence requires us to keep
+ * them.
  */
 const LICENCE_NAME_IDS = [0, 13, 14];
 

@@ -89,7 +89,7 @@ export async function buildServerGuest(
   return buildServerProgram(path, args, options.directory);
 }
 
-/** Builds a server as a whole program. */
+/** Builds a `server` module as a standalone program, so that each node has its own globals. */
 export async function buildIsolatedServerGuest(
   server: IsolatedServer,
   options: GuestBuildOptions,
@@ -134,7 +134,10 @@ export async function isJavaScriptProgram(path: string): Promise<boolean> {
   return !(await exportsServer(path));
 }
 
-/** Judges by the extension, or else by the shebang. Node also imports a text file that has neither. */
+/**
+ * Checks the extension, and then the shebang. A text file with neither counts as JavaScript, because Node can
+ * import it.
+ */
 export function mayBeJavaScript(path: string): boolean {
   if (/\.[cm]?[jt]sx?$/.test(path)) return true;
   const head = readHead(path, HEAD_BYTES);

@@ -50,7 +50,7 @@ export function handleRequestVote(state: State, request: VoteRequest, candidate:
   return { term, voteGranted };
 }
 
-/** Length only breaks a tie: a leader that is cut off grows a long log, and commits none of it. */
+/** Compares terms before lengths, because an isolated leader can grow a long, uncommitted log. */
 function isUpToDate({ lastLogTerm, lastLogIndex }: VoteRequest, state: State): boolean {
   const ownLastTerm = state.getTerm(state.lastIndex);
   if (lastLogTerm !== ownLastTerm) return lastLogTerm > ownLastTerm;

@@ -38,12 +38,15 @@ import { isBehind, joinVersions, meetVersions, type VersionVector } from "./vers
 
 const INITIAL_SEQUENCE_NUMBERS = 2 ** 32;
 
-/** Bounds the memory for a silent peer. A reference to an older packet is treated as a loss. */
+/**
+ * How many sent packets we remember. This bounds memory use while a peer is silent. An incoming packet that
+ * depends on a forgotten packet is treated as lost.
+ */
 const WINDOW_IN_PACKETS = 1_000;
 
 /**
- * A redundant packet repeats at most this many earlier ones. A busy node may send a thousand packets per round
- * trip, and if each repeated all the others, its bytes would grow with the square of its rate.
+ * A redundant packet repeats at most this many earlier packets. A busy node may send a thousand packets per
+ * round trip. Without this limit, its traffic would grow quadratically with its packet rate.
  */
 const MAX_REPEATED_PACKETS = 16;
 
@@ -56,21 +59,29 @@ export interface Packet<T> extends EncodedDelta<T> {
   readonly since?: VersionVector;
   /** Present only in a redundant packet. */
   readonly redundant?: true;
-  /** The `seq` of the latest packet that reached the sender, if it could not read or merge that packet. */
+  /**
+   * Requests a resync. Set if the sender could not read or merge the last packet it received, and holds that
+   * packet's `seq`.
+   */
   readonly resync?: number;
 }
 
-/** A reason to suspect packet loss. It does not prove a loss, nor that the next packet will arrive. */
+/** A reason to suspect packet loss. The suspicion may be wrong, and the next packet may be lost too. */
 export type SignOfLoss = "timeout" | "old ack";
 
 export class Link {
   // Sending state
   #nextSeq: number;
-  /** Our version vector in each packet that the peer may still refer to, oldest first. */
+  /**
+   * Our version vector when we sent each packet, by `seq`, oldest first. Kept while the peer may still refer
+   * to the packet.
+   */
   readonly #sentVersions = new Map<number, VersionVector>();
   /** The peer's version once all our packets have arrived. Undefined after a rewind. */
   #sentEnd: VersionVector | undefined;
-  /** The latest packet that followed a rewind. It makes up for all earlier ones. */
+  /**
+   * The `seq` of the first packet sent after the latest rewind. That packet supersedes all earlier packets.
+   */
   #rewindSeq: number;
   #wasLastSentTruncated = false;
   /** The latest of our packets that the peer has read. */
@@ -98,9 +109,11 @@ export class Link {
   }
 
   /**
-   * Whether we should send a packet now, because entries in either direction are waiting for it. That packet
-   * requests or delivers a resync or the rest of a truncated delta. The exchange terminates, because a
-   * rewound packet starts at the vector that its receiver has just reported, and is therefore usable.
+   * Whether we should send a packet right away, because one side is waiting for entries. The packet requests
+   * or delivers either a resync or the rest of a truncated delta.
+   *
+   * These replies cannot go on forever. After a rewind, a packet starts at the receiver's last reported
+   * vector, so the receiver can use it.
    */
   get isReplyDue(): boolean {
     return this.#isReplyDue;
@@ -111,22 +124,23 @@ export class Link {
     return this.#nextSeq - 1;
   }
 
-  /** Whether a packet that arrives now is neither a duplicate nor overtaken. */
+  /** Whether an incoming packet is newer than every packet received so far. */
   isNewest(seq: number): boolean {
     return !isOutdated(seq, this.#newestSeq);
   }
 
-  /** Whether a packet that arrives now follows a gap of one. A longer gap is more likely to be a partition. */
+  /** Whether exactly one packet is missing before this incoming packet. A longer gap suggests a partition. */
   showsSingleLoss(seq: number): boolean {
     return seq - 2 === this.#newestSeq;
   }
 
   /**
-   * Records a suspected loss, and rewinds with exponential backoff: on the first, second, fourth, eighth…
-   * occurrence of `sign` since the last new ack. At other times, the next packet is full, but contains only
-   * new entries. If the peer lacks older ones, it requests a resync.
+   * Records a suspected loss. Rewinds back off exponentially: only the first, second, fourth, eighth…
+   * occurrence of `sign` since the last new ack causes a rewind. Otherwise, we next send a full packet with
+   * only the new entries. If the peer lacks older entries, it requests a resync.
    *
-   * Each sign has its own count. So the first old ack after a partition rewinds, however many timeouts there were.
+   * Each sign is counted separately. After a partition, the first "old ack" therefore causes a rewind even if
+   * there were many timeouts.
    */
   suspectLoss(sign: SignOfLoss): void {
     const count = (this.#suspicionCounts.get(sign) ?? 0) + 1;
@@ -135,7 +149,7 @@ export class Link {
     if (Number.isInteger(Math.log2(count))) this.rewind();
   }
 
-  /** Gives up on the packets sent so far. The next one repeats all that the peer has not acknowledged. */
+  /** Assumes that the packets in flight are lost. The next packet resends every unacknowledged entry. */
   rewind(): void {
     this.#sentEnd = undefined;
   }
@@ -151,8 +165,8 @@ export class Link {
   }
 
   /**
-   * Returns the next packet, with the entries that are neither in `presumedVersion` nor on their way. If the
-   * network is lossy, a packet that need not be full is redundant, unless it would repeat too much.
+   * Returns the next packet. It omits entries that are in `presumedVersion` or already in flight. On a lossy
+   * network, a redundant packet replaces an incremental packet, unless it would repeat too much.
    */
   createPacket<T extends Json>(
     replica: Replica<T>,
@@ -179,7 +193,10 @@ export class Link {
     return packet;
   }
 
-  /** Returns a packet's delta, unless it is incremental and does not continue what we have read. */
+  /**
+   * Decodes a packet's delta. Returns undefined for an incremental packet that does not follow on from the
+   * last packet we read.
+   */
   receive<T>(packet: Packet<T>): Delta<T> | undefined {
     if (this.isNewest(packet.seq)) this.#newestSeq = packet.seq;
     const since = packet.since ?? this.#inferSince(packet);
@@ -195,13 +212,19 @@ export class Link {
     if (seq === this.#receivedSeq) this.#requestResync(seq);
   }
 
-  /** Whether the latest packet in each direction was usable and whole, so the next one may be incremental. */
+  /**
+   * Whether the next packet may be incremental. This requires that the latest packet in each direction was
+   * usable and not truncated.
+   */
   #isInStep(version: VersionVector): boolean {
     if (this.#sentEnd === undefined || this.#wasLastSentTruncated || this.#isLossSuspected) return false;
     return this.#unusableSeq === undefined && !isBehind(version, this.#receivedVersion);
   }
 
-  /** Whether few packets are unacknowledged, and none is a rewound one, which may hold a long backlog. */
+  /**
+   * Whether it is cheap to repeat the unacknowledged packets. They must be few, and must not include the
+   * first packet after a rewind, because it may hold a long backlog.
+   */
   #isRepeatCheap(): boolean {
     if (this.#ackedSeq === undefined || this.#ackedSeq < this.#rewindSeq) return false;
     return this.latestSeq - this.#ackedSeq <= MAX_REPEATED_PACKETS;
@@ -256,7 +279,10 @@ export class Link {
   }
 }
 
-/** Whether a packet repeats `latestSeq`, or was overtaken by it. A distant number is another incarnation's. */
+/**
+ * Whether `seq` is equal to or older than `latestSeq`. A much lower `seq` counts as new, because it means
+ * that the peer has restarted.
+ */
 function isOutdated(seq: number, latestSeq: number | undefined): boolean {
   if (latestSeq === undefined) return false;
   return seq <= latestSeq && seq > latestSeq - WINDOW_IN_PACKETS;

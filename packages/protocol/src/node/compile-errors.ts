@@ -15,7 +15,10 @@ import type { Json } from "../message.ts";
 import type { Handler, Handlers, IncidentalResult, ReadonlyHandler, ReplyTypeOf } from "./handler.ts";
 import type { ReservedInRpc } from "./outgoing.ts";
 
-/** The constraint of `Actual`. The compiler uses it to resolve `CheckedPayload` only if it is explicit. */
+/**
+ * The constraint on `Actual`. It must be declared explicitly, because the compiler ignores an implicit
+ * constraint when resolving `CheckedPayload`.
+ */
 export type AnyPayload = unknown;
 
 /** Wraps the field names, so that a compile error shows that they are reserved. */
@@ -24,8 +27,10 @@ export interface ReservedFields<Names> {
 }
 
 /**
- * `Checked`, for a payload that may also be readonly. Inside a function that replaces `send`, `Actual` is a type
- * parameter. The compiler then takes its constraint, `unknown`, so that the payload is simply a `Request`.
+ * Like `Checked`, but also accepts a readonly payload.
+ *
+ * Inside a function that replaces `send`, `Actual` is an unresolved type parameter. The compiler falls back
+ * to its constraint, `unknown`, and the payload type becomes plain `Request`.
  */
 export type CheckedPayload<Request, Actual, Reserved extends ReservedFields<string>> =
   | IfNone<PayloadMistakes<Request, Actual, Reserved["names"]>, Request>
@@ -56,33 +61,43 @@ type Checked<Expected, Actual, Mistakes> = IfNone<Mistakes, Expected> | Mistakes
 /**
  * `Expected` if there are no `Mistakes`, and otherwise `never`.
  *
- * A conditional type would be simpler, but nothing is assignable to a deferred one, so generic callers would
- * not compile. For a deferred index, the compiler uses its constraint. That is `"none"`, because the `never`
- * branch adds nothing to it.
+ * A conditional type would be simpler, but would break generic callers: the compiler defers the type, and
+ * nothing is assignable to it. So the condition is used as an index. The compiler resolves a deferred index
+ * to its constraint, `"none" | never`, which is just `"none"`.
  */
 type IfNone<Mistakes, Expected> = { none: Expected }[[Mistakes] extends [never] ? "none" : never];
 
-/** Always `never`. The compiler infers `T` from it, yet still checks a literal for excess properties. */
+/**
+ * Lets the compiler infer `T` from an argument without disabling the excess property check. Always evaluates
+ * to `never`.
+ */
 type InferenceSite<T> = [T] extends [unknown] ? never : T;
 
 /** `Alternative`, or `never` if `Declared` already covers it. This keeps it out of error messages. */
 type IfWider<Alternative, Declared> = [Alternative] extends [Declared] ? never : Alternative;
 
-/** `Alternative` only if the argument fits it, so that error messages mention only the declared type. */
+/**
+ * `Alternative` if the argument is assignable to it, and otherwise `never`. This keeps `Alternative` out of
+ * error messages.
+ */
 type IfFits<Actual, Alternative> = [Actual] extends [Alternative] ? Alternative : never;
 
 type PayloadMistakes<Request, Actual, Reserved extends string> =
   NonJsonFields<Actual, Request> | ReservedFieldMistake<Request, Actual, RequiredKeys<Actual> & Reserved>;
 
 /**
- * Omits a reserved field from the expected type, so that only an object literal with that field fails to
- * compile. Other values pass, because they may lack the field at run time, as a forwarded payload does.
+ * Omits a reserved field from the expected type. An object literal with that field then fails the excess
+ * property check. Other values, such as a forwarded payload, still compile, because they may lack the field
+ * at run time.
  */
 type ReservedFieldMistake<Request, Actual, Field extends string> = [Field] extends [never]
   ? never
   : WithoutReservedField<Field, Request, Exclude<keyof Actual, Field>>;
 
-/** `~reserved` and `object` preserve the excess property check when no other field remains. */
+/**
+ * TypeScript skips the excess property check for an empty type. The dummy `~reserved` field and `object`
+ * preserve the check.
+ */
 type WithoutReservedField<Field, Request, OtherFields extends PropertyKey> = Without<Request, Field> &
   Partial<Record<OtherFields | "~reserved", unknown>> &
   object;

@@ -41,7 +41,8 @@ export function readOptions<O extends Options>(
 }
 
 /**
- * @param onInvalidVariable If it returns, the option gets its default.
+ * @param onInvalidVariable Called for each invalid environment variable. Unless it throws, the option gets
+ * its default.
  * @throws {UsageError} if the value of a flag is invalid.
  */
 export function resolveOptions<O extends Options>(

@@ -36,14 +36,17 @@ const OPTION_RULES: OptionRules<WorldOptions> = {
   },
 };
 
-/** The keys that `createWorld` passes on. The world checks their values. */
+/**
+ * The options that `createWorld` forwards. They are unchecked here, because the `World` constructor validates
+ * them.
+ */
 export const WORLD_OPTION_KEYS: OptionRules<WorldOptions> = {
   latencyMs: "unchecked",
   loses: "unchecked",
   services: "unchecked",
 };
 
-/** Creates the world of `cluster` or `probe`, whose options have further keys. */
+/** Creates a `World` for `cluster` or `probe`, and drops the options that `World` does not accept. */
 export function createWorld({
   latencyMs = 0,
   loses = () => false,
@@ -127,7 +130,9 @@ export class World {
     });
   }
 
-  /** Runs advances one at a time, so that concurrent requests do not move the clock under each other. */
+  /**
+   * Serializes the calls that advance time, so that concurrent requests cannot move the clock simultaneously.
+   */
   #runExclusively<T>(work: () => Promise<T>): Promise<T> {
     const result = this.#lastAdvance.then(work);
     this.#lastAdvance = result.catch(() => {});

@@ -1,7 +1,7 @@
 /** Runs linearization searches in slices, so that they can be monitored, stopped and interleaved. */
 import type { SearchBudget } from "../search-budget.ts";
 
-/** The budget's hooks are called once per this many steps. */
+/** The number of steps between calls to `aborted` and `onProgress`. */
 const MONITOR_INTERVAL_STEPS = 4096;
 
 /** A search is exhausted when it has tried every order, which proves that there is no linearization. */

@@ -40,8 +40,8 @@ const COMPARISONS_PER_STEP = 16;
 const OPS_PER_STEP = 8;
 
 /**
- * The cache is cleared whenever the search has advanced by this many operations. It rarely backtracks that
- * far, and if it does, it only repeats some work.
+ * The cache is cleared whenever the search has advanced by this many operations. Backtracking that far is
+ * rare, and only costs some repeated work.
  */
 const CACHE_WINDOW_OPS = 10_000;
 
@@ -170,7 +170,7 @@ export class Search<Op> implements ResumableSearch {
   #branchOnIndeterminate(from: Configuration<Op>): void {
     const { pending, optional, value, needsObserver } = from;
     const until = deadline(from);
-    // Try a cas before a write, because an unused write is useful in more places later.
+    // Try cas operations first. A write applies to any value, so it is more useful to save for later.
     const candidates = this.#pool.available(value, until);
     if (!needsObserver) {
       for (const write of this.#pool.available(NONE, until)) candidates.push(write);
@@ -229,12 +229,16 @@ function hasSameEffect(a: Entry<unknown>, b: Entry<unknown>): boolean {
   return a.expected === b.expected && a.written === b.written;
 }
 
-/** Whether `visited` allows every continuation that `other` allows, indeterminate operations aside. */
+/**
+ * Whether every order possible from `other` is also possible from `visited`. Ignores indeterminate
+ * operations.
+ */
 function coversCompletedOps<Op>(visited: Configuration<Op>, other: Configuration<Op>): boolean {
   return (
     visited.value === other.value &&
     visited.invoked === other.invoked &&
-    // Without this, a configuration would dominate its own successor after dropping an optional write.
+    // Require equal deadlines. Otherwise, the result of dropping an optional write would be skipped as
+    // dominated by its parent configuration.
     deadline(visited) === deadline(other) &&
     (other.needsObserver || !visited.needsObserver) &&
     visited.pending.length === other.pending.length &&

@@ -65,13 +65,16 @@ export interface Model<State = unknown, Op extends AnyOperation = ModelOperation
   /** Whether the operation leaves every state unchanged. This only speeds up the search. */
   isReadOnly?(op: Op): boolean;
   /**
-   * Whether further updates could extend `state` into the result of `read`. For example, a log leads to every
-   * read that has it as a prefix. The search merges all states that lead to no read, since they must be
-   * overwritten before being read. This is only correct if updates always succeed and reveal nothing about
+   * Whether further updates could extend `state` into the result of `read`. For example, the log `[1]` leads
+   * to a read of `[1, 2]`. A state that leads to no read must be overwritten before anyone reads it, so the
+   * search merges all such states. This is only correct if updates always succeed and reveal nothing about
    * the state.
    */
   leadsTo?(state: State, read: Op): boolean;
-  /** Whether an operation of unknown outcome can be left out, because no order needs it. */
+  /**
+   * Whether the search may skip this operation of unknown outcome. Return true only if no linearization needs
+   * it.
+   */
   canIgnore?(op: OperationFacts): boolean;
   /** Two states are equal if their fingerprints are. By default, states are compared by content. */
   fingerprint?(state: State): string | number;

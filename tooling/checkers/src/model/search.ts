@@ -27,21 +27,24 @@ import type { InternedState, StateMachine } from "./state-machine.ts";
 import { printCanonically } from "./values.ts";
 
 /**
- * How much each indeterminate operation lowers a path's priority, in units of completed operations. These
- * operations can take effect almost anywhere, so a plain depth-first search would try all their permutations
- * before correcting one early mistake.
+ * A path's priority rises by 1 per completed operation, and drops by this much per indeterminate operation.
+ * Indeterminate operations can take effect almost anywhere, so a plain depth-first search would try all their
+ * permutations before correcting one early mistake.
  */
 const INDETERMINATE_PENALTY = 16;
 
 /**
- * How much the priority drops each time the visits to one set of linearized operations double. Updates that
- * do not commute, such as appends, give a different state in each order. Without this penalty, the search
- * would try every order of the latest updates before undoing the earlier choice that made a read illegal.
+ * Penalises revisiting the same set of linearized operations. The priority drops by this much whenever the
+ * visit count doubles.
+ *
+ * Non-commuting updates, such as appends, give a different state in each order. If an early choice makes a
+ * read illegal, an unpenalised search would try every order of the latest updates before undoing that choice.
  */
 const REVISIT_PENALTY = 8;
 
 /**
- * Visiting a set in a few different orders is normal, so `REVISIT_PENALTY` starts after this many doublings.
+ * `REVISIT_PENALTY` ignores this many doublings of the visit count, because it is normal to try a few orders
+ * of the same operations.
  */
 const FREE_DOUBLINGS = 2;
 
@@ -51,7 +54,7 @@ const COMPARISONS_PER_STEP = 16;
 /** Charge one extra step per this many pending operations, so that the step budget also bounds memory. */
 const OPS_PER_STEP = 8;
 
-/** The search keeps this many of the furthest configurations, each with a different state. */
+/** The size limit of `ModelSearch.furthest`, which holds one configuration per state. */
 const MAX_FURTHEST_STATES = 100;
 
 /**
@@ -72,8 +75,9 @@ export interface Path {
  * A search state: the object's state, and which operations are linearized. It stores the operations that
  * remain, rather than those that are done.
  *
- * Invariants: `invoked` counts the completed operations that were invoked before `pending[0]` completed, and
- * no pending operation is both read-only and legal.
+ * Invariant: `invoked` is the number of operations with a known outcome that began before `pending[0]` ended.
+ *
+ * Invariant: every read-only operation in `pending` is illegal in `state`.
  */
 export interface Configuration {
   readonly state: InternedState;
@@ -92,7 +96,9 @@ export interface Configuration {
 /** The moves from a configuration that have not been tried yet. */
 interface Branch {
   readonly from: Configuration;
-  /** Whether the moves are the groups of indeterminate operations, or else the pending operations. */
+  /**
+   * If true, `nextMove` indexes the groups of indeterminate operations. If false, it indexes `from.pending`.
+   */
   readonly isIndeterminate: boolean;
   nextMove: number;
 }
@@ -109,7 +115,7 @@ export class ModelSearch implements ResumableSearch {
   #hasDroppedStates = false;
   #hasMergedStates = false;
   #furthestDeadline = Number.NEGATIVE_INFINITY;
-  /** The steps of the search itself, without those that the machine counts for large states. */
+  /** The step count, excluding the extra steps that `#machine` charges for large states. */
   #ownSteps = 0;
 
   readonly #machine: StateMachine;
@@ -133,7 +139,8 @@ export class ModelSearch implements ResumableSearch {
   /**
    * @param entries in the order of their invocations
    * @param goal the search succeeds when it has linearized all operations that completed before this position
-   * @param mustFollow excludes orders, so that an exhausted search no longer proves that there is none
+   * @param mustFollow restricts the orders to try. If it is set, an exhausted search does not prove the
+   * history unlinearizable.
    */
   constructor(
     machine: StateMachine,
@@ -158,12 +165,12 @@ export class ModelSearch implements ResumableSearch {
     return this.#ownSteps + this.#machine.steps;
   }
 
-  /** Whether states other than those in `furthest` may be possible at that deadline. */
+  /** Whether `furthest` may be incomplete, because states were dropped or merged. */
   get hasMoreStates(): boolean {
     return this.#hasDroppedStates || this.#hasMergedStates;
   }
 
-  /** The operation that the search has not been able to linearize in time. */
+  /** The operation where the search is stuck: no order so far gets past its completion. */
   get blocked(): ModelEntry | null {
     const [configuration] = this.furthest.values();
     return configuration?.pending[0] ?? null;
@@ -224,7 +231,7 @@ export class ModelSearch implements ResumableSearch {
     if (entry === undefined || !isInvokedBefore(entry, deadline(from))) return;
     const usage = this.#usageCounts.plusOne(group);
     for (const state of this.#machine.successors(from.state, entry)) {
-      // Using up an operation without changing the state cannot help.
+      // An indeterminate operation is only worth linearizing if it changes the state.
       if (state === from.state) continue;
       const path = { entry, state, previous: from.path };
       this.#visit(state, from.invoked, from.pending.slice(), usage, path);
@@ -300,7 +307,7 @@ export class ModelSearch implements ResumableSearch {
   /** Whether the state leads to any of the reads that could be linearized next. */
   #isObservable(state: InternedState, invoked: number, pending: readonly ModelEntry[]): boolean {
     if (!this.#machine.hasLookahead) return true;
-    // A read that is invoked after another has completed cannot be the next one.
+    // Only reads invoked before the earliest read completes can be linearized next.
     let firstReadCompletion = Number.POSITIVE_INFINITY;
     for (let position = 0; ; position++) {
       // The pending operations come first, and then those that are not invoked yet.
@@ -320,7 +327,7 @@ export class ModelSearch implements ResumableSearch {
     if (priority > this.#topPriority) this.#topPriority = priority;
   }
 
-  /** Adds the configuration to `furthest`, unless another one has a later deadline. */
+  /** Adds the configuration to `furthest`, unless the search has already got further through the history. */
   #recordProgress(configuration: Configuration): void {
     const reached = deadline(configuration);
     if (reached < this.#furthestDeadline) return;

@@ -18,20 +18,27 @@ const TRIAL_STEPS_PER_OP = 20;
 /** All searches of one attempt get this many steps together. */
 const ATTEMPT_STEPS = 500_000;
 
-/** The second attempt makes only this many of the last operations optional. */
+/**
+ * If the first attempt of `findWitness` exceeds its budget, the retry makes only this many recent operations
+ * optional.
+ */
 const WINDOW_OPS = 10;
 
 export interface ModelWitness {
-  /** In the order of their invocations. Making any one of them optional would allow an order. */
+  /**
+   * The operations, in invocation order. The set is minimal: making any member optional removes the
+   * contradiction.
+   */
   readonly entries: readonly ModelEntry[];
   /**
-   * How many earlier operations the witness assumes to have happened as recorded. It is 0 unless making them
-   * optional creates too many states, as for a queue or a log.
+   * How many earlier operations the witness assumes to have happened as recorded. Normally 0, because they
+   * are all optional. For a model such as a queue or a log, making them all optional can create too many
+   * states.
    */
   readonly assumedCount: number;
 }
 
-/** @param blocked the first operation at whose completion the history is not linearizable */
+/** @param blocked the history is linearizable until this operation completes */
 export function findWitness(
   model: AnyModel,
   entries: readonly ModelEntry[],
@@ -66,7 +73,7 @@ function rankPartner({ completedAt, isReadOnly }: ModelEntry, blocked: ModelEntr
   return overlapPenalty + Number(isReadOnly);
 }
 
-/** Whether a short search proves that there is no order up to the completion of `blocked`. */
+/** Whether a short search proves that the history is unlinearizable by the time `blocked` completes. */
 export function isContradictory(
   model: AnyModel,
   entries: readonly ModelEntry[],
@@ -97,8 +104,8 @@ function createTrial(
       if (status === "paused") return null;
       return status === "exhausted";
     } catch (error) {
-      // Treat the trial as undecided. The real history never reaches the failing state, so the verdict
-      // stands.
+      // The model threw in a state that the real history never reaches. The verdict stands, and only this
+      // trial is undecided.
       if (error instanceof ModelError) return null;
       throw error;
     }
@@ -106,16 +113,17 @@ function createTrial(
 }
 
 /**
- * Returns a minimal contradictory subset, preferring early candidates, or null if a trial is undecided. Each
- * iteration finds the shortest contradictory prefix and keeps its last element, which the contradiction must
- * need.
+ * Returns a minimal contradictory subset, preferring early candidates. Returns null if a trial is undecided.
+ *
+ * Each iteration finds the shortest contradictory prefix and keeps its last element. That element is needed,
+ * because the prefix has no contradiction without it.
  */
 function minimize(candidates: readonly ModelEntry[], runTrial: Trial): readonly ModelEntry[] | null {
   const needed: ModelEntry[] = [];
   let longest = candidates.length;
   for (;;) {
-    // Invariant: `needed` and the first `longest` candidates are contradictory. With fewer than `shortest`
-    // candidates, they are not.
+    // Invariant: adding the first `longest` candidates to `needed` gives a contradiction. Adding fewer than
+    // `shortest` does not.
     let shortest = 0;
     while (shortest < longest) {
       // Use exponential search, because a short prefix is usually enough: double the length, but never go

@@ -1,7 +1,9 @@
 /**
- * Formats changelog lines, and throws on load if `changeset version` was run without the root's script.
- * Changesets loads this file before editing anything, so this stops it from releasing a breaking change as a
- * patch.
+ * Formats changelog lines.
+ *
+ * This module also throws on load if `changeset version` was run directly instead of through the root
+ * package's script. A direct run could release a breaking change as a patch. Changesets loads this file
+ * before it edits anything.
  */
 import defaultChangelog from "@changesets/cli/changelog";
 import { readChangesets } from "@changesets/read";
@@ -25,5 +27,8 @@ export const getReleaseLine: Changelog["getReleaseLine"] = ({ commit, ...changes
   return defaultChangelog.getReleaseLine(cited, type, options);
 };
 
-/** "Updated dependencies" would add nothing, because an inherited changeset already names each changed peer. */
+/**
+ * Omits the "Updated dependencies" line, because an inherited changeset already names each changed peer
+ * dependency.
+ */
 export const getDependencyReleaseLine: Changelog["getDependencyReleaseLine"] = () => "";

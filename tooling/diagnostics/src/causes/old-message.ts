@@ -6,8 +6,8 @@
  *     n0 → n1   ping
  *               the old pong arrives, and n0 replies
  *
- * Such a message cannot show that the node is up to date. The node may well have asked its peers, so advice to
- * ask them would mislead. This needs no knowledge of the protocol, and gives no advice.
+ * Such an old message cannot prove that the node is up to date. Detecting this case needs no knowledge of the
+ * protocol. We do not advise asking the peers, because the node may have done so already.
  */
 import {
   exchangeOf,

@@ -48,8 +48,8 @@ function findReplyPosition(run: Run, completion: Operation): TracePosition {
 }
 
 /**
- * The least and the greatest sum of any selection of the adds that did not fail: all decrements, and all
- * increments. Unlike `listAdds`, this needs no trace.
+ * Bounds the sum of any subset of the adds, ignoring failed adds. `min` sums all decrements, and `max` sums
+ * all increments. Unlike `listAdds`, this needs no trace.
  */
 export function boundPartialSums(run: Run): { readonly min: number; readonly max: number } {
   let min = 0;
@@ -64,15 +64,17 @@ export function boundPartialSums(run: Run): { readonly min: number; readonly max
 }
 
 /**
- * Whether missing adds could produce this total. If not, it was not caused by a lost message, stale read or
- * kill.
+ * Whether missing adds could produce this total. A false result rules out lost messages, stale reads and
+ * kills as the cause.
  */
 export function mayBePartialSum(run: Run, total: number | bigint): boolean {
   const { min, max } = boundPartialSums(run);
   return min <= total && total <= max;
 }
 
-/** Whether some add has a negative delta, as in the pn-counter workload. A total may then rightly fall. */
+/**
+ * Whether some add has a negative delta, as in the pn-counter workload. A correct total can then decrease.
+ */
 export function hasDecrements(adds: readonly Add[]): boolean {
   return adds.some(({ delta }) => delta < 0);
 }

@@ -9,8 +9,8 @@ import { listAddsAt, sumDeltas } from "./adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
 /**
- * Recognises a node that kept its sum only in memory. Blames the first kill of any of `nodes` that had
- * already received a nonzero add.
+ * Recognises a node that kept its sum only in memory. Finds the first time that one of `nodes` was killed
+ * after receiving a nonzero add.
  *
  *     c1 → n0   add   delta 3
  *     (n0 is killed, and restarts)

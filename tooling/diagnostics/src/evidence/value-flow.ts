@@ -3,9 +3,8 @@
  * whom. field-roles.ts explains how values are recognised in an unknown protocol.
  *
  * A message *carries* a value if its receiver can learn the value from it. Explanations state this as fact,
- * so the answer has three cases: a message carries the value, is unrelated, or contains the number with an
- * unknown meaning. "No message carried it" holds only if no message of the third kind is left. For the value
- * 5:
+ * so we must not guess. A message is *doubtful* if it contains the number in a field of unknown meaning. We
+ * can say "no message carried it" only if no message is doubtful. The three cases for the value 5:
  *
  *     {"type":"gossip","values":[4,5]}    carries it: nodes learn their values from this field
  *     {"type":"ping","seq":5}             is unrelated: `seq` has held numbers that no client wrote
@@ -65,15 +64,18 @@ export interface Spread {
 }
 
 /**
- * The messages that contain a value's number outside unrelated fields. Each list is in the order of sending.
+ * The messages that contain a value's number, in sending order. Fields with the role `unrelated` are ignored.
  */
 interface Matches {
   readonly all: SendEvent[];
-  /** The messages that have the number in a carrier field. The others are *doubtful*. */
+  /** The messages known to carry the value. The rest of `all` are *doubtful*. */
   readonly carriers: SendEvent[];
 }
 
-/** A slower reply probably waited for other nodes, so it does not show when the request was processed. */
+/**
+ * A reply within this time shows when the request was processed. A slower reply probably waited for other
+ * nodes.
+ */
 const MAX_PROCESSING_TIME_NS: Nanoseconds = 2e8;
 
 export class ValueFlow {
@@ -112,7 +114,9 @@ export class ValueFlow {
     );
   }
 
-  /** Like `carriedBy`, plus the values to which a message only refers, as an acknowledgement does. */
+  /**
+   * Like `carriedBy`, but includes values that the message merely refers to, for example to acknowledge them.
+   */
   mentionedIn(message: SendEvent): readonly WrittenValue[] {
     if (isClient(message.src)) return this.carriedBy(message);
     return this.#findValues(message, ["carrier", "reference"]);
@@ -150,8 +154,8 @@ export class ValueFlow {
   }
 
   /**
-   * The position by which the receiver had processed a delivery. Messages that it sent earlier need not
-   * reflect the delivery.
+   * Returns the trace position by which the receiver had processed a delivery. Before that position, the
+   * receiver may still send messages based on its old state.
    *
    * Only a prompt reply shows this. The result is the position of:
    *
@@ -199,7 +203,8 @@ export class ValueFlow {
     const matchesByValue = new Map<WrittenValue, Matches>();
     for (const value of values) matchesByValue.set(value, { all: [], carriers: [] });
     for (const message of messages) {
-      // The roles were inferred only among the nodes with clients, but any node can relay a value.
+      // Search messages between all nodes, because any node can relay a value. In contrast, role inference
+      // only uses nodes that have clients.
       if (!isBetweenNodes(message)) continue;
       paths.visitNumbers(message, (number, path, key) => {
         const value = this.writtenValues.find(number, key);
@@ -213,7 +218,7 @@ export class ValueFlow {
     return matchesByValue;
   }
 
-  /** Decides between the cases that `Spread` lists. */
+  /** Implements the table in the doc comment of `Spread`. */
   #buildSpread(writtenValue: WrittenValue, matches: Matches): Spread {
     const roles = this.#getRoles();
     if (matches.all.length === 0) {
@@ -232,8 +237,8 @@ export class ValueFlow {
     const listsAllCarriersTo = (nodes: Iterable<string>): boolean => {
       // If other values travelled outside the known fields, this one may have too.
       if (!roles.isComplete) return false;
-      // Ignore doubtful messages to the value's senders, such as acknowledgements. Those nodes already had
-      // it.
+      // A node that sent the value already had it, so ignore doubtful messages to that node, such as
+      // acknowledgements.
       const senders = new Set(carriers.map((message) => senderOf(message)));
       const receivers = new Set([...nodes].filter((node) => !senders.has(node)));
       return !doubtful.some(({ dest }) => receivers.has(dest));
@@ -242,9 +247,9 @@ export class ValueFlow {
   }
 
   /**
-   * Whether all payloads are readable. If the known fields explain how values travel, the rest count as
-   * protocol metadata. Otherwise any opaque text or unrelated number may be an encoded value (base64, bytes),
-   * even in a message that never arrived.
+   * Whether we can rule out encoded values (base64, bytes) in the payloads. If the known fields explain how
+   * values travel, the other fields count as protocol metadata. Otherwise, any opaque text or unrelated
+   * number could hide a value, even in a message that never arrived.
    */
   #testPayloads(): boolean {
     const roles = this.#getRoles();
@@ -273,7 +278,10 @@ export class ValueFlow {
     return [...found];
   }
 
-  /** Maps each type that carries values to the most values seen in one message. Counting stops at two. */
+  /**
+   * For each message type that carries values, finds the highest number of values in one message. Stops
+   * examining a type once that number reaches two.
+   */
   #findCarrierTypes(): ReadonlyMap<string, number> {
     // Messages without a type cannot be told apart, so all of them count as carriers. `typeOf` returns
     // the empty string for them.

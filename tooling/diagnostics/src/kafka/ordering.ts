@@ -1,6 +1,6 @@
 /**
- * Explains operations that contradict the order of a log, or the outcome of a send. Most of these anomalies
- * have no recognisers, because their steps already show the mistake.
+ * Explains operations that contradict the order of a log, or the outcome of a send. For most of these
+ * anomalies we do not search for a cause, because the diagram already shows the mistake.
  */
 
 import type { CasesByType, LogAnalysis, LogAnomalyName, LogCase } from "@gossip-glomers/checkers";
@@ -19,8 +19,8 @@ import { buildRecordCase, labelRecord } from "./record-case.ts";
 const WHOLE_RUN: LogRecord = { key: null, value: null };
 
 /**
- * A client got a record after a later one, or got the same record again. The anomaly has one operation if a
- * single reply is out of order, such as `[[5,16],[4,15]]`, and otherwise two consecutive polls.
+ * Explains a client that polled records out of order, or polled a record twice. The anomaly involves either
+ * one unsorted reply, such as `[[5,16],[4,15]]`, or two consecutive polls.
  */
 export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase): FindingCase {
   const { key, values, operations } = logCase;
@@ -33,7 +33,7 @@ export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase)
     : phrase("record-polled-out-of-order", { ...params, previousValue: valueParam(previousValue) });
   return buildRecordCase(analysis, {
     headline,
-    // Without a value, the steps show the order of the offsets instead of one record.
+    // Pass a null value, so that the diagram shows the order of the offsets rather than one record.
     record: { key, value: null },
     operations,
     cause: findCauseOfDisorder(analysis, logCase),
@@ -116,13 +116,14 @@ export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesBy
 
 function describeGraph(type: LogAnomalyName): HeadlinePhrase {
   if (type === "empty-transaction-graph") return phrase("no-sent-record-polled");
-  // Plain G1c uses no time-order edges, so its transactions must each both send and poll.
+  // A plain G1c cycle has no time-order edges. So every transaction in the cycle must contain both a send and
+  // a poll.
   return type === "G1c" ? phrase("transactions-polled-each-other") : phrase("record-polled-before-send");
 }
 
 /**
- * Maps each operation in the cycle to a record that it polled from another member. Failing that, uses a
- * record that it sent and another member polled.
+ * For each operation, picks a record that links it to another operation in the cycle. Prefers a record that
+ * the operation polled over a record that it sent.
  */
 function findRecordsOfCycle(
   analysis: LogAnalysis,

@@ -3,8 +3,8 @@
  *
  *     n0 and n1 logged 84 errors like "ReferenceError: mesage is not defined", from node.mjs:18.
  *
- * An exception in a task or a handler often leaves a node running, and its symptom comes much later. Nothing here
- * claims that an error caused the failure.
+ * A node often survives an exception in a task or handler, and the symptom appears much later. This module
+ * never claims that an error caused the failure.
  *
  * Correct nodes often get "cas failed" and "key missing" errors from services, and many log them. These lines
  * are marked as *echoes* of the service's reply, so that a report can omit them.
@@ -60,7 +60,7 @@ const PROGRAMMING_ERRORS: readonly RegExp[] = [
 interface CountedError {
   /** The first occurrence. */
   readonly error: LoggedError;
-  /** The line that raised it or, for the timeout of an RPC, that sent the request. */
+  /** The line that raised the error. For an RPC timeout, the line that sent the request. */
   readonly frame: SourceLocation | null;
   /** Whether the error only repeats the error reply of a service. */
   readonly isEcho: boolean;
@@ -75,8 +75,8 @@ export interface ErrorNote extends Pick<CountedError, "error" | "isEcho"> {
 /**
  * Returns a sentence for each of the most informative errors.
  *
- * @param finding the finding shown beside them. The error at its marked message comes first, and errors that
- * it already states are omitted.
+ * @param finding the finding shown beside the errors. Errors that it already mentions are omitted. The error
+ * logged for its marked message is listed first.
  */
 export function describeLoggedErrors(run: Run, finding?: Finding): readonly ErrorNote[] {
   const { headline, because = [], quotes = [] } = finding?.story.phrases ?? {};
@@ -90,7 +90,10 @@ export function describeLoggedErrors(run: Run, finding?: Finding): readonly Erro
   return [...notes.filter(isMarked), ...notes.filter((note) => !isMarked(note))].slice(0, MAX_SHOWN_ERRORS);
 }
 
-/** Returns the note for the entry's error, or null if it is not an error or only an echo. */
+/**
+ * Returns the note for a log entry's error. Returns null if the entry has no error, or only repeats a
+ * service's error reply.
+ */
 export function findCountedError(run: Run, entry: LogEntry): ErrorNote | null {
   const error = readError(entry);
   const counted = error && countErrors(run).get(identifyError(error));
@@ -105,7 +108,7 @@ function toNote({ error, frame, isEcho, nodes, count }: CountedError): ErrorNote
   return { sentence, isEcho, error };
 }
 
-/** Whether a phrase has the error's text, or its beginning, as a param. */
+/** Whether any phrase quotes the error message, in full or truncated, in its `text` param. */
 export function isQuotedIn(phrases: readonly Phrase[], { message }: LoggedError): boolean {
   return phrases.some(({ params }) => {
     const hasText = typeof params === "object" && params !== null && "text" in params;
@@ -146,7 +149,10 @@ const countErrors = perRun((run: Run): ReadonlyMap<string, CountedError> => {
   return counts;
 });
 
-/** Ranks programming errors first and echoes last, since a correct node may log timeouts and refusals. */
+/**
+ * Ranks programming errors first, and errors copied from service replies last. Even a correct node may log
+ * timeouts and refusals.
+ */
 function rankError({ error, isEcho }: CountedError): number {
   if (isProgrammingError(error)) return 0;
   if (error.frame !== null) return 1;
@@ -154,8 +160,8 @@ function rankError({ error, isEcho }: CountedError): number {
 }
 
 /**
- * If the logged error only repeats a service's error reply, returns that reply's text. An error with a stack
- * frame never counts, because it was thrown and may have ended its handler.
+ * If the logged error only repeats a service's error reply, returns that reply's text. Errors with a stack
+ * frame are excluded: they were thrown, and may have aborted a handler.
  */
 function findEchoedText(run: Run, error: LoggedError): string | undefined {
   if (error.frame !== null || isProgrammingError(error)) return undefined;

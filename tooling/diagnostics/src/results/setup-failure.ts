@@ -58,7 +58,7 @@ export function explainSetupFailure(run: Run, failure: SetupFailure): SetupExpla
   }
 }
 
-/** Explains the line with which a node replied to a setup request, if the network rejected that line. */
+/** Explains a setup request that timed out because the network rejected the node's reply. */
 export function explainInvalidSetupReply(run: Run, failure: SetupFailure): Finding | undefined {
   if (failure.problem !== "timeout") return undefined;
   const event = run.nodeFaults.find(
@@ -68,7 +68,10 @@ export function explainInvalidSetupReply(run: Run, failure: SetupFailure): Findi
   return buildFindings(run, "malformed-message", "error", [buildCase(explainFault(run, event))]).at(0);
 }
 
-/** Whether a rejected line was meant as the reply to a request of this type. A log line that mentions the reply is not. */
+/**
+ * Whether a rejected output line was an attempt to reply to a request of this type. Returns false for a log
+ * line that merely mentions the reply.
+ */
 export function isInvalidReplyTo(type: string, fault: NodeFault): boolean {
   const isRejected = ["not-json", "malformed-message", "unknown-address"].includes(fault.fault);
   if (!isRejected || !("line" in fault)) return false;
@@ -106,8 +109,8 @@ function findOwnError(run: Run, node: string): Phrase | null {
 }
 
 /**
- * Whether the node replied after the timeout. A reply sent just as the client leaves still enters the
- * network, and a later one is recorded as a fault.
+ * Whether the node replied after the timeout. A reply sent just as the client disconnects appears in the
+ * journal. Any later reply appears as a `late-reply` fault.
  */
 function hasRepliedLate(run: Run, { node, type }: FailedRequest): boolean {
   if (findUnmatchedReplies(run).length > 0) return false;

@@ -4,8 +4,8 @@
  *     c8 → n0   list_committed_offsets
  *     n0 → c8   error 20                   (as for every other list_committed_offsets)
  *
- * A failed operation is always consistent, and Maelstrom objects only if a kind of *operation* never
- * succeeds. One success is enough for that, and some of Kafka's operations succeed without sending a request.
+ * Maelstrom can miss this bug. Failed operations never violate consistency, and Maelstrom only requires each
+ * kind of *operation* to succeed once. Some Kafka operations even succeed without sending a request.
  */
 import {
   bodyField,

@@ -1,8 +1,8 @@
 /**
- * Shows the messages between nodes that faults lost, held back or repeated.
+ * Shows the messages between nodes that were lost, delayed or duplicated by faults.
  *
- * A link fault has no step of its own, so one affected message represents it. An outage may affect hundreds,
- * so a scripted fault's other messages are only counted below the story.
+ * The diagram has no step for a link fault, so it shows one affected message instead. An outage may affect
+ * hundreds of messages. For a scripted fault, the remaining messages appear as a count below the diagram.
  */
 import {
   type Fault,
@@ -33,8 +33,8 @@ export function isScripted({ kind, startedBy }: Fault): boolean {
 }
 
 /**
- * Draws one affected message for each of a few link faults that the story does not show yet. Prefers the last
- * message that had arrived by the story's end.
+ * Illustrates up to `MAX_DRAWN_FAULTS` link faults with one affected message each. Skips faults that are
+ * already visible in `steps`. Prefers the last message to arrive by the end of `span`.
  */
 export function drawTouchedMessages(
   run: Run,
@@ -70,8 +70,8 @@ function findReceiptTime(run: Run, message: SendEvent): Nanoseconds {
 }
 
 /**
- * Counts the undrawn messages that scripted faults affected, with one line each for lost, delayed and
- * duplicated.
+ * Summarises the messages that scripted faults affected, except those already in the diagram. Returns one
+ * line each for lost, delayed and duplicated messages.
  */
 export function quoteTouchedMessages(
   run: Run,
@@ -103,8 +103,8 @@ export function quoteTouchedMessages(
 }
 
 /**
- * Lists the messages that a fault affected. A random (unscripted) fault may be unrelated to the failure, so
- * only messages that it delayed, and that arrived during the story, are listed.
+ * Lists the messages that a fault affected. A random (unscripted) fault may be unrelated to the failure. For
+ * such a fault, lists only the delayed messages that arrived during `span`.
  */
 function listCandidates(run: Run, fault: Fault, span: Span): readonly SendEvent[] {
   const isFromScript = isScripted(fault);

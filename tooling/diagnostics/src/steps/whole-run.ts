@@ -4,9 +4,9 @@
  * Without a proven cause, any selection of steps is a guess, and may leave out the one message that matters. A small
  * run needs no selection.
  *
- * Invariant: every message between the setup and the failure is drawn or counted by exactly one step. The step of a
- * service's reply also stands for its request, if it repeats what that asked. The exception is a client's read at
- * another node, if that node sends nothing before the failure.
+ * Invariant: every message between the setup and the failure is drawn or counted by exactly one step. A
+ * request to a service shares its reply's step if that step restates the request. The invariant's only
+ * exception is that some client reads are omitted (see `isIdleRead`).
  */
 
 import {
@@ -106,15 +106,16 @@ export function preferWholeRun(run: Run, findings: readonly Finding[], view: Sto
     : [expandToWholeRun(run, first, view) ?? first, ...others];
 }
 
-/** Whether a finding is an error that messages show, but whose cause the trace does not prove. */
+/** Whether the finding is an error with messages in its diagram, but with no proven cause. */
 export function isUnexplained(finding: Finding): boolean {
   const hasMessages = finding.story.steps.some(({ message }) => message !== undefined);
   return finding.severity === "error" && hasMessages && !hasProvenCause(finding);
 }
 
 /**
- * Returns the story's steps that show the symptom, so that they keep their wording and marks in the expanded
- * diagram. Only `gives` and `takes` are removed, because the added messages do not track who has the value.
+ * Returns the original steps that show the symptom. They keep their wording and marks in the expanded
+ * diagram. Only the `gives` and `takes` fields are removed, because the expanded diagram does not track which
+ * node has the value.
  */
 function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[] {
   const steps: Step[] = [];
@@ -176,7 +177,7 @@ function listOperations(
     if (omitted.has(request)) continue;
     const steps = [requestStep(run, op), replyStep(run, op)].filter(isMissing);
     for (const { message } of steps) drawnIds.add(message);
-    // Do not fold a cited reply's request, which shows when the operation began.
+    // If the finding cites the reply, keep the request as a separate step to show when the operation began.
     if (citedIndices.has(op.index)) events.push(...steps.map(toUnfoldable));
     else if (!isIdleRead(run, event, end))
       events.push(
@@ -186,8 +187,8 @@ function listOperations(
   // Sort before folding. Simultaneous operations may complete in any order, and a step can only absorb the
   // repeats that follow it.
   events.sort((a, b) => compareMoments(run, a.draw(), b.draw()));
-  // An operation may make further calls, such as the commit after a poll.
-  // Calls before the first operation are the setup.
+  // Add the remaining client messages, such as the commit after a poll. Skip messages before the first
+  // operation, because they belong to the setup.
   for (const message of run.messages.values()) {
     const { id } = message;
     if (!involvesClient(message) || id < firstRequest || drawnIds.has(id)) continue;
@@ -199,8 +200,9 @@ function listOperations(
 }
 
 /**
- * Whether this read goes to another node, which sends nothing before the failure. These reads are omitted:
- * final reads go to all nodes at once, and a request without its reply tells the user nothing.
+ * Whether this read goes to a node other than `end.node`, and that node sends nothing before the failure. The
+ * diagram omits such reads. Final reads go to all nodes at once, and an unanswered request tells the user
+ * nothing.
  */
 function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean {
   const { request, reply } = exchangeOf(run, op.index);

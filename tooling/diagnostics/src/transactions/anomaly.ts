@@ -32,6 +32,6 @@ export interface Anomaly {
  *     to, toStep        the writer, and the write that was missed
  */
 export interface Miss extends MissedWrite {
-  /** Another write of `to` that the reader did see, if it saw half of that transaction. */
+  /** If the reader saw only part of the transaction `to`, this is a write that it did see. */
   readonly seenWrite?: MicroOperation;
 }

@@ -25,7 +25,7 @@ export class TransactionContext {
   readonly transactions: readonly Transaction[];
   /** True for list-append, false for rw-register. */
   readonly isList: boolean;
-  /** The client order that the requested models respect. */
+  /** The ordering of client operations that the requested consistency models guarantee. */
   readonly order: ClientOrder;
   /** In the order in which the transactions were invoked. */
   readonly listReads: () => readonly CommittedRead[] = lazily(() => listCommittedReads(this.transactions));

@@ -2,8 +2,8 @@
  * Explains a node that exceeded the host's limit on its output, with one overlong line or with too many
  * lines.
  *
- * If the output went to stdout, it also explains the timeouts of the requests that were open then: each reply
- * was either the overlong line itself, or queued behind it.
+ * Excessive output on stdout also explains why pending requests timed out: each reply was either the overlong
+ * line itself, or queued behind it.
  */
 
 import { clientRequests, type Nanoseconds, type NodeFault, type Run, typeOf } from "@gossip-glomers/history";

@@ -11,13 +11,16 @@ import {
 import { truncate } from "./excerpts.ts";
 import type { BodyValue, Operand, Renderer } from "./params.ts";
 
-/** The limit for a value from the history in a step, which has a line to itself. */
+/** The length limit for a history value in a diagram step. Each step gets a whole line. */
 export const MAX_STEP_VALUE_CHARS = 40;
 
-/** The limit for a value from the history in a fact, which shares a short paragraph with others. */
+/**
+ * The length limit for a history value in a fact. It is lower, because several facts share one short
+ * paragraph.
+ */
 const MAX_FACT_VALUE_CHARS = 20;
 
-/** A part of a message body is abbreviated if its JSON is longer than this, in steps and facts alike. */
+/** JSON from a message body is abbreviated beyond this length. Steps and facts use the same limit. */
 const MAX_JSON_CHARS = 28;
 
 /** An abbreviated list keeps at most this many elements. */
@@ -32,7 +35,7 @@ export function formatOperand(
   return typeof value === "object" ? truncate(renderer.value(value), maxChars) : String(value);
 }
 
-/** `abbreviateJson` for a param. */
+/** Like `abbreviateJson`, but takes the serialized values in a phrase's params. */
 export function formatBodyValue(
   value: BodyValue,
   comparedTo?: BodyValue,
@@ -49,10 +52,11 @@ export function formatBodyValue(
 }
 
 /**
- * Abbreviates a part of a message. A long list keeps its end, because that is where it grows. A long object
- * keeps one field: `key`, or else the first that differs from `comparedTo`.
+ * Abbreviates JSON from a message. For a long list, shows the end, because new elements appear there. For a
+ * long object, shows one field: `key`, or else the first field that differs from `comparedTo`.
  *
- * @param sought a long list also keeps the first elements that are or contain one of these
+ * @param sought values to keep visible. A long list also shows the first elements that equal or contain one
+ * of them.
  */
 export function abbreviateJson(
   value: ExactJson | undefined,
@@ -65,7 +69,7 @@ export function abbreviateJson(
   if (json.length <= MAX_JSON_CHARS) return json;
   if (isExactList(value)) return abbreviateList(value, sought);
   if (isExactRecord(value)) {
-    // Without an object to compare with, no field differs, and only `key` can select one.
+    // If `comparedTo` is not an object, compare `value` with itself. Then only `key` can select a field.
     const other = isExactRecord(comparedTo) ? comparedTo : value;
     const name = chooseField(value, other, key);
     if (name !== undefined) return abbreviateToField(value, name, other, key, sought);
@@ -110,7 +114,10 @@ function chooseField(record: ExactRecord, other: ExactRecord, key?: string): str
   return names.find((name) => !isSameDatum(record[name], other[name]));
 }
 
-/** `{"9":[1,2],…}`, or `{…} without "9"` if only `other` has the field. Its value is abbreviated in turn. */
+/**
+ * Prints only the field `name`, with its value abbreviated: `{"9":[1,2],…}`. If only `other` has the field,
+ * prints `{…} without "9"`.
+ */
 function abbreviateToField(
   record: ExactRecord,
   name: string,

@@ -24,7 +24,7 @@ import { findRequirementViolation, type LabelledViolation } from "./requirement-
 
 export type MetricEntries = readonly (readonly [MetricName, number | null])[];
 
-/** Plain data, so that a worker can send it. A fact that does not apply to the run is absent. */
+/** The facts about one run, as plain data that a worker can send. Fields that do not apply are omitted. */
 export interface Evidence extends LoadEvidence {
   readonly run: RunName;
   readonly status: Status;
@@ -32,7 +32,7 @@ export interface Evidence extends LoadEvidence {
    * Why the run fails the challenge, in a few words, or null. `decide` checks performance limits separately.
    */
   readonly problem: string | null;
-  /** The cause of an aborted run. Such a run counts as a crash, although every node may still be running. */
+  /** Why the run was aborted. An aborted run has the status `crashed` even if no node crashed. */
   readonly stoppedBy?: "failed setup" | "other error";
   readonly metrics: MetricEntries;
   /**
@@ -46,13 +46,13 @@ export interface Evidence extends LoadEvidence {
   readonly violation?: LabelledViolation;
   /** Whether the problem is a data race, and no result was wrong. */
   readonly isOnlyRace?: boolean;
-  /** Whether no delay can have caused the problem, as with a crash or a duplicate id. */
+  /** Whether the problem is a bug regardless of any delays, such as a crash or a duplicate id. */
   readonly isProven?: boolean;
-  /** Why an extra test does not count as a failure, although it is not valid. */
+  /** Set if an extra test did not pass, but is not held against the program. Gives the reason. */
   readonly excuse?: Exclude<ExtraTestVerdict, "passed" | "failed"> | "needs more time";
   /** Whether a node in virtual time has used a file or a socket. */
   readonly hasUsedIo?: boolean;
-  /** Whether the run was made in real time, although it was planned for virtual time. */
+  /** Whether the run fell back from virtual time to real time. */
   readonly hasMoved?: boolean;
   /** Whether a node ignored every request of one type, such as all reads. A partition may explain this. */
   readonly hasIgnoredRequests?: boolean;
@@ -168,8 +168,8 @@ function isNodesFault(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed") return outcome.isNodesFault === true;
   const { status, findings, fatalMistake } = outcome.judged;
   if (fatalMistake !== undefined || status === "crashed" || hasEndedInStorm(outcome)) return true;
-  // In an invalid run, the reported errors themselves must prove the bug. An unrelated malformed reply does
-  // not.
+  // An invalid run is blamed on the node only if the errors behind the verdict prove a bug. An unrelated
+  // malformed reply is not enough.
   return status === "invalid" ? findings.some(provesBug) : hasMalformedReply(findings);
 }
 

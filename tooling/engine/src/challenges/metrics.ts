@@ -54,7 +54,7 @@ export function collectRunMetrics(
   return metrics;
 }
 
-/** Converts a value of a metric to milliseconds. Returns null if the metric is no duration. */
+/** Converts a metric's value to milliseconds. Returns null if the metric is not a duration. */
 export function toMilliseconds(name: MetricName, value: number): number | null {
   const unit = UNITS.get(name);
   if (unit === " s") return value * 1000;

@@ -33,7 +33,7 @@ const SCOPES_BY_FLAG: { readonly [flag: string]: Scope } = {
   "--own-keys": { appliesTo: (workload) => workload === "lin-kv", description: "lin-kv" },
 };
 
-/** Returns a note for each given option that only other workloads read. */
+/** Returns a note for each option that the user passed but this workload ignores. */
 export function noteOtherWorkloadsOptions(
   workload: string,
   isGiven: (flag: string) => boolean,
@@ -80,8 +80,8 @@ export function noteUnusedOptions(
 }
 
 /**
- * Whether the recovery period affects the run. It precedes the final operations, and also limits how long a
- * straggler is held back.
+ * Whether the recovery period affects the run. The period sets the wait before the final operations, and caps
+ * how long a `straggle` fault delays a message.
  */
 export function usesRecovery(options: TestOptions, workload: Workload): boolean {
   const mayHaveStragglers = options.aim || options.faults.includes("straggle") || options.script !== null;

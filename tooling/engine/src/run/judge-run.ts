@@ -1,6 +1,6 @@
 /**
- * Judges a run, live or stored: checkers give the verdict, and diagnostics explain it. All that the verdict
- * depends on is in the run's events, its workload and its checks.
+ * Judges a run, live or stored: checkers give the verdict, and diagnostics explain it. The verdict depends
+ * only on the run's events, the workload and the `Checks` options.
  */
 import { judge, type RunVerdict, type SearchMonitor, type Validity } from "@gossip-glomers/checkers";
 import { diagnose, type Finding } from "@gossip-glomers/diagnostics";

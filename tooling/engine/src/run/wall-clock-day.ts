@@ -8,7 +8,10 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 
-/** Matches a date, or a number as long as a timestamp, even one that has overflowed 32 bits. */
+/**
+ * Matches a date, or a number with at least seven digits. That also catches timestamps shortened by 32-bit
+ * overflow.
+ */
 const TIMESTAMP = /\d{7}|\d{4}-\d\d-\d\d/;
 
 /**

@@ -20,7 +20,7 @@ export interface StoredPart {
   readonly shortfalls: readonly string[];
   /** The shortfalls, reworded for beginners. Earlier releases did not store these. */
   readonly screenShortfalls?: readonly string[];
-  /** The finding that fails the part, or null if the run's own first error does. */
+  /** The finding that explains why the part failed. Null if the run's first error already explains it. */
   readonly finding: Finding | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The names that `-w` accepts. They are apart from the registry, so that a page which only lists them does not
- * load every workload and checker before its first result.
+ * The names that `-w` accepts. They are kept separate from the registry, so that a page can list them without
+ * first loading every workload and checker.
  */
 import type { WorkloadName } from "@gossip-glomers/protocol";
 

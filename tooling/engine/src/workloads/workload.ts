@@ -29,11 +29,14 @@ export interface Workload {
    */
   validateOperation(f: string, value: Datum): void;
   /**
-   * Lists a few operations in the notation of scripts, such as `add 1`. Sent to the nodes in turn, they are
-   * enough to make two nodes conflict.
+   * Lists a few operations that make two nodes conflict when sent to the nodes in turn. They use script
+   * notation, such as `add 1`.
    */
   listConflictingOperations(nodeCount: number): readonly string[];
-  /** The expected replies. Maelstrom's workloads omit them: diagnostics recognises those by their requests. */
+  /**
+   * The expected replies. Maelstrom's workloads omit this field, because the diagnostics recognise those
+   * workloads from their requests.
+   */
   readonly replies?: ReplyContract;
   /** Whether a failed operation got a regular answer, such as "already locked", which the checker verifies. */
   readonly isAnswer?: (completion: Operation) => boolean;

@@ -22,13 +22,16 @@ export type GuestLanguage = "go" | "javascript" | "python" | "rust" | "server";
 
 /** The simulated operating system. A node gets a new instance each time it starts. */
 export interface GuestSystem {
-  /** The node's name, such as `n0`. A program learns it from `init`, so this is for the host's own messages. */
+  /**
+   * The node's name, such as `n0`, for use in the host's messages. The program itself learns its name from
+   * `init`.
+   */
   readonly node: string;
   /** This process's random stream. Split it by purpose, so that one use does not shift another's draws. */
   readonly random: Random;
   /**
-   * A stream shared by all nodes. Only split it, because drawing from it would make the nodes affect each
-   * other.
+   * A random stream shared by all nodes. Split off a child stream before drawing numbers. Drawing directly
+   * would change the numbers that other nodes get.
    */
   readonly sharedRandom: Random;
   /** Converts a run time, such as a `readClock` result, to this node's wall-clock time. */
@@ -44,8 +47,8 @@ export interface GuestSystem {
    */
   readClock(): Nanoseconds;
   /**
-   * Records a reading that the guest derived locally from `readClock`, so that no other node gets the same
-   * value.
+   * A guest may compute further clock readings itself from a `readClock` result. It reports them here, so
+   * that no other node gets the same value.
    */
   noteReading(reading: Nanoseconds): void;
   /** Records that the program read the wall clock, so that a failure report includes the date. */
@@ -57,7 +60,8 @@ export interface GuestSystem {
   setTimer(delay: Nanoseconds, callback: () => void): Scheduled;
 
   /**
-   * Writes any piece of text to stdout. A message gets the first `source` among the writes that make up its line.
+   * Writes text to stdout. If a message is written in several pieces, it is attributed to the first `source`
+   * given.
    * @throws {RunAborted} if the node floods its output
    */
   writeStdout(text: string, source?: SourceLocation): void;
@@ -72,7 +76,7 @@ export interface GuestSystem {
   reportFault(fault: NodeFault): void;
   /** Notes that the program runs on our library, and returns the function that logs its exceptions. */
   connectLibrary?(): (log: ExceptionLog) => void;
-  /** Notes that the program listens on a socket, at which nothing will arrive. */
+  /** Notes that the program listens on a socket. The simulator never delivers anything to that socket. */
   reportListening(): void;
   /** Notes that one of the program's threads is preempted from now on. */
   beginPreemption(pauseMs: number): void;
@@ -95,13 +99,16 @@ export interface GuestSystem {
 /** A piece of stdin. */
 export interface Chunk {
   readonly text: string;
-  /** The ids of the messages whose lines end in it. */
+  /** The ids of the messages that end in this chunk. */
   readonly messages: readonly number[];
 }
 
 /** One process of a program. */
 export interface Guest {
-  /** Whether the program is known to split its input into messages. It then gets one in each chunk. */
+  /**
+   * Whether the program is known to split its input into messages. If so, the host delivers one message per
+   * chunk.
+   */
   readonly splitsMessages?: boolean;
   /** Runs the program until it first waits. Called once, in a clock event of its own, before any input. */
   start(): void;
@@ -119,7 +126,10 @@ export interface Guest {
 /** Creates a process without running it. Called for each node, and again whenever a node restarts. */
 export type CreateGuest = (system: GuestSystem) => Guest;
 
-/** Unwinds a guest whose run is over. A guest need not catch it, and must not report it as the program's error. */
+/**
+ * Thrown to unwind a guest's stack when the run is over. The guest need not catch this error, and must not
+ * blame it on the program.
+ */
 export class RunAborted extends Error {
   override readonly name: string = "RunAborted";
 }

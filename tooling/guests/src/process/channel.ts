@@ -15,8 +15,8 @@ const MAX_ENDED_TICKS = 2;
 const LAST_WORDS_TICKS = 2 * TICKS_PER_SECOND;
 
 /**
- * The process will never reply. Its keeper's other processes are killed too, because their shared pipe may
- * hold a partial reply.
+ * Thrown when a process will never reply. All other processes of the same `Keeper` are killed too, because
+ * their shared pipe may hold a partial reply.
  */
 export class ProcessLost extends Error {
   override readonly name: string = "ProcessLost";

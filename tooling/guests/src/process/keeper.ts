@@ -19,8 +19,10 @@ export const TICKS_PER_SECOND = 4;
 const TICK = "\t";
 
 /**
- * `$0` is the folder. The first line of input says that its FIFO exists, and each further one names a process group. The
- * outer shell exits at once, because nobody would reap a child of a terminated thread.
+ * The keeper's script. `$0` is the folder. The first input line signals that the reply FIFO exists. Each
+ * later line names a process group to kill.
+ *
+ * The outer shell exits immediately, because nobody would reap it if our thread were terminated.
  */
 const SCRIPT = `(
   if read -r _; then
@@ -115,8 +117,8 @@ function startShell(folder: string): Socket {
 }
 
 /**
- * Combines the standard folders with the user's PATH. That PATH may contain only Python, and on NixOS the
- * standard folders lack the tools.
+ * Combines the standard folders with the user's PATH. We need both: the user's PATH may contain only Python,
+ * and NixOS keeps its tools outside the standard folders.
  */
 function listToolFolders(): string {
   return `/usr/bin:/bin:${process.env.PATH ?? ""}`;

@@ -10,8 +10,8 @@ export interface Wait {
 }
 
 /**
- * Returns the last stall at a statement that blocked the node for over half the wait. A shorter stall would
- * have left time to reply.
+ * Finds a statement that blocked the node for over half of the client's wait in total, and returns its last
+ * stall. A node that was blocked for less had time to reply.
  */
 export function findLongStall(
   stalls: readonly Stall[],

@@ -16,7 +16,7 @@ import type { Recorder } from "../record/recorder.ts";
 import { loadRust } from "../rust/run/rust-guest.ts";
 import { describeServerStack, loadServer } from "../server/load-server.ts";
 
-/** The bundle has this entry point beside the worker's. */
+/** In the bundle, this file is next to the worker's entry point. */
 const PROCESS_THREAD_URL = new URL("./process-thread.js", import.meta.url);
 
 const MAX_SEARCHED_FRAMES = 50;
@@ -25,7 +25,7 @@ const MAX_PRINTED_FRAMES = 10;
 /** The nodes of one run. */
 export interface Nodes {
   readonly environment: CreateEnvironment;
-  /** Lists the files that the nodes have written, by their paths in the run's folder. */
+  /** Lists the files that the nodes wrote. Paths are relative to the run's folder. */
   listFiles(): readonly SavedFile[];
   /** Whether a node has asked its simulated disk for a path outside the data directory. */
   getIoReach(): IoReach;
@@ -41,7 +41,10 @@ export interface LoadedProgram {
    * Absent if the program cannot be recorded: Rust without hooks, or JavaScript with a thread per process.
    */
   prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
-  /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
+  /**
+   * Formats the program's frames on the current stack, innermost first. May be called at any point while the
+   * guest is running.
+   */
   describeStack(): readonly string[];
   /** Swaps in another program, reusing whatever is still valid. Returns null if it cannot. */
   replace?(program: GuestProgram): LoadedProgram | null;
@@ -50,8 +53,8 @@ export interface LoadedProgram {
 }
 
 /**
- * Loads a program, which may replace one of the same language. Note that a JavaScript program may leave
- * changes in Node's built-in modules.
+ * Loads a program. The worker may have loaded another program in the same language before. An earlier
+ * JavaScript program may have left changes in Node's built-in modules.
  *
  * @throws {InvalidValue} if a server's module throws, or lacks an export
  */
@@ -149,7 +152,7 @@ function describeWebAssemblyStack(): readonly string[] {
   Error.stackTraceLimit = MAX_SEARCHED_FRAMES;
   const frames = new Error().stack?.matchAll(/^\s*at (\S+) \(wasm:/gm) ?? [];
   const names = Array.from(frames, ([, name = ""]) => name.replace(/^\$/, ""));
-  // Names without a package belong to the loop that dispatches Go's functions.
+  // Drop names without a package prefix. They belong to the loop that dispatches Go's functions.
   return names
     .filter((name) => name.includes(".") && !name.startsWith("runtime."))
     .slice(0, MAX_PRINTED_FRAMES);

@@ -40,9 +40,12 @@ export interface RunLog {
   readonly nodes: readonly string[];
   /** The outputs after which Maelstrom stopped reading a node. */
   readonly rejections: readonly Rejection[];
-  /** The time at which the history begins, as in `LogEntry`. */
+  /** When the history begins, on the same clock as `LogEntry.at`. */
   readonly startedAt: number | null;
-  /** The first operations, if the test ended in the stage `running`, and so never wrote its history. */
+  /**
+   * The first logged operations. Empty unless the test ended in the `running` stage, before it could write
+   * its history.
+   */
   readonly operations: readonly LoggedOperation[];
   readonly operationCounts: OperationLog["counts"];
 }
@@ -86,7 +89,7 @@ export function summarizeLog(entries: Iterable<LogEntry>): RunLog {
   }
   const stage = STAGE_STARTS.findLast(([name]) => stageTimes.has(name))?.[0] ?? "starting";
   const startedAt = stageTimes.get("running") ?? null;
-  // Without operations, the run's clock is that of the journal, which begins with the first `init`.
+  // If there are no operations, measure times from the first `init`, where the message journal begins.
   const hasOperations = stageTimes.has("tearing-down") || operations.kept.length > 0;
   const origin = hasOperations ? startedAt : (stageTimes.get("initialising") ?? startedAt);
   return {

@@ -32,7 +32,10 @@ export interface Search {
   readonly replyState: ReadonlySet<string>;
 }
 
-/** Follows a value breadth-first. Returns the executions that ran a line not seen before, latest first. */
+/**
+ * Follows a value through executions, breadth-first. Keeps an execution only if it ran a line that the search
+ * has not seen yet. Returns the latest execution first.
+ */
 export function extendPath(
   starts: readonly Execution[],
   search: Search,
@@ -57,14 +60,17 @@ export function extendPath(
   return path.sort((a, b) => getStart(b) - getStart(a));
 }
 
-/** Returns the handlers on other nodes that answered an execution's requests with data, as a leader does. */
+/** Returns the handlers on other nodes, such as a leader, that replied to `caller` with data. */
 export function listCallees(caller: Execution, search: Search): Execution[] {
   const replies = listMessages(caller).filter((id) => !isAcknowledgement(id, search.run));
   const senders = replies.flatMap((id) => search.links.listSenders(id)).map(({ execution }) => execution);
   return senders.filter((sender) => sender !== caller && mayCarry(sender, search));
 }
 
-/** Finds where background threads resumed after a call timed out, which is recorded as a new execution. */
+/**
+ * When a background thread resumes after a call times out, it is recorded as a new execution. Finds those
+ * executions.
+ */
 function listContinuations({ node, lines }: Execution, { executions }: Search): Execution[] {
   const lastLines = new Map(lines.map((line) => [line.thread, line]));
   const calls = [...lastLines.values()].filter(
@@ -90,7 +96,10 @@ function listReceivers(sender: Execution, search: Search): Execution[] {
   return (direct.length > 0 ? direct : carriers).slice(0, 1);
 }
 
-/** Returns the next run of each timer, or handler of a query from `goal`, that reads what `writer` stored. */
+/**
+ * Finds the executions that could pass on what `writer` stored. Considers timers, and handlers of queries
+ * from `goal`. Returns the next run of each one that reads the stored state.
+ */
 function listForwarders(writer: Execution, { executions, run, goal }: Search): Execution[] {
   const stored = listState([writer], "writes");
   const readsStored = ({ reads = [] }: ExecutedLine): boolean => reads.some((name) => stored.has(name));
@@ -107,12 +116,13 @@ function listForwarders(writer: Execution, { executions, run, goal }: Search): E
   const timers = local.filter((other) => other.message === null && !isSetup(other, run));
   const isReader = (other: Execution): boolean => listStatements(other).some(readsStored);
   const readers = [...timers, ...local.filter(answersPeer)].filter(isReader);
-  // If the value is stuck and nothing reads the stored state, show what the timers read instead.
+  // If the value never left this node and nothing reads it, show the timers anyway, to reveal what they read
+  // instead.
   const isDelivered = (line: ExecutedLine): boolean => !line.messages.some((id) => run.drops.has(id));
   const calls = writer.lines.filter((line) => callsServer(line, run));
   const hasSent = calls.length > 0 && calls.every(isDelivered);
   const isStranded = readers.length === 0 && writer.node !== goal && !hasSent;
-  // Also check the setup, where a background loop that ran only once is recorded.
+  // Also search the setup executions. A background loop is recorded there if it ran only once.
   const startups = local.filter((other) => isSetup(other, run) && isReader(other) && mayRepeat(other));
   if (isStranded && startups.length > 0) return startups;
   const forwarders: Execution[] = [];

@@ -1,4 +1,4 @@
-/** Finds the stored pass of 5b with which a program's 5c is compared. */
+/** Finds a stored passing result of part 5b, to serve as the baseline for part 5c. */
 import { readdirSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { type Baseline, type LookUpMetrics, listRequirements, type Part } from "@gossip-glomers/engine";
@@ -13,7 +13,9 @@ interface StoredPass extends Pass {
   readonly msgsPerOp: number;
 }
 
-/** Looks up stored baselines, and prefers a pass of different code over a pass of this version. */
+/**
+ * Looks up stored baselines. Uses a result of the code under test only if no other code has a stored pass.
+ */
 export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
   const { subject, directory } = snapshot.scope;
   function toBaseline(pass: StoredPass): Baseline {
@@ -46,7 +48,7 @@ function listStoredPasses(id: string, { store, directory }: InputScope): readonl
   return [...listByCost(id, [store]), ...listByCost(id, listSiblingStores(store, directory))];
 }
 
-/** Sorts by `msgs/op`, highest first, because that is the pass to improve on. */
+/** Lists a part's stored passes by `msgs/op`, highest first. The costliest pass is the baseline to beat. */
 function listByCost(id: string, stores: readonly string[]): readonly StoredPass[] {
   const found: StoredPass[] = [];
   for (const store of stores) {
@@ -60,7 +62,10 @@ function listByCost(id: string, stores: readonly string[]): readonly StoredPass[
   return found.sort((a, b) => b.msgsPerOp - a.msgsPerOp);
 }
 
-/** Only a store inside the working directory has counterparts in other folders. */
+/**
+ * Lists the stores at the same relative path in sibling folders. Returns none if `store` is outside the
+ * working directory.
+ */
 function listSiblingStores(store: string, directory: string): readonly string[] {
   const storeName = relative(directory, store);
   if (storeName.startsWith("..") || isAbsolute(storeName)) return [];

@@ -11,8 +11,8 @@ const FILE_NAME = "build-id.txt";
 const ID_DIGITS = 12;
 
 /**
- * Not hashed: the manuals and the playground, which later build tasks write, and Python caches and hidden
- * Finder files, which may appear at any time.
+ * Paths excluded from the hash. The manuals and the playground are written by later build tasks. Python
+ * caches and hidden Finder files may appear at any time.
  */
 const OMITTED_PATHS = /\.md$|^playground\.html\.br$|(^|\/)(__pycache__\/|\.)/;
 

@@ -67,8 +67,8 @@ export async function writeMinimalInput(
     return exitCode.failed;
   }
 
-  // Check that the node still fails when it reads from a file, which delivers all requests at once and no
-  // service replies.
+  // Check that the node still fails when its input is a file. It then gets all requests at once, and gets no
+  // replies from services.
   const requests = minimal.transcript
     .filter((line) => line.kind === "input")
     .filter(({ message }) => isClient(message.src));

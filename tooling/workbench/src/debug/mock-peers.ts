@@ -42,9 +42,12 @@ export class MockPeers {
   readonly #topics = new Set<string>();
   /** All outputs of the replay. */
   readonly #observed: Output[] = [];
-  /** The replay's outputs whose content was also recorded, by content. */
+  /** Replayed outputs that exactly match a recorded output, keyed by `contentKey`. */
   readonly #sameContent = new Map<string, Output[]>();
-  /** The replay's other outputs, by topic, until they are matched. */
+  /**
+   * Replayed outputs without an exact match, keyed by `topicKey`. Each is removed when it becomes a
+   * substitute.
+   */
   readonly #changedContent = new Map<string, Output[]>();
   /** Recorded outputs that were matched by topic alone, such as gossip that contains a timestamp. */
   readonly #substitutes = new Map<Output, Output>();

@@ -16,7 +16,9 @@ interface SessionOptions {
   readonly isPaced: boolean;
 }
 
-/** Replays the node under a debugger, which stops it before each stop point. Ends when the user quits. */
+/**
+ * Replays the node under a debugger, and pauses before each input in `stopPoints`. Ends when the user quits.
+ */
 export async function runDebugSession(
   { node, transcript, stopPoints }: ReplayTarget,
   { program, driver, terminal, isPaced }: SessionOptions,

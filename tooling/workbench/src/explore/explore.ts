@@ -69,7 +69,7 @@ async function runSchedule<Run>(schedule: Schedule, target: ExploreTarget<Run>):
 }
 
 function hasFailed({ outcome }: FinishedRun, choices: readonly number[]): boolean {
-  // A non-default schedule delays or drops messages. Treat it as a run with faults, in which operations are
-  // allowed never to succeed.
+  // A non-default schedule delays or drops messages. Treat it as a run with faults, so that operations are
+  // not required to succeed.
   return failureCause(outcome, choices.length > 0) !== null || hasEndedInStorm(outcome);
 }

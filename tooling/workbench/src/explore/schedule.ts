@@ -21,7 +21,7 @@ import type { Delays, Envelope, MessageScheduler } from "@gossip-glomers/simulat
 import type { StateSet } from "./state-set.ts";
 
 export interface Bounds {
-  /** The number of steps that have a choice. Later messages are delivered in order. */
+  /** How many steps to explore alternatives for. After that, messages are delivered in order. */
   readonly steps: number;
   /** The maximum number of dropped messages. */
   readonly losses: number;
@@ -75,7 +75,7 @@ export class Schedule implements MessageScheduler, TraceSink {
     this.#states = states;
   }
 
-  /** Starts holding messages. Those of the setup phase, before this call, are delivered normally. */
+  /** Starts holding messages back. Setup messages are sent before this call, and are delivered normally. */
   begin(): void {
     this.#isActive = true;
     this.#startedAt = this.#now;
@@ -111,7 +111,7 @@ export class Schedule implements MessageScheduler, TraceSink {
     for (const node of this.#histories.keys()) this.#record(node, "time");
   }
 
-  /** Takes steps until one delivers a message (true), or time must advance without one (false). */
+  /** Takes steps until a message is delivered, and returns true. Returns false if time must advance first. */
   #deliverNext(next: number): boolean {
     while (this.#held.length > 0) {
       const isAtBound = this.#step === this.#bounds.steps;

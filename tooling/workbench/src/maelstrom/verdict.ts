@@ -12,7 +12,7 @@ import type { MaelstromResult } from "./run-maelstrom.ts";
 
 type Ending = Pick<MaelstromResult, "exit" | "outputTail">;
 
-/** The shell's exit code. Maelstrom's launcher is a shell script. */
+/** Maelstrom's launcher is a shell script, so it exits with this code if a program is missing. */
 const COMMAND_NOT_FOUND = 127;
 
 const VERDICT_BY_EXIT_CODE: ReadonlyMap<number, Validity> = new Map<number, Validity>([

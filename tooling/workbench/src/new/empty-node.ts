@@ -83,7 +83,8 @@ function getContractName(workload: WorkloadName): string {
 }
 
 /**
- * The workloads whose value type the library can narrow, so that users can store values in a `Set<number>`.
+ * For these workloads, the library can narrow values from JSON to numbers. Users can then store them in a
+ * `Set<number>`.
  */
 const NARROWED_WORKLOADS: ReadonlySet<WorkloadName> = new Set(["broadcast", "g-set", "kafka"]);
 

@@ -1,4 +1,4 @@
-/** Names the kinds of fault that a run's options turn on, and turns them off. */
+/** Helpers to list or disable the kinds of fault in a run's options. */
 import type { FaultName } from "@gossip-glomers/diagnostics";
 import { PARTS, type TestOptions } from "@gossip-glomers/engine";
 import { flagValue } from "@gossip-glomers/history";
@@ -36,9 +36,11 @@ export function withoutFaults(options: TestOptions, names: readonly FaultName[])
 }
 
 /**
- * Returns the faults that cannot occur in an official challenge, or none if no challenge uses this workload.
- * One-way cuts count as official, because Maelstrom's partitions include them in small clusters. So do slow
- * nodes, which can occur in any run.
+ * Returns the faults that cannot occur in an official challenge. Returns an empty list if no challenge uses
+ * this workload.
+ *
+ * One-way partitions count as official, because Maelstrom creates them in small clusters. Slow nodes count as
+ * official too, because they can occur in any run.
  */
 export function selectUnofficial(
   { workload }: TestOptions,

@@ -9,9 +9,9 @@ import { enterScratchFolders } from "./scratch-folders.ts";
 const TIMEOUT_MS = 10_000;
 
 /**
- * Returns the node's log if it exits with an error before its first message, and otherwise null.
+ * If the node exits with an error before sending any message, returns its log. Otherwise returns null.
  *
- * @param nodes - the cluster that its `init` names
+ * @param nodes - the node IDs for the `init` message
  */
 export async function tryStart(
   program: Executable,

@@ -34,7 +34,7 @@ interface Call extends NodeRequest {
 
 interface RepeatedCall extends Call {
   readonly count: number;
-  /** Set if the trace cannot tell these calls from those for other requests. */
+  /** Set if `count` may include calls made for other requests, because the trace cannot distinguish them. */
   readonly mayIncludeOthers?: true;
   readonly lastAt: Nanoseconds;
   readonly isAnswered: boolean;
@@ -80,8 +80,8 @@ export const REPLY_WORDING = {
 
   // Silences
   /**
-   * `request` is the type of the client's request. It is null if the node's later messages may have been sent
-   * for that request.
+   * `request` is the type of the client's request. Pass null if the node's later messages may belong to that
+   * request. The sentence then only claims silence until the next input.
    */
   "silent-after-reply": (p: Call & { isRefused: boolean; request: string | null }): string => {
     const silence = p.request === null ? "before its next input" : `more for that ${p.request} request`;

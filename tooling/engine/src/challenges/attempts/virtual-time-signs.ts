@@ -1,6 +1,6 @@
 /**
- * Collects the facts about a virtual-time attempt that the retry rules use. The runner supplies those that
- * the trace lacks.
+ * Collects facts about a virtual-time attempt for the retry rules. Some facts come from the trace, and the
+ * runner supplies the rest.
  */
 import { judgeRecording } from "../../run/run-and-judge.ts";
 import type { Part } from "../challenges.ts";
@@ -11,7 +11,7 @@ import { type ExaminedAttempt, readTraceSigns } from "./signs.ts";
 interface VirtualTimeFacts {
   /** Whether the run's options inject faults. */
   readonly hasFaults: boolean;
-  /** Whether a node of this runtime can begin real I/O unnoticed. */
+  /** Whether this runtime lets a node start real I/O without the simulator noticing. */
   readonly mayHideRealIo: boolean;
   /** Whether virtual time emulates the program's runtime, as it does for Deno and Bun. */
   readonly isForeign: boolean;
@@ -25,8 +25,8 @@ export async function readVirtualTimeSigns(
   const signs = readTraceSigns(part, evidence, run);
   const mayHaveMetGap =
     isForeign && signs.symptom !== undefined && !signs.hasCrashed && evidence.problem !== "storm";
-  // Treat a suspected shim error as a failure. Otherwise, an extra test in which one handler always fails
-  // would be excused as too short.
+  // Count the run as failed if we suspect an error in our runtime emulation. Otherwise, if one handler always
+  // failed, an extra test would be excused as too short.
   if (!signs.hasFailed && !mayHaveMetGap) return signs;
   const { outcome } = run;
   const isComplete = outcome.kind === "judged" && outcome.judged.interrupted === null;
@@ -39,8 +39,8 @@ export async function readVirtualTimeSigns(
     hasUsedDisk: evidence.hasUsedIo === true,
     hasFaults: hasFaults || outcome.events.some(({ kind }) => kind === "preempt"),
     mayAwaitRealIo: mayHideRealIo && isComplete && signs.mayBeStuck === true,
-    // Check only extra tests for bugs. They are stopped after the clients finish, and are small enough to
-    // check quickly.
+    // Search the partial trace for a bug only if the run is an extra test. Extra tests are stopped after
+    // their clients finish, and are small enough to check quickly.
     hasShownBug: isOverBudget && planned.kind === "extra" && (await showsBug(run)),
   };
 }

@@ -8,7 +8,7 @@ export default defineWorkload({
     release: { errors: { unlocked: 22 } },
   },
   generate({ last }) {
-    // After a timeout, the client may hold the lock. Unless it releases it, nobody gets it again.
+    // After a timeout, the client may hold the lock. Release it, or it could stay locked forever.
     const mayHoldLock = last?.type === "acquire" ? last.outcome !== "fail" : last?.outcome === "info";
     // A release that failed for an undeclared reason had no effect, so it is repeated.
     const mustRetry = last?.type === "release" && last.outcome === "fail" && last.error === undefined;

@@ -1,7 +1,9 @@
 /**
- * Gives a server the real disk, as the shared realm does. Only its data directory and its standard streams are simulated.
+ * Gives an isolated server access to the real disk, just like a server that is not isolated. Only the data
+ * directory and the standard streams are simulated.
  *
- * Each call is synchronous underneath, so an asynchronous one still completes at a seeded virtual time.
+ * All real I/O is synchronous internally, so the seed still determines when an asynchronous call completes in
+ * virtual time.
  */
 import fs from "node:fs";
 import { posix } from "node:path";
@@ -22,7 +24,9 @@ export class MachineFiles {
   /** The real working directory of the command. */
   readonly #directory: string;
   readonly #descriptors = new Set<number>();
-  /** Entries of that directory that the process uses without relying on their earlier content. */
+  /**
+   * The names in `#directory` that the process creates or writes itself, without relying on existing content.
+   */
   readonly #ownNames = new Set<string>();
   /** The paths that a dry run has moved to the simulated disk. Null in any other run. */
   readonly #divertedPaths: Set<string> | null;
@@ -56,7 +60,8 @@ export class MachineFiles {
   divertChange(name: string, [target, flags]: readonly unknown[], disk: SyncFileSystem): void {
     if (this.#divertedPaths === null || !isPath(target) || !this.has(target)) return;
     const isRead = name === "open" ? isReadOnly(flags) : READING_FUNCTIONS.test(name);
-    // `copyFile` does not modify its source, and no other process looks for a `mkdtemp` folder.
+    // These calls need no copy. `copyFile` only reads its first argument, and no other process looks for a
+    // `mkdtemp` folder.
     if (isRead || name === "copyFile" || name === "mkdtemp") return;
     const seen = this.#files.resolve(toText(target));
     const real = this.#toRealPath(seen);
@@ -64,7 +69,8 @@ export class MachineFiles {
     if (name === "mkdir" && stats !== undefined) return;
     this.#divertedPaths.add(seen);
     disk.mkdir(stats?.isDirectory() ? seen : posix.dirname(seen), { recursive: true });
-    // Skip the old content for writes and appends, because a log may be larger than the simulated disk.
+    // Do not copy the old content for a write or append. The file could be a log too large for the simulated
+    // disk.
     if (stats?.isFile() && !isCreating(name, flags)) disk.writeFile(seen, fs.readFileSync(real));
   }
 
@@ -91,8 +97,9 @@ export class MachineFiles {
   }
 
   /**
-   * Returns the real path. Also notes any access that modifies the machine's files or would behave
-   * differently in an empty folder, which is where a pass is confirmed with real processes.
+   * Returns the real path. Also records any access that modifies the machine's files, or would behave
+   * differently in an empty folder. The latter matters because we confirm a pass by running real processes in
+   * an empty folder.
    */
   #use(name: string, target: unknown, flags?: unknown): string {
     const seen = this.#files.resolve(isPath(target) ? toText(target) : "");

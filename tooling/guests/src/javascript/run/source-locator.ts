@@ -4,8 +4,8 @@
  * The innermost frame is rarely the right one, because nearly every program writes through `send` and `reply`
  * helpers or a library. And when a handler returns its reply, its frame is gone by the time of the write.
  *
- * Helpers can have any name, so we detect them as call sites that send several message types, starting with
- * `init_ok`.
+ * Helpers can have any name, so we detect them by behaviour. A call site is in a helper if it sends several
+ * message types, such as `init_ok` and later `read_ok`.
  */
 import type { SourceLocation } from "@gossip-glomers/history";
 import { readStack } from "../../read-stack.ts";
@@ -18,7 +18,9 @@ const MAX_FRAMES = 24;
 const FORWARDER_NAME =
   /^[_#]?(sync|async|retry)?_?(send|reply|respond|rpc|write|print|output|log|serialize|encode)_?(message|msg|reply|response|rpc|request|body|json|line|error|raw|to|sync|async|out|stdout)?$/i;
 
-/** Match the start of a handler: `on("read", …`, and a method, a property or an assignment named `read`. */
+/**
+ * These match the start of a handler, such as `.on("read",`, `read() {`, `read: () =>` or `.read = () =>`.
+ */
 const HANDLER_PATTERNS = [
   /\.(?:on|handle)\(\s*["'`]([\w-]+)["'`]\s*,/g,
   /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>))/gm,
@@ -36,9 +38,12 @@ const DEFINITION = /\b(\w+)\s*=\s*(?:[\w.]+\((?:void 0,)?|\{\s*type:)\s*["']([\w
 /** Match `function sum` and `const sum = () =>`. */
 const FUNCTION_PATTERNS = [/\bfunction\s+(\w+)/g, /\b(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g];
 
-/** Match other ways to bind a handler to a message type, which do not show where the handler begins. */
+/**
+ * These match other ways to bind a handler to a message type. Unlike `HANDLER_PATTERNS`, they do not locate
+ * the handler's start.
+ */
 const BINDING_PATTERNS = [
-  // `["read", sum]` or `type === "read"`, but not the type of a new message
+  // Matches `["read", sum]` or `type === "read"`, but not `type: "read"` in an outgoing message.
   /["'](?<!\btype:\s*.)([\w-]+)["'](?!(?::\s*)?.{0,200}\b\1\()/g,
   ...FUNCTION_PATTERNS,
   // A dispatcher may compute the name `handleRead` or `on_read`.
@@ -51,7 +56,7 @@ const BINDING_PATTERNS = [
  */
 const TEMPLATE_LIBRARY = /(^|\/)maelstrom\.(mjs|ts)$/;
 
-/** Matches a type by which a dispatcher chooses a handler, as opposed to the type of a new message. */
+/** Matches a message type used for dispatch, as in `case "read"`, but not the type of an outgoing message. */
 const DISPATCHED_TYPE = /(?:\bcase|==|\.(?:on|handle)\()\s*["'`][\w-]+["'`]/g;
 
 /** Matches the object through which compiled code reaches an import, as in `_wiremjs.on.share`. */
@@ -126,8 +131,8 @@ export class SourceLocator {
   }
 
   /**
-   * Includes a late module's frames in stack traces. Its handlers are not indexed, or a run would depend on
-   * earlier runs.
+   * Includes a module loaded at run time in stack traces. Its handlers are not indexed, because changing the
+   * index would affect later runs.
    */
   addLateModule(module: CompiledModule): void {
     this.#modulesByPath.set(module.path, module);
@@ -148,19 +153,20 @@ export class SourceLocator {
     const requestType = type?.endsWith("_ok") ? type.slice(0, -"_ok".length) : undefined;
     const speller = frames.find((frame) => this.#spells(frame, type));
     const caller = speller ?? findCaller(frames, shared, requestType);
-    // Use the handler index only if the handler returned its reply, and so is no longer on the stack.
+    // A handler that returns its reply is no longer on the stack. Only in that case, fall back to its
+    // location in `#handlers`.
     const handler = requestType === undefined ? undefined : this.#handlers.get(requestType);
     const isOnlyLibrary = frames.every(({ file }) => file === frames[0]?.file && file !== handler?.file);
     if (handler && (caller === undefined || (speller === undefined && isOnlyLibrary))) return handler;
-    // Only a recording can tell which of several candidates has run.
+    // Give up if the type has several possible handlers. Only a recording could tell which one ran.
     if (handler === null && caller === undefined) return undefined;
     const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ isDependency }) => !isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
 
   /**
-   * Describes the innermost frame, plus the user's frame if that is in a dependency: " at a.js:3, from
-   * b.js:1".
+   * Describes the innermost frame. If that frame is in a dependency, adds the nearest user frame: " at
+   * a.js:3, from b.js:1".
    */
   describeCaller(): string {
     const frames = this.#captureFrames();
@@ -186,7 +192,8 @@ export class SourceLocator {
   }
 
   /**
-   * Lists the user's lines on the stack. Unlike call sites, they keep none of the program's objects alive.
+   * Lists the user's lines on the stack. Returns plain locations, because V8's `CallSite` objects would keep
+   * the program's objects alive.
    */
   listOwnLines(): readonly SourceLocation[] {
     return this.#captureFrames()
@@ -195,8 +202,8 @@ export class SourceLocator {
   }
 
   /**
-   * Searches the full async stack for user code, because `await kv.update(…)` sends from deep inside a
-   * library, and again after each reply.
+   * Searches the full async stack for user code. A call such as `await kv.update(…)` sends requests from deep
+   * inside a library, and sends more after each reply.
    */
   #findDistantCaller(): SourceLocation | undefined {
     const frames = this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
@@ -222,8 +229,9 @@ export class SourceLocator {
   }
 
   /**
-   * Whether the frame's line contains the message type as a literal. Helpers get the type from their caller,
-   * except for the "error" in `replyError`.
+   * Whether the frame's line contains the message type as a literal. Such a line is not in a helper, because
+   * helpers take the type as a parameter. "error" is excluded, because helpers like `replyError` hard-code
+   * it.
    */
   #spells({ module, site, isDependency }: Frame, type: string | null): boolean {
     if (isDependency || type === null || type === "error") return false;
@@ -264,12 +272,13 @@ function findCaller(
       continue;
     }
     if (shared?.has(frame) === true) {
-      // A shared call site that called the handler is the dispatcher, so stop here.
+      // If we have already found the handler, this shared frame is the dispatcher, so stop.
       if (caller !== undefined) break;
       continue;
     }
     caller ??= frame;
-    // An anonymous function in the writing module may be part of a forwarder, as in `new Promise(() => …)`.
+    // Keep looking past an anonymous function in the innermost frame's file. It may be a callback inside a
+    // forwarder, as in `new Promise(() => …)`.
     if (name !== "" || frame.file !== frames[0]?.file) break;
   }
   return caller;
@@ -341,7 +350,10 @@ function mapDefinitions(modules: readonly CompiledModule[]): ReadonlyMap<string,
   return new Map(matches.map(([, name = "", type = ""]) => [name, type]));
 }
 
-/** The pattern matches `read: sum` and `on.read = sum` if `sum` is a function. Any other `read:` is data. */
+/**
+ * Builds a pattern for handlers bound by name, as in `read: sum` or `on.read = sum`. `sum` must be a known
+ * function, so that data fields do not match.
+ */
 function listAliasPatterns(modules: readonly CompiledModule[]): readonly RegExp[] {
   const names = new Set(Array.from(findMatches(modules, FUNCTION_PATTERNS), ([name]) => name));
   if (names.size === 0) return [];

@@ -1,9 +1,10 @@
 /**
- * Groups the statements that a Python process runs into executions. The runner's `record.py` reports them.
+ * Groups the statements that a Python process runs into executions. The runner's `record.py` reports the
+ * statements.
  *
- * A statement is attributed to the message of its *strand* (a thread or task; see `strands.py`). A strand
- * that serves the whole node has no message, or only a setup message. Its statements are attributed to the
- * timer that woke it, or else to the turn's message.
+ * A *strand* is a thread or task (see `strands.py`). Each statement is attributed to the message that its
+ * strand is handling. A background strand has no message, or only a setup message. Its statements are
+ * attributed to the timer that woke it, or else to the current turn's message.
  */
 import {
   getOrAdd,
@@ -23,8 +24,8 @@ import { type Frame, readChoice, readMessage, type SourceFiles } from "./source-
 const ENVELOPE_KEYS: readonly string[] = ["src", "dest", "body"];
 
 /**
- * Return values to remember per strand. A reply is always recent, followed only by the results of its sending
- * helpers.
+ * How many return values to remember per strand. A few are enough: after a handler returns a reply, only the
+ * send helpers return anything before it is written.
  */
 const MAX_RESULTS = 16;
 
@@ -40,9 +41,9 @@ interface Result {
 }
 
 interface Strand {
-  /** Its latest visit of each statement, the most recent last. */
+  /** The strand's latest run of each statement, oldest first. */
   readonly visits: Map<Statement, DraftLine>;
-  /** Its latest results, the most recent last. */
+  /** The strand's recent return values, oldest first. */
   results: Result[];
 }
 
@@ -54,7 +55,7 @@ interface Write {
   readonly forwarderCount: number;
 }
 
-/** The executions of one turn, by their causes. */
+/** The executions in one turn: one triggered by a message, and one by a timer. */
 interface Turn {
   message?: Draft | undefined;
   timer?: Draft;
@@ -67,9 +68,12 @@ export class PythonRecorder implements ProcessObserver {
   readonly #statements: FunctionStatement[] = [];
   readonly #strands = new Map<number, Strand>();
   readonly #drafts = new Map<number, Draft>();
-  /** The strand that has decoded each execution's message, until another one takes over. */
+  /**
+   * For each execution, its *reader*: the strand that decoded the message. The entry is removed when another
+   * strand takes over.
+   */
   readonly #readers = new Map<Draft, number>();
-  /** The first message type for which a reader ran each statement. */
+  /** For each statement run by a reader strand, the type of the first message that it processed. */
   readonly #readTypes = new Map<Statement, string | null>();
   /** Functions that have forwarded a message (by `toFunctionKey`), and library files (by path). */
   readonly #helpers = new Set<string>();
@@ -139,8 +143,8 @@ export class PythonRecorder implements ProcessObserver {
     const exact = message.source && findVisit(strand, message.source);
     const returned = exact && !this.#isPlumbing(exact) ? undefined : this.#findReturn(strand, message);
     const visits = stack.slice(forwarderCount).flatMap((frame) => findVisit(strand, frame) ?? []);
-    // Skip a line such as `handle(json.loads(line))`, which starts before its message is known. It calls the
-    // handler, not a helper.
+    // Skip a dispatch line such as `handle(json.loads(line))`. Such a line starts before the message is
+    // known, and calls the handler rather than a send helper.
     const isInHandler = ({ draft }: DraftLine) => draft.message !== null || draft === visits[0]?.draft;
     const line =
       returned ??
@@ -157,14 +161,15 @@ export class PythonRecorder implements ProcessObserver {
     }
     const depth = returned === undefined ? stack.findIndex((frame) => covers(line.statement, frame)) : 0;
     for (const frame of stack.slice(0, depth)) this.#addHelper(toFunctionKey(frame));
-    // A file that both calls the script's handler and writes its messages is a library, whatever its name.
+    // If another file both calls the script's handler and writes the messages, treat that file as a library,
+    // whatever its name.
     const writer = stack[0]?.file;
     if (writer === undefined || this.#files.isScript(writer) || !this.#files.isScript(line.statement.file))
       return;
     if (stack.slice(depth).some(({ file }) => file === writer)) this.#addHelper(writer);
   }
 
-  /** Finds the innermost line that returned the reply that a dispatcher is now sending. */
+  /** When a dispatcher sends a reply, finds the innermost line that returned that reply. */
   #findReturn(strand: Strand, reply: SendEvent): DraftLine | undefined {
     const { body } = reply;
     const handler = this.#log.findHandlerOfRequest(reply);
@@ -201,7 +206,8 @@ export class PythonRecorder implements ProcessObserver {
     visits.delete(statement);
     const line = this.#log.addLine(draft, statement, strand);
     visits.set(statement, line);
-    // The position is uncertain, because the runner does not report when a strand ends.
+    // The strand may not really be waiting at this line, because the runner does not report when a strand
+    // ends.
     this.#log.waits.begin(line, false);
   }
 
@@ -214,8 +220,8 @@ export class PythonRecorder implements ProcessObserver {
   }
 
   /**
-   * Called when a reader hands a message to another strand. Reader statements that do so for several message
-   * types are marked as plumbing.
+   * Called when the strand that decoded a message hands it to another strand. If the first strand runs a
+   * statement for several message types, that statement is marked as plumbing (generic dispatch code).
    */
   #noteTakeover(draft: Draft): void {
     const reader = this.#readers.get(draft);

@@ -69,7 +69,10 @@ const NARROW_TIME_WIDTH = 66;
 const LEFT_MARGIN = 84;
 const TEXT_GAP = 32;
 const TEXT_X_WITHOUT_LIFELINES = 88;
-/** Longer sentences wrap before the lifelines are moved closer together. */
+/**
+ * When space is tight, sentences wrap down to this width first. Only then do the lifelines move closer
+ * together.
+ */
 const MIN_TEXT_WIDTH = 240;
 /** Side panel widths, in order of preference. If none fits beside the diagram, the panel goes below it. */
 const PANEL_WIDTHS = { plain: [234], withCode: [590, 400] };
@@ -154,7 +157,7 @@ function layOutRows(
     }
     const sentence = bindUnitsToNumbers(labelStep(step));
     const lineCount = countLines(sentence, textWidth, (text) => measureText(text, step));
-    // On a wide screen, the first line shares the height of the mark.
+    // On a wide screen, the first line of text is beside the mark, so it adds no height.
     const bottom = top + rowHeight + (isNarrow ? lineCount : lineCount - 1) * LINE_HEIGHT;
     const y = isNarrow ? bottom - rowHeight / 2 : top + rowHeight / 2;
     const repeatsTime = previous !== undefined && formatTime(previous.at) === formatTime(step.at);
@@ -201,8 +204,9 @@ export function findDropX({ columns, wallXs }: Columns, fromX: number, toX: numb
 }
 
 /**
- * Returns the y at which a message's arrow ends: the row that describes its arrival, if any. Otherwise, just
- * below the last step that involved the receiver while the message was in flight, or else the sending row.
+ * Returns the y at which a message's arrow ends. Prefers the row that describes the arrival. Otherwise, if
+ * the receiver took part in steps while the message was in flight, the arrow ends just below the last such
+ * step. Otherwise, the arrow is horizontal.
  */
 export function findArrivalY(rows: readonly Row[], sendRow: Row): number {
   const { message, to, arrives } = sendRow.step;
@@ -218,8 +222,9 @@ export function findArrivalY(rows: readonly Row[], sendRow: Row): number {
 }
 
 /**
- * Returns where a node's lifeline is highlighted: from when it receives the case's value until a read shows
- * that it lacks the value, or until it is killed. Not every kill has a step, so they are passed separately.
+ * Returns the ranges of a node's lifeline to highlight. A range starts when the node receives the value. It
+ * ends when a read shows that the value is missing, or the node is killed. `kills` is passed separately,
+ * because not every kill has a step.
  */
 export function findHoldingRanges(
   node: string,

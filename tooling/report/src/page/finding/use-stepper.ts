@@ -8,15 +8,18 @@ export interface Stepper {
   readonly advance: (delta: number) => void;
 }
 
-/** Stores the steps with the count, so that switching to another case shows that case in full. */
+/**
+ * `revealedCount` applies only to these `steps`. If the user switches to another case, that case is shown in
+ * full.
+ */
 interface Progress {
   readonly steps: readonly StoryStep[];
   readonly revealedCount: number;
 }
 
 /**
- * Reveals the steps of a case one by one, for teaching. The keys are `n`, `p` and Escape, and while
- * stepping also Page Down and Page Up, which a presenter's remote sends.
+ * Reveals the steps of a case one by one, for teaching. `n` advances, `p` goes back, and Escape exits. Once
+ * stepping has begun, Page Down and Page Up also work, to support presentation remotes.
  */
 export function useStepper(steps: readonly StoryStep[]): Stepper {
   const [progress, setProgress] = useState<Progress | null>(null);

@@ -10,7 +10,7 @@ export function findTemplateLanguage(folder: string): TemplateName | null {
   return languageNames.find((name) => existsSync(join(folder, LANGUAGES[name].source))) ?? null;
 }
 
-/** A program is in its node's folder, or at most as deep as `target/release/node`. */
+/** How deep a program may be inside its project folder. The deepest case is `target/release/node`. */
 const MAX_PROGRAM_DEPTH = 3;
 
 const LANGUAGE_BY_EXTENSION: Readonly<Record<string, LanguageName>> = {
@@ -24,7 +24,8 @@ const LANGUAGE_BY_EXTENSION: Readonly<Record<string, LanguageName>> = {
 };
 
 /**
- * Returns the language of a program, and its folder if that is laid out as by `glomers new`.
+ * Returns a program's language. Also returns the project folder if it has the layout that `glomers new`
+ * creates.
  *
  * @param program - the absolute path of a file or a folder
  */

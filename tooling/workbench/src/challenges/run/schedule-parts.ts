@@ -41,7 +41,7 @@ interface SchedulingOptions {
   /** The maximum number of challenges that run in parallel. */
   readonly jobs: number;
   readonly isRealTime: boolean;
-  /** Whether a part may overlap its runs in real time. By default it may if there are several jobs. */
+  /** Whether one part's real-time runs may execute concurrently. Defaults to `jobs > 1`. */
   readonly mayOverlapRuns?: boolean;
   /** Whether a challenge may take many seconds. Defaults to `isRealTime`. */
   readonly isSlow?: boolean;
@@ -95,12 +95,13 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
     }
 
     function printShortfalls({ verdict, falseStart }: Decision): void {
-      // After a false start, the caller may run the part again in another way.
+      // Print nothing if an auto-detected program failed to start as a node. The caller may retry the part
+      // another way.
       if (verdict.outcome === "passed" || falseStart !== null) return;
       const mark = verdict.outcome === "failed" ? red("✗") : yellow("?");
       const text = describeShortfalls(verdict);
-      // A single part's report includes its verdict, so print it only to a pipe, as progress. A terminal
-      // shows it in the status line.
+      // If there is only one part, its report will include the verdict. A terminal also shows the verdict in
+      // the status line, so only piped output needs a progress line.
       if (!isOnlyReport) printLine(mark, text);
       else if (!output.interactive) print(renderForPipe(label, { text: `${mark} ${text}` }));
     }
@@ -158,8 +159,8 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
   const orderedPrinter = keepsOrder ? new OrderedPrinter(printNow) : null;
 
   /**
-   * Runs a part once enough job slots are free. If the part later needs to run alone, it releases its slots,
-   * and queues for all of them behind the parts that have not started.
+   * Runs a part once enough job slots are free. If the part later needs to run alone, it releases its slots
+   * and requests every slot. That request waits behind the parts that have not started.
    */
   async function schedule(task: Task, jobCount: number, overlapsWith: Overlap): Promise<void> {
     const printer = orderedPrinter?.addPart();

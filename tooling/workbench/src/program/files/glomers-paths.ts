@@ -3,7 +3,10 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { PARTS } from "@gossip-glomers/engine";
 
-/** The leading slash excludes a clone that is the working directory itself. */
+/**
+ * Identifies a glomers clone in a subfolder. The leading slash prevents a match if the working directory
+ * itself is the clone.
+ */
 const CLONE_MARKER = "/tooling/glomers/package.json";
 
 const PACKAGES = ["protocol", "kv-client", ...new Set(PARTS.map(({ challenge }) => challenge))];
@@ -29,7 +32,7 @@ export function listGlomersPaths(root: string, files: readonly string[]): readon
   return [...cloned, ...files.filter((path) => isInstalledBin(root, path))];
 }
 
-/** `npm install --global --prefix .` creates links such as `bin/glomers-echo`. */
+/** Detects a link such as `bin/glomers-echo`, created by `npm install --global --prefix .`. */
 function isInstalledBin(root: string, path: string): boolean {
   if (!basename(path).startsWith("glomers-")) return false;
   const link = join(root, path);

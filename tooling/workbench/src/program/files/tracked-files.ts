@@ -5,10 +5,15 @@ import { dirname, join } from "node:path";
 
 const TIMEOUT_MS = 10_000;
 
-/** A command scans a folder many times, so Git is asked again only if its index has changed. */
+/**
+ * Caches each folder's tracked paths until Git's index changes, because a command scans a folder many times.
+ */
 const cache = new Map<string, { readonly indexTimeMs: number | null; readonly paths: ReadonlySet<string> }>();
 
-/** Returns the absolute paths of the tracked files in a folder, and of their folders. Without Git, there are none. */
+/**
+ * Returns the absolute paths of a folder's tracked files and their parent folders. Returns an empty set if
+ * Git is unavailable.
+ */
 export function listTrackedPaths(folder: string, repository: string): ReadonlySet<string> {
   const indexTimeMs = readIndexTime(repository);
   const known = cache.get(folder);

@@ -24,10 +24,10 @@ export function relationNames(relations: number): readonly string[] {
 }
 
 /**
- * The priority order in which Elle picks one relation to label an edge that has several.
+ * If an edge has several relations, Elle labels it with the first match in this list.
  *
- * This decides the kind of a cycle. For registers wr comes first, and every ww edge there is also a wr edge,
- * so write cycles are reported as G1c (MAELSTROM.md 15.4).
+ * The labels decide the kind of a cycle. For registers, wr comes first and every ww edge is also a wr edge.
+ * Write cycles are therefore reported as G1c (MAELSTROM.md 15.4).
  */
 export type Precedence = readonly number[];
 

@@ -6,8 +6,8 @@
  * implies another if every history with the first has the second. For example, a cycle of ww edges (G0) is
  * also a cycle of ww and wr edges (G1c), and it stays a cycle if process order is added (G0-process).
  *
- * A model that prohibits an anomaly prohibits all that imply it (boundary.ts), and a search that has found an
- * anomaly skips those that it implies (cycle-kinds.ts).
+ * Suppose A implies B. A model that prohibits B then also prohibits A (boundary.ts), and a search that has
+ * found A skips B (cycle-kinds.ts).
  */
 import { invert, type NameGraph, reachable } from "./name-graph.ts";
 

@@ -44,7 +44,10 @@ export function awaitInput<Result>(parts: ProcessParts, read: () => Result): Pro
   });
 }
 
-/** Takes input only while the program asks for it, so messages that arrive meanwhile share a chunk, as in a pipe. */
+/**
+ * Reads stdin only on demand. As with a real pipe, messages that arrive between two reads end up in one
+ * chunk.
+ */
 export function createStdinStream(parts: ProcessParts): ReadableStream<Uint8Array> {
   const { streams } = parts;
   function readChunk() {

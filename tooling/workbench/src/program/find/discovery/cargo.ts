@@ -44,8 +44,8 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
     // If the crate has several binaries, take the workloads from the entry file alone, because their shared
     // library declares the messages for all of them.
     const isShownByEntry = binaries.length > 1 && !hasModules && signs.entryWorkloads.length > 0;
-    // Check that `--module ENTRY` finds this binary. It will not if the manifest declares a file outside the
-    // crate's folder.
+    // Check that `--module ENTRY` finds this binary. The lookup fails if the manifest declares an entry file
+    // outside the crate's folder.
     const isNamedByEntry = tryCargoBinary(binary.entry, root)?.folder === binary.folder;
     return {
       ...signs,
