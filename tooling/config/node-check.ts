@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 
 /**
- * The oldest Node that runs any of the bins. In the syntax of Node 12, each private field would be a lookup in a
- * `WeakMap`, and a request would take up to twice the CPU time.
+ * The oldest Node that can run any of the bins. Targeting Node 12 would compile each private field to a
+ * `WeakMap` lookup, and requests would take up to twice the CPU time.
  */
 export const SYNTAX_TARGET = "node16.11";
 

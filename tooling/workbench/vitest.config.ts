@@ -17,7 +17,7 @@ export default defineConfig(({ mode }) => {
       maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
       pool: "forks",
       globalSetup: [globalSetup, "test/utils/copy-fixtures.ts"],
-      // Import the nodes untransformed, as `glomers` does.
+      // Bypass Vitest's transforms for node programs, because `glomers` also imports them untransformed.
       server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
     },
   };

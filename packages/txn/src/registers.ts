@@ -23,8 +23,8 @@ export interface Execution {
 }
 
 /**
- * Identifies a transaction. All its writes share the version, so of two transactions, the same one wins on
- * every key that both wrote. The loser's writes to other keys remain.
+ * Identifies a transaction. All of its writes share this version. If two transactions conflict, the later
+ * version therefore wins on every shared key. The loser's writes to other keys remain.
  */
 interface Version {
   readonly timestamp: number;
@@ -57,7 +57,7 @@ export class Registers implements StateMachine<WriteSet> {
     return { results, writeSet: [...buffer.values()] };
   }
 
-  /** Applies a committed transaction, local or remote, to each register that has no later write. */
+  /** Applies a committed transaction, local or remote. Skips registers that hold a later write. */
   apply(writeSet: WriteSet, timestamp: number, writer: string): void {
     const version = { timestamp, writer };
     for (const [key, value] of writeSet) {
@@ -78,7 +78,7 @@ export class Registers implements StateMachine<WriteSet> {
 }
 
 /**
- * A restarted node can repeat a timestamp of its previous incarnation, which has another writer ID. Without
+ * Breaks ties by writer ID, because a restarted node can reuse a timestamp under its new writer ID. Without
  * the tie-break, each replica would keep whichever of the two writes it received first.
  */
 function isLater(a: Version, b: Version): boolean {

@@ -68,8 +68,8 @@ export class Replica {
   /**
    * Returns a handler that reads this node's state. It sees only committed writes, but may miss the latest.
    *
-   * A new leader commits its predecessors' entries only along with one of its own, so without further writes
-   * they would stay invisible. The first reads of a term therefore go through the log, like the no-op of §8.
+   * A new leader cannot commit entries from earlier terms until it commits a new entry. Without writes, the
+   * old entries would stay invisible. So a term's first reads go through the log, like the no-op of §8.
    */
   readLocally<Input, Output>(kind: string, read: (input: Input) => Output): Handler<Input, Output> {
     const readThroughLog = this.replicate(kind, read);
@@ -79,7 +79,7 @@ export class Replica {
 
   #apply(command: Command): void {
     const { client, serial, operation }: Request = JSON.parse(command);
-    // The network may repeat a forwarded command. A second write would undo the writes in between.
+    // Skip a command that the network duplicated. Applying a write again would undo newer writes.
     if (serial <= (this.#lastSerials.get(client) ?? -1)) return;
     this.#lastSerials.set(client, serial);
     const apply = this.#appliersByKind.get(operation.kind);

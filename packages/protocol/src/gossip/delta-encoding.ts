@@ -1,5 +1,6 @@
 /**
- * Writes a delta without what its receiver can compute from `since`, the vector at which the delta starts.
+ * Encodes a delta compactly. The receiver already has `since`, the delta's starting version vector, so the
+ * encoding omits everything that follows from `since`.
  *
  *     since     {n1-k3x: 9001, n2-7qa: 9002}
  *
@@ -61,7 +62,9 @@ export function decodeDelta<T>(encoded: EncodedDelta<T>, since: VersionVector): 
   return { since, known, upTo: encoded.upTo ?? findLatestTimestamp(known), entries };
 }
 
-/** Maps each node to its writer in `version`, or to null if it has several. */
+/**
+ * Maps each node ID to the node's writer ID, or to null if `version` contains several writers for that node.
+ */
 function findSoleWriters(version: VersionVector): ReadonlyMap<string, string | null> {
   const writers = new Map<string, string | null>();
   for (const writer of Object.keys(version)) {

@@ -29,7 +29,7 @@ export class CallPromise<T> extends Promise<T> {
       reject = rejectNative;
     });
     const fail: Reject = (error) => {
-      // Subscribing only now keeps successful calls cheap.
+      // Attach the rejection handler only on failure, so that successful calls do not pay for it.
       if (!this.#isObserved) {
         this.catch((reason) => this.#listener?.(reason));
         this.#isObserved = false;

@@ -5,7 +5,8 @@ import { type Datum, EdnList, isRecord, isVector, Keyword, printEdn, Tagged } fr
 export type Identity = null | boolean | number | string;
 
 /**
- * Distinguishes the vector [1] from the string "[1]". A string that starts with this prefix is encoded too.
+ * Marks an identity as encoded EDN, so that the vector [1] differs from the string "[1]". A string that
+ * happens to start with this prefix is also encoded.
  */
 const ENCODED_PREFIX = "\u0000";
 

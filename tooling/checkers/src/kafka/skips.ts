@@ -22,7 +22,7 @@ import { listKeys } from "./keys.ts";
 import type { VersionOrder } from "./version-order.ts";
 
 export interface OrderCases {
-  /** The log has other messages between the two. */
+  /** The client skipped over messages in the log. */
   readonly skips: LogCase[];
   /** The second message is not after the first in the log. */
   readonly nonmonotonic: LogCase[];
@@ -33,7 +33,7 @@ interface MessagePair {
   readonly key: Identity;
   readonly first: Identity;
   readonly second: Identity;
-  /** The operation that contains both, or the two operations that contain one each. */
+  /** The operations that contain the messages: one for an internal case, two for an external case. */
   readonly operations: readonly Operation[];
 }
 
@@ -76,10 +76,10 @@ function readKeysField(rebalance: Datum): Datum | undefined {
 }
 
 /**
- * `poll-skip` and `nonmonotonic-poll`, or `nonmonotonic-send`.
+ * Finds `poll-skip` and `nonmonotonic-poll` cases for polls, or `nonmonotonic-send` cases for sends.
  *
- * A process loses its position in a key when the key is no longer assigned to it. Among polls, only
- * acknowledged ones set the position, and one that is empty for the key clears it.
+ * Tracks each process's position in each key. A poll updates the position only if the poll was acknowledged.
+ * The position is cleared when such a poll returns no messages for the key, or when the key is unassigned.
  */
 export function externalOrderCases(
   { history, logOperationAt, identifyKey, orders }: LogAnalysis,

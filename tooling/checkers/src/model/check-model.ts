@@ -31,8 +31,8 @@ const GUESS_AFTER_SHARE = 1 / 100;
 const GUESS_SHARE = 1 / 3;
 
 /**
- * Limits the memory held by paused searches. Once their steps add up to this, each key runs to completion
- * instead of taking turns.
+ * Limits the memory held by paused searches. Once the paused searches total this many steps, each key is
+ * searched to completion instead of round-robin.
  */
 const MAX_PAUSED_STEPS = 1_000_000;
 
@@ -53,7 +53,10 @@ export interface KeyResult extends Pick<Partition, "key"> {
   readonly deadEnd: DeadEnd | null;
   /** Runs the further searches that only a report needs. Null unless the key is invalid. */
   readonly counterexample: (() => Counterexample) | null;
-  /** For a valid key, lists the indeterminate invocations that the model blocks in the final state. */
+  /**
+   * Lists the indeterminate operations that cannot take effect in the model's final state. Present only for a
+   * valid key.
+   */
   readonly listWaiting?: () => readonly Operation[];
 }
 

@@ -33,7 +33,10 @@ export interface UnexpectedElement {
   readonly kind: "value-nobody-sent" | "read-before-sent" | "failed-but-read" | "duplicate-delivery";
   readonly value: Datum;
   readonly delivery: CompletedCall;
-  /** The enqueue that was too late or failed, or the previous delivery of a duplicate. */
+  /**
+   * For a duplicate, this is the previous delivery. Otherwise it is the enqueue that failed or began too
+   * late.
+   */
   readonly related: Call | undefined;
 }
 
@@ -67,8 +70,8 @@ export function checkDelivery(run: Run, guarantees: readonly DeliveryGuarantee[]
 }
 
 /**
- * Finds the elements that never came out, although the queue was found empty after they went in. No
- * linearizable queue allows that, unless a dequeue of unknown outcome has taken them.
+ * Finds lost elements. An element is lost if it was never delivered, yet the queue was found empty after its
+ * enqueue. That violates linearizability, unless an indeterminate dequeue took the element.
  */
 export function checkEmptyDequeues(run: Run): Verdict<QueueAnalysis> {
   const calls = pairCalls(run.history);

@@ -14,7 +14,7 @@ import type { Validity } from "../verdict.ts";
 import { ElementMap } from "./element-map.ts";
 import { isAdd, type SetRead } from "./timeline.ts";
 
-/** The first read that returned a value although it should not have. */
+/** A value that was read in error, with the first offending read. */
 export interface UnexpectedValue {
   readonly kind: "value-nobody-sent" | "read-before-sent" | "failed-but-read" | "duplicate-in-read";
   readonly value: Datum;
@@ -32,7 +32,7 @@ export interface Absence {
 }
 
 export interface Convergence {
-  /** Unknown if no anomaly was found, but no final read returned any element. */
+  /** Becomes "unknown" instead of true if none of the final reads returned an element. */
   readonly valid: Validity;
   /** Includes unsuccessful reads. */
   readonly finalReads: readonly Call[];
@@ -47,7 +47,7 @@ export interface Convergence {
 interface Element {
   /** The first add that did not fail, or the last add if all failed. */
   add: Call;
-  /** The index of the latest completion of an add. Infinity if one has none. */
+  /** The history index at which this element's last add completed. Infinity if any add never completed. */
   lastAddEnd: number;
   known: Operation | null;
   /** The latest read, among those visited, that contains the element. */
@@ -108,7 +108,10 @@ export function checkConvergence(
   };
 }
 
-/** Finds the elements that are first known from a final read, and that another final read lacks. */
+/**
+ * Finds elements on which the final reads disagree. Considers only elements that were unknown until the final
+ * reads began.
+ */
 function findDisagreements(
   elements: ElementMap<Element>,
   reads: readonly SetRead[],

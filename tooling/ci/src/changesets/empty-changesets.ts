@@ -4,7 +4,10 @@ import { runGit, tryGit } from "./git.ts";
 
 const EMPTY_FRONT_MATTER = /^---\s+(\{\}\s+)?---/;
 
-/** An empty changeset that is not on `main` yet covers the whole branch, including uncommitted changes. */
+/**
+ * Whether this branch adds an empty changeset. If so, none of the branch's changes need a release, including
+ * uncommitted changes.
+ */
 export async function hasUnmergedEmptyChangeset(root: string): Promise<boolean> {
   const base = tryGit(root, ["merge-base", "HEAD", "main"]) ?? "HEAD";
   const empty = (await readChangesets(root)).filter(({ releases }) => releases.length === 0);

@@ -30,8 +30,9 @@ export function hasChangedSince(
 }
 
 /**
- * Drops the version ranges that no user's install resolves, which are the ones that Dependabot bumps. A private
- * package is bundled, so the lockfile decides which versions of its dependencies ship.
+ * Serializes a manifest without the version ranges that Dependabot bumps, because those ranges never affect a
+ * user's install. They include a private package's dependency ranges: the package is bundled, so the lockfile
+ * decides which versions ship.
  */
 function serializeShippedFields(manifest: Manifest): string {
   const shipped = { ...manifest, devDependencies: undefined };

@@ -16,9 +16,9 @@ export interface PackageManager {
 }
 
 /**
- * Our packages must never come from a registry, which has an older version or none. Their dependencies on
- * each other are overridden with the given sources, and the scope's registry is a port on which nothing
- * listens.
+ * A closed port that serves as the registry for our npm scope. Our packages must never come from a real
+ * registry, because it has at best an older version. Overrides point the dependencies between our packages at
+ * the given sources.
  */
 const UNREACHABLE_REGISTRY = "http://127.0.0.1:9/";
 export const NPMRC: string = `@gossip-glomers:registry=${UNREACHABLE_REGISTRY}\n`;
@@ -67,7 +67,7 @@ export function consumerEnv(env: NodeJS.ProcessEnv, node: string): NodeJS.Proces
       REGISTRY_SETTINGS.test(name) || !/^(npm_|pnpm_|yarn_|turbo_|node_options$|init_cwd$)/i.test(name),
   );
   const PATH = [dirname(node), env.PATH ?? ""].join(delimiter);
-  // Output is quoted in error messages, so it has no colours, and no browser may open.
+  // Disable colours, because error messages quote the output. Also stop commands from opening a browser.
   return { ...Object.fromEntries(inherited), NO_COLOR: "1", BROWSER: "none", PATH };
 }
 
@@ -94,7 +94,8 @@ const SIDE_EFFECT_ENTRIES: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns a program that imports every entry point. It uses them, or the compiler could elide the imports.
+ * Returns a program that imports every entry point. The program also uses the imports, because the compiler
+ * may remove unused ones.
  */
 export function importAllSource(allEntries: readonly string[]): string {
   const bareImports = allEntries

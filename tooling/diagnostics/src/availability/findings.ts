@@ -19,7 +19,7 @@ export function explainAvailability(
     totalCount: invoked,
     requiredShare: requiredFraction,
   });
-  // An operation that never completed counts as missed, but is not a failure in the history.
+  // There may be no failure to show, because `missed` also counts operations that never completed.
   const example = first === undefined ? { steps: [] } : explainFirstFailure(run, first);
   return buildFindings(run, "unavailable", "error", [buildCase({ headline, ...example })]);
 }

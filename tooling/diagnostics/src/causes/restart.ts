@@ -14,9 +14,11 @@ import { phrase } from "../wording/phrase.ts";
 type Crash = ReturnType<typeof listCrashes>[number];
 
 /**
- * Blames a kill of `node` between a confirmed write and a reply that lacks it, or returns undefined if there
- * was none. A restarted node may recover the write from its peers, so if there were several kills, one is
- * singled out only if the whole cluster was down.
+ * Blames a lost write on a kill of `node` between `confirmedAt` and `repliedAt`. Returns undefined if there
+ * was no kill.
+ *
+ * With several kills, the culprit is unclear, because a restarted node may recover the write from its peers.
+ * We then blame a specific kill only if the whole cluster was down.
  */
 export function explainRestart(
   run: Run,
@@ -29,7 +31,7 @@ export function explainRestart(
   const crash = crashes.length === 1 ? crashes[0] : crashes.find((each) => isTotalOutage(run, each));
   if (crash === undefined) {
     const times = crashes.map(({ from }) => from);
-    // Share the signature of a single kill, so that the shrinker recognises the same cause.
+    // Use the same signature as for a single kill, so that the shrinker treats both as one cause.
     return { facts: [phrase("killed-repeatedly", { node, times })], signature: "killed-in-between" };
   }
   const others = listCrashesOfAllOthers(run, crash);
@@ -44,8 +46,8 @@ function isTotalOutage(run: Run, crash: Crash): boolean {
 }
 
 /**
- * Lists the other nodes' crashes if the whole cluster was down at once during `crash`, losing all in-memory
- * copies. Otherwise empty.
+ * If all nodes were down at once during `crash`, returns the other nodes' crashes. Such an outage loses all
+ * in-memory copies. Otherwise returns an empty list.
  */
 function listCrashesOfAllOthers(run: Run, crash: Crash): readonly Crash[] {
   const crashes = listCrashes(run);

@@ -1,8 +1,8 @@
 /**
- * Turns the reports of Go's race detector (`go build -race`) in the nodes' stderr into a warning. The program
- * goes on after a report, so the run can be valid and nobody would read its logs.
+ * Warns if a node's stderr contains reports from Go's race detector (`go build -race`). The reports are easy
+ * to miss: the program keeps running, and nobody reads the logs of a valid run.
  *
- * A report has a header and a stack for each of two accesses, and then the stacks that started the goroutines.
+ * A report lists two accesses, each with a header and a stack. The goroutines' creation stacks follow.
  */
 
 import { groupBy, type Nanoseconds, type Run } from "@gossip-glomers/history";
@@ -28,7 +28,10 @@ const FRAME_LOCATION = /^ {6}(?<location>.*?(?<fileAndLine>[^/]+\.(?:go|s):\d+))
 interface Frame {
   /** Whether the frame is in user code, rather than a dependency or the standard library. */
   readonly isOwn: boolean;
-  /** `/src/node/main.go:41`. Two packages may have files of the same name, so only this identifies a line. */
+  /**
+   * The full location, such as `/src/node/main.go:41`. Use it to compare lines, because file names can repeat
+   * across packages.
+   */
   readonly location: string;
   /** `main.go:41`, as the report shows it. */
   readonly line: string;

@@ -22,8 +22,8 @@ export function formatExpression(expression: string): string {
 }
 
 /**
- * Quotes each distinct line once. The first `listedCount` quotes are marked, so that a report with a code
- * listing can omit them.
+ * Quotes each distinct line once. Marks the first `listedCount` quotes with `repeats: "code"`, so that a
+ * report can omit them if it already lists the code.
  */
 export function quoteLines(
   lines: readonly SourceLine[],

@@ -45,8 +45,9 @@ export function explainLostUpdate(run: Run): Cause | undefined {
 }
 
 /**
- * Lists the writes whose number a later add built on, or that remained until the end. Other writes may be
- * harmless, because a node that had read the overwritten number can continue from it.
+ * Lists the writes that had a lasting effect: a later add built on the written number, or the number was the
+ * key's final value. Other writes may be harmless, because another node may have read the overwritten number
+ * and continued from there.
  */
 function listLastingWrites(
   run: Run,
@@ -54,7 +55,7 @@ function listLastingWrites(
   updates: readonly ServiceCall[],
   lastUpdates: readonly ServiceCall[],
 ): readonly ServiceCall[] {
-  // Several nodes may store the same number, so map each update to the first that stored it.
+  // Several nodes may store the same number in a row. Map each update to the first update of such a series.
   const origins = new Map<ServiceCall | undefined, ServiceCall>();
   for (const update of updates) {
     const earlier = changesNumber(update) ? undefined : origins.get(update.previousUpdate);
@@ -76,8 +77,8 @@ function changesRead(update: ServiceCall): boolean {
 }
 
 /**
- * Explains how a node overwrote its own update. If the node restarted between the two writes, says so,
- * because they then did not race.
+ * Explains how a node overwrote its own update. Mentions any restart between the two writes, because a
+ * restart means that the writes did not race.
  */
 function explainOwnOverwrite(run: Run, write: ServiceCall): Cause | undefined {
   const overwrite = explainOverwrite(write);
@@ -92,7 +93,8 @@ function isUninformedWrite({ type, previousUpdate, lastRead }: ServiceCall): boo
 }
 
 /**
- * Whether the write changes the stored number. If not, it loses nothing, unless it was meant to store an add.
+ * Whether the write changes the stored number. Rewriting the same number is harmless, unless the write was
+ * meant to record an add.
  */
 function changesNumber(write: ServiceCall): boolean {
   return getStoredNumber(write) !== getStoredNumber(write.previousUpdate);
@@ -106,7 +108,8 @@ function explainOvertakenWrite(
   for (const last of lastUpdates) {
     if (last.type !== "write") continue;
     const newer = updates.findLast((update) => wasMeantToReplace(update, last));
-    // Cite the newest update even if others came in between, because its loss is the visible one.
+    // Report the newest update as overwritten, even if the service executed other updates in between. Clients
+    // see the loss of the newest update.
     if (newer !== undefined) return explainOverwrite({ ...last, previousUpdate: newer });
   }
   return undefined;
@@ -119,8 +122,8 @@ function wasMeantToReplace(update: ServiceCall, older: ServiceCall): boolean {
 }
 
 /**
- * Whether the write loses the node's own earlier update. Overwriting is normally harmless, because a node may
- * keep its sum in memory and never read it.
+ * Whether the write loses the node's own earlier update. An overwrite alone proves nothing, because a node
+ * may keep its sum in memory and never read the stored number.
  */
 function losesOwnUpdate(run: Run, write: ServiceCall): boolean {
   const wasOvertaken = (write.previousUpdate?.request.id ?? 0) > write.request.id;
@@ -129,8 +132,8 @@ function losesOwnUpdate(run: Run, write: ServiceCall): boolean {
 }
 
 /**
- * Whether the node computed the write by adding a pending add's delta to its last read, although the key has
- * changed since that read.
+ * Whether the write is based on an outdated read. The node wrote its last read value plus a pending add's
+ * delta, but the key had changed since that read.
  */
 function addsToOutdatedRead(run: Run, write: ServiceCall): boolean {
   const { previousUpdate, lastRead } = write;
@@ -146,7 +149,10 @@ function addsToLastRead(run: Run, write: ServiceCall): boolean {
   return openAdds.some(({ delta }) => getStoredNumber(lastRead) + delta === getStoredNumber(write));
 }
 
-/** Whether the update lowers the number although no add is negative, which proves a loss. */
+/**
+ * Whether the update lowers the number in a run without negative adds. Such a decrease proves that an add was
+ * lost.
+ */
 function lowersGrowingSum(run: Run, update: ServiceCall): boolean {
   return lowersNumber(update) && !hasDecrements(listAdds(run));
 }

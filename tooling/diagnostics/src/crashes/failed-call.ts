@@ -16,7 +16,10 @@ import {
 import { pickFromOneLine } from "../evidence/timed-out-calls.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
 
-/** A tolerance, because the host and the trace count time from different origins and round differently. */
+/**
+ * The tolerance for comparing the host's times with the trace's. The two clocks have different origins and
+ * round differently.
+ */
 const ROUNDING_NS: Nanoseconds = 10;
 
 /**
@@ -44,8 +47,8 @@ export function findRefusedCall(
 }
 
 /**
- * Finds the RPC whose timeout timer crashed the node: the request sent by the code that set the timer, if it
- * was still unanswered at the exit.
+ * Finds the RPC that crashed the node by timing out. The request must come from the code that set the timer,
+ * and must still be unanswered when the node exits.
  */
 export function findTimedOutCall(
   run: Run,

@@ -18,7 +18,10 @@ import {
 import { ENVELOPE_FIELDS } from "./message-body.ts";
 import { parseEmbeddedJson } from "./service-calls.ts";
 
-/** Whether each string and number of `data` occurs in the payload. A write of 0 to key 0 takes two zeros. */
+/**
+ * Whether the payload contains every string and number in `data`. Repeats count: to match a write of 0 to key
+ * 0, the payload must contain two zeros.
+ */
 export function mayCarry({ body }: Pick<SendEvent, "body">, data: Datum): boolean {
   const fields = isExactRecord(body) ? Object.entries(body) : [];
   const payload = fields.filter(([name]) => !ENVELOPE_FIELDS.includes(name));

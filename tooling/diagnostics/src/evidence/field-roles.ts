@@ -33,8 +33,9 @@ export type FieldRole =
 export interface FieldRoles {
   roleOf(path: FieldPath): FieldRole;
   /**
-   * Whether the accepted paths (carriers and references) explain every value that a node returned or sent.
-   * If not, the evidence may just be too thin to accept a path; `hasHiddenCarriers` tells the two apart.
+   * Whether the accepted paths (carriers and references) explain every value that a node returned or sent. If
+   * false, either a path had too little evidence to be accepted, or values travelled in an unreadable form
+   * (`hasHiddenCarriers`).
    */
   readonly isComplete: boolean;
   /**
@@ -44,11 +45,7 @@ export interface FieldRoles {
   readonly hasHiddenCarriers: boolean;
 }
 
-/**
- * If the accepted paths explain every value, treat the other fields of their message types as unrelated, even
- * if stage 1 did not refute them. For example, a tree height between 1 and 4 may always equal a known value
- * by luck.
- */
+/** The evidence that stage 2 requires to accept a path. 2^-10 is about 1 in 1,000. */
 const MIN_EVIDENCE_BITS = 10;
 
 /** Decides whether a node learns a value from an input: a client's write, a service's reply or a message. */
@@ -60,8 +57,8 @@ export function inferFieldRoles(occurrences: Occurrences): FieldRoles {
   const acceptedSet = new Set(accepted);
   const carriers = findCarrierPaths(occurrences, accepted);
   const isComplete = accepted.length > 0 && countUnexplainedBy(occurrences, accepted) === 0;
-  // Once a message type is fully explained, treat its other fields as unrelated, even if they survived by
-  // luck. An example is a tree height that is always between 1 and 4.
+  // If the accepted paths explain every value, treat the other fields of those message types as unrelated.
+  // Such fields can survive stage 1 by luck: a tree height between 1 and 4 may always equal a known value.
   const explainedTypes = new Set(isComplete ? accepted.map(({ type }) => type) : []);
   return {
     roleOf: (path) => {
@@ -73,7 +70,10 @@ export function inferFieldRoles(occurrences: Occurrences): FieldRoles {
   };
 }
 
-/** Stage 1. Refuting one path takes knowledge away, which may refute another, so it repeats until stable. */
+/**
+ * Stage 1. Refutes paths until nothing changes. Nodes cannot learn values from a refuted path, so each
+ * refutation may lead to more.
+ */
 function findRefutedPaths(occurrences: Occurrences): ReadonlySet<FieldPath> {
   const refuted = new Set(occurrences.refuted);
   let previousSize: number;
@@ -98,11 +98,11 @@ function findSignificantPaths(occurrences: Occurrences, refuted: ReadonlySet<Fie
 }
 
 /**
- * Stage 3. Finds the paths without which some knowledge would be unexplained.
+ * Stage 3. Finds the paths that are needed to explain how nodes learned their values.
  *
- * Each message type is first tested as a whole. If one type announces what another then delivers, either can
- * be removed, and so neither is certainly the carrier. Within a type, the path with the fewest values is
- * removed first: in `{"values":[4,5],"last":5}` that is `last`.
+ * First tries removing each message type as a whole. If one type announces a value and another delivers it,
+ * either type is removable, so neither counts as the carrier. Then tries removing single paths, starting with
+ * the path that has the fewest values: `last` in `{"values":[4,5],"last":5}`.
  */
 function findCarrierPaths(occurrences: Occurrences, accepted: readonly FieldPath[]): ReadonlySet<FieldPath> {
   const baseline = countUnexplainedBy(occurrences, accepted);
@@ -130,7 +130,7 @@ function excludePaths(paths: ReadonlySet<FieldPath>): InputFilter {
   return ({ path }) => path === undefined || !paths.has(path);
 }
 
-/** Counts the unexplained outputs if nodes learn values only from clients and from the given paths. */
+/** Runs `countUnexplained` on the assumption that nodes learn values only from clients and from `paths`. */
 function countUnexplainedBy(occurrences: Occurrences, paths: readonly FieldPath[]): number {
   const isInput: InputFilter = ({ kind, path }) =>
     kind === "written" || (path !== undefined && paths.includes(path));
@@ -138,8 +138,9 @@ function countUnexplainedBy(occurrences: Occurrences, paths: readonly FieldPath[
 }
 
 /**
- * Counts how often a node returned a value, or sent it at one of `outputPaths`, without having learned it.
- * Other paths are no evidence of knowledge: a counter that survived by luck would vouch for itself.
+ * Counts how often a node output a value that it had not learned. Only read results and values sent at
+ * `outputPaths` count. Any other path may be a counter that survived by luck, and would then serve as
+ * evidence for itself.
  */
 function countUnexplained(
   occurrences: Occurrences,

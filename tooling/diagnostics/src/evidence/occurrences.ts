@@ -1,6 +1,7 @@
 /**
  * Lists where written values occur in a trace: at which node, in which role, and at which field path. This is
- * the input of field-roles.ts. A 5 that is broadcast at n0, gossiped to n1 and read there has four:
+ * the input of field-roles.ts. For example, if 5 is broadcast at n0, gossiped to n1 and read there, it has
+ * four occurrences:
  *
  *     written at n0,   sent by n0 at gossip.values[],   received by n1 at gossip.values[],   read at n1
  *
@@ -44,12 +45,15 @@ export interface Occurrence {
 }
 
 /**
- * The number of paths that are tracked at a time; each costs two matrices. Only a protocol with generated
- * field names has more paths, and nothing can be inferred about those.
+ * Limits how many paths are tracked at once, because each path needs two matrices. Only protocols with
+ * generated field names exceed the limit, and we cannot infer anything about such fields anyway.
  */
 const MAX_TRACKED_PATHS = 100;
 
-/** For each kind, a matrix of nodes by values, with 1 for each occurrence that is already listed. */
+/**
+ * Used to skip duplicates. Each kind has a node-by-value matrix, and a cell is 1 once that occurrence is
+ * listed.
+ */
 type ListedMatrices = Map<OccurrenceKind, Uint8Array>;
 
 export class Occurrences {
@@ -105,11 +109,12 @@ export class Occurrences {
   }
 
   #onExternalMessage(message: SendEvent, receiver: number): void {
-    // The visitor gets a number once for each possible key.
+    // Deduplicate, because `visitNumbers` repeats a number for each key that it may belong to.
     const numbers = new Set<number>();
     this.paths.visitNumbers(message, (number) => numbers.add(number));
     for (const number of numbers) {
-      // A service's reply does not name the clients' key, so the number counts under every key.
+      // A service's reply does not say which client key the number belongs to. Record the number for every
+      // key.
       for (const { index } of this.writtenValues.withValue(number)) this.#record("external", receiver, index);
     }
   }

@@ -1,4 +1,7 @@
-/** The output of this package. cases/build-findings.ts builds findings that have evidence. */
+/**
+ * Defines `Finding`, the output of this package. To build a finding with evidence, use
+ * cases/build-findings.ts.
+ */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
@@ -18,7 +21,10 @@ export interface Finding {
   /** The headline, the cause and the advice as one text. */
   readonly summary: string;
   readonly story: Story;
-  /** If a model rejects the history, the longest order that it accepts. It belongs to the first case. */
+  /**
+   * The longest order of operations that the model accepts, for the first case. Present only if a model
+   * rejects the history.
+   */
   readonly linearization?: Linearization;
   /**
    * Identifies how the first case violates a model or invariant, so that different bugs can be told apart.
@@ -34,11 +40,16 @@ export interface Finding {
   readonly messages: readonly number[];
   /** Overrides of the kind's default traits, from the first case. Read them with `getTraits`. */
   readonly traits?: OwnTraits;
-  /** Equal in two runs whose first cases have the same cause. Absent if the cause is not known. */
+  /**
+   * Identifies the cause of the first case, so that causes can be compared across runs. Absent if the cause
+   * is unknown.
+   */
   readonly signature?: string;
   /** Quoted output, such as the last lines of stderr, followed by the labels of the next few cases. */
   readonly details: readonly string[];
-  /** The data from which `summary` and `details` were rendered. The story has its own. */
+  /**
+   * The phrases from which `summary` and `details` were rendered. The story's phrases are in `story.phrases`.
+   */
   readonly phrases: { readonly summary: readonly Phrase[]; readonly details: readonly Phrase[] };
 }
 

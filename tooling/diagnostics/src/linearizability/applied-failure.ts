@@ -9,9 +9,9 @@
  *     n1 -> c1   error 11                         n1 -> n0   cas from 2 to 3, error 22
  *                                                 n1 -> c1   error 22
  *
- * The evidence is an *attempt*: a request with the update that the node sent while it handled the client's,
- * and that got a reply without an error. Such a reply may still be a refusal, as Raft's `success: false` is.
- * Only Maelstrom's own `write_ok` or `cas_ok` has a known meaning, and *confirms* the update.
+ * The evidence is an *attempt*: the node forwarded the update while handling the client's request, and got a
+ * non-error reply. Such a reply may still be a refusal, like Raft's `success: false`. Only Maelstrom's own
+ * `write_ok` and `cas_ok` have a known meaning, so only they *confirm* the update.
  */
 
 import { formatValue, isSameDatum, type RegisterOp, searchLinearization } from "@gossip-glomers/checkers";
@@ -52,7 +52,7 @@ const STATE_ERROR_CODES: readonly number[] = [20, 21, 22];
  */
 const TRIAL_STEPS = 20_000;
 
-/** A request by which the node passed the update on, and the reply to it. */
+/** A request that forwarded the update to a peer or service, with its reply. */
 interface Attempt {
   readonly request: SendEvent;
   readonly reply: SendEvent;
@@ -63,7 +63,10 @@ export interface AppliedFailure {
   /** The code of the error that the client got. */
   readonly code: number;
   readonly answered: Attempt;
-  /** Whether the reply to that attempt confirms the update. If not, only an observer shows that it was applied. */
+  /**
+   * Whether the reply in `answered` confirms the update. If false, `observer` is the only evidence that the
+   * update was applied.
+   */
   readonly isConfirmed: boolean;
   /** An identical request that got an error. */
   readonly rejected: Attempt | undefined;
@@ -76,7 +79,10 @@ export function reportsState({ reply }: RegisterCall): boolean {
   return reply !== undefined && STATE_ERROR_CODES.includes(Number(bodyField(reply, "code")));
 }
 
-/** Returns undefined unless the messages show that the failed update may have been applied elsewhere. */
+/**
+ * Looks for messages suggesting that a peer or service applied the failed update. Returns undefined if there
+ * are none.
+ */
 export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailure | undefined {
   const { f, outcome, request, reply } = update;
   const isFailedUpdate = outcome === "fail" && f !== "read";
@@ -102,16 +108,16 @@ export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailu
     isConfirmed: confirmed !== undefined,
     rejected,
   };
-  // A service that accepts an update has applied it. A node's acceptance may be only a vote, after which the
-  // update can still legitimately fail with a state error. But if an identical request was rejected, the
-  // error came from the retry.
+  // If a service accepted the update, the update was applied. If a peer accepted it, that may be only a vote,
+  // so an error in `STATE_ERROR_CODES` may still be legitimate. The exception is when an identical request
+  // was rejected: then the retry caused the error.
   const isCertain = rejected !== undefined || isKvService(answered.request.dest) || !reportsState(update);
   return isCertain ? failure : undefined;
 }
 
 /**
- * Whether the body is, or wraps, a bare `write_ok` or `cas_ok`. Any extra field could negate the
- * confirmation.
+ * Whether the body is or contains a `write_ok` or `cas_ok` without extra fields. An extra field could turn
+ * the reply into a refusal.
  */
 function containsConfirmation(body: ExactJson | undefined): boolean {
   if (!isExactRecord(body)) return false;
@@ -122,7 +128,8 @@ function containsConfirmation(body: ExactJson | undefined): boolean {
 }
 
 /**
- * Lists the answered requests with the update that a node sent between the client's request and its reply.
+ * Lists the node's attempts to forward the update while it handled the client's request. Skips attempts that
+ * got no reply.
  */
 function listAttempts(run: Run, update: RegisterCall, clientRequest: SendEvent, clientReply: SendEvent) {
   const journal = Journal.of(run);
@@ -169,13 +176,14 @@ function mayServeAnotherClient(run: Run, update: RegisterCall, message: SendEven
     const wasAnswered = other.reply !== undefined && journal.sendPosition(other.reply) <= sentAt;
     const wasOpen = other.invokedAt < sentAt && !wasAnswered;
     if (!wasOpen) return false;
-    // The other request may have come from its client, or have been forwarded to this node.
+    // This node may have received the other request directly from the client, or through a forwarding peer.
     return other.request?.dest === senderOf(message) || other.findHandling()?.node === senderOf(message);
   });
 }
 
 /**
- * Finds an applied failure that would resolve a conflict if it counted as a write.
+ * Finds a failed update that explains the conflict: the update was applied anyway, and treating it as a write
+ * removes the conflict.
  *
  * @param ops the checker's operations on the conflict's key
  */

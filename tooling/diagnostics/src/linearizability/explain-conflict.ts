@@ -40,7 +40,7 @@ import {
 
 export interface ExplainedConflict {
   readonly hasCause: boolean;
-  /** The operations that contradict each other. Empty if no small set does. */
+  /** A small set of operations that contradict each other. Empty if there is no such set. */
   readonly witness: readonly ClientRegisterOp[];
   /** These two functions are lazy because they run a search. */
   readonly findDeadEnd: () => DeadEnd | null;
@@ -87,8 +87,8 @@ export function explainConflict(
 }
 
 /**
- * Looks for an operation in the conflict whose result is provably stale and has a known cause. All are tried,
- * because the one at which the checker got stuck may be correct, and merely expose an earlier stale result.
+ * Searches the conflict for a provably stale result with a known cause. Tries every operation, because the
+ * checker may get stuck at a correct operation that merely exposes an earlier stale result.
  */
 function findStaleResult(run: Run, conflict: Conflict): (() => FindingCase) | undefined {
   const { history, partners, unlinearizable } = conflict;
@@ -110,7 +110,7 @@ function presentConflict(
 ): FindingCase {
   const { partners, unlinearizable } = conflict;
   const key = formatValue(unlinearizable.key);
-  // A witness of one operation says little without the update before it.
+  // If the witness is a single operation, also show the preceding update for context.
   const showsUpdate = update !== undefined && (cause !== undefined || partners.length === 0);
   const others = new Set([...partners.toReversed(), ...(showsUpdate ? [update] : [])]);
   const operations = [
@@ -128,8 +128,9 @@ function presentConflict(
 }
 
 /**
- * Returns the latest update that may have written a wrong read's value, unless the diagram already shows one.
- * The witness omits it if the read is wrong either way, but the user would wonder where the value came from.
+ * Shows the user where a wrong read's value came from. Returns the latest update that may have written the
+ * value, unless the diagram already shows such an update. The witness omits this update if the read is wrong
+ * with or without it.
  */
 function listUndrawnWriter(
   run: Run,
@@ -145,8 +146,8 @@ function listUndrawnWriter(
 }
 
 /**
- * Finds the update that the wrong operation should have seen. Takes the last witness operation that completed
- * before it began, and returns the update that produced that operation's value.
+ * Finds the update that `unlinearizable` should have seen. First finds the last witness operation that
+ * completed before `unlinearizable` began. Then returns the update that wrote that operation's value.
  */
 function findLastUpdate({ history, partners, unlinearizable }: Conflict): RegisterCall | undefined {
   const precedes = ({ completedAt }: RegisterCall) => completedAt < unlinearizable.invokedAt;
@@ -171,11 +172,12 @@ function findCause(
     stale.f === "read" ? explainReadOfService(run, stale.end, formatValue(stale.key)) : undefined;
   const known = atService ?? restart;
   if (known !== undefined) return known;
-  // Do not blame the node that executed the update if a later update may have written the value that it
-  // returned.
+  // If this node executed the update itself, blame it only if it certainly missed the update. Otherwise a
+  // later update may have written the returned value.
   const isSurelyMissed = partners.includes(update) && followsAllSuppliers(history, stale, update);
   if (!isSurelyMissed && nameHandler(run, update.end) === node) return undefined;
-  // Skip a successful cas, because any message may arrive while it waits for replication.
+  // Do not blame an old message for a successful cas. Unrelated messages may arrive while the cas waits for
+  // replication.
   const oldMessage = stale.written === undefined ? explainOldMessage(run, stale.end) : undefined;
   return oldMessage ?? explainLocalAnswer(run, stale, update);
 }

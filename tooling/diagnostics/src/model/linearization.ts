@@ -17,8 +17,8 @@ const MAX_STATE_CHARS = 2000;
 const MAX_STATES = 6;
 
 /**
- * The events of a history have whole positions, so a row goes between two of them. A node's exit has no
- * event, and goes after any operation in the same gap.
+ * History events have integer positions, and these offsets place a row between two events. A node's exit is
+ * not a history event. Its row goes after all operations in the same gap.
  *
  *     index   event                  row                                       position
  *     0       write 1 is invoked

@@ -115,7 +115,7 @@ function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reaso
   const { node } = event;
   const previous = findInterleavedLine(run, event)?.fault;
   if (previous?.fault === "trailing-text") {
-    // This line is empty. The two messages that it belongs to are on the previous one.
+    // The current line is only a stray newline. Show the previous line, because it contains both messages.
     const headline = phrase("newlines-interleaved", { node });
     return { ...showLine(run, event, previous.line), headline, advice: phrase("advice-print-in-one-call") };
   }
@@ -230,7 +230,10 @@ function precedesInitReply(run: Run, event: NodeFaultEvent): boolean {
 
 type LineEvidence = Required<Pick<CaseDraft, "steps" | "details" | "messages">>;
 
-/** Shows a line of stdout, after the input that it directly follows, if any. */
+/**
+ * Builds the evidence for a line of stdout. If the node received a message just before printing, shows that
+ * message first.
+ */
 function showLine(run: Run, event: NodeFaultEvent, line: string): LineEvidence {
   const { node, at, fault } = event;
   // Order by position, because all setup events are at time 0.
@@ -249,8 +252,9 @@ function showLine(run: Run, event: NodeFaultEvent, line: string): LineEvidence {
 }
 
 /**
- * Returns the ids of the requests that an unusable line was meant to reply to, judging by the clients and the
- * `in_reply_to` that it mentions. Triage then knows that their timeouts follow from this fault.
+ * Guesses which requests a malformed line was meant to answer, and returns their ids. Matches on the client
+ * names and `in_reply_to` values in the line. Triage then attributes the timeouts of those requests to this
+ * fault.
  */
 function findIntendedRequests(run: Run, node: string, line: string): readonly number[] {
   const msgIds = [...line.matchAll(/in_reply_to\W+(\d+)/g)].map(([, digits]) => Number(digits));

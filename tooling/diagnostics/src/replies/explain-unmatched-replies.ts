@@ -37,7 +37,7 @@ export function explainUnmatchedReplies(run: Run): readonly Finding[] {
   );
 }
 
-/** Returns the node that replied. If `src` is the client, the asked node forgot to swap the addresses. */
+/** Returns the node that replied. This is `reply.src`, unless the node forgot to swap `src` and `dest`. */
 function getReplier({ request, reply }: UnmatchedReply): string {
   return reply.src === request.src ? request.dest : reply.src;
 }

@@ -52,8 +52,8 @@ function explainOverlookedFaults(run: Run, { nodeFaults, parts }: RunVerdict): r
 }
 
 /**
- * Whether the fault mutes its node after setup (time 0). Muting during setup crashes Maelstrom's test
- * instead.
+ * Whether Maelstrom would mute the node for this fault and continue. During setup (time 0), the same fault
+ * crashes Maelstrom's test.
  */
 function mutesAfterSetup({ fault, at }: NodeFaultEvent): boolean {
   return MUTING_FAULTS.includes(fault.fault) && at > 0;
@@ -73,7 +73,10 @@ export function dependsOnMuting({ kind, story }: Finding): boolean {
   return kind === "verdicts-differ" && story.phrases.because.some(({ id }) => id === "maelstrom-would-mute");
 }
 
-/** Confirms or withdraws an uncertain disagreement, given the result of a rerun with the node muted. */
+/**
+ * Settles an uncertain disagreement after a rerun with the node muted. Confirms the disagreement if the rerun
+ * passed, and otherwise removes it.
+ */
 export function settleDisagreement(
   run: Run,
   findings: readonly Finding[],

@@ -41,8 +41,8 @@ export function explainRequirementViolation(
 }
 
 /**
- * Whether the finding is about one execution whose source lines are worth recording. A missed limit is not,
- * unless an error was raised.
+ * Whether the finding points to a specific execution, so that recording source lines is worthwhile. A missed
+ * limit qualifies only if a node raised an error.
  */
 export function hasExecution({ kind, story }: Finding): boolean {
   return kind === "disqualified" || (kind === "missed-limit" && story.failedAt !== undefined);

@@ -13,7 +13,10 @@ import { findLastReadWith, type MissingValue } from "./missing-value.ts";
 /** In a larger cluster, a story shows only the route to the node that dropped the value. */
 const MAX_NODES_FOR_ALL_ROUTES = 7;
 
-/** One read without the value and one with it. More would only repeat the symptom. */
+/**
+ * The reads to show: one that lacks the value, and one that contains it. More reads would only repeat the
+ * symptom.
+ */
 interface ShownReads {
   readonly without: SetRead | null | undefined;
   readonly with: SetRead | null | undefined;
@@ -37,8 +40,8 @@ export function listSetOperations(
 }
 
 /**
- * Chooses which reads to show in addition to `cause.read`, preferring the node that the cause involves. A
- * read that contains the value is shown to prove that the node later forgot it, or that an unacknowledged add
+ * Chooses which reads to show besides `cause.read`. Prefers reads at the node involved in the cause. Includes
+ * a read containing the value only as proof: either the node later forgot the value, or an unacknowledged add
  * took effect.
  */
 export function chooseReads(
@@ -69,7 +72,7 @@ export function buildMissingValueWitness(
     const drop = describeRead(flow.run, read, value, false);
     drops.push(cause.faultSteps === undefined ? { ...drop, reply: { ...drop.reply, isGuilty: true } } : drop);
   }
-  // The step of a read's reply names its client, so the requests that the cause cites need no steps.
+  // Omit the cited read requests, because the step for each reply already names the client.
   const cited = (cause.cited ?? []).filter(
     ({ id }) => !missing.lackingNodes.some((node) => isReadAt(missing, node, id)),
   );
@@ -129,7 +132,10 @@ function describeRead(
   return { operation: completion, focus: { on: "element", element }, request: null, reply };
 }
 
-/** Shows a certain carrier as delivering the value. Other messages are quoted as they are. */
+/**
+ * If the message is known to carry the value, shows it as delivering the value. Other messages are quoted
+ * verbatim.
+ */
 function describeCarrier({ flow, spread, lackingNodes }: MissingValue, message: SendEvent): MessageView {
   if (!spread.isCertain || !spread.messages.includes(message)) return {};
   const focus: Focus = { on: "spread", spread };

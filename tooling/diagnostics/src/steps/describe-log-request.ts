@@ -3,7 +3,7 @@ import { type Datum, itemsOf, toName } from "@gossip-glomers/history";
 import { operand, type Phrase, phrase } from "../wording/phrase.ts";
 import type { RequestedLogOp } from "../wording/phrases/kafka.ts";
 
-/** The length of Jepsen's longest transactions. More would not fit a line. */
+/** Jepsen's transactions have at most this many micro-operations. More would not fit on a line. */
 const MAX_SHOWN_MICRO_OPS = 4;
 
 /**

@@ -23,10 +23,11 @@ import { sortSteps } from "./arrange.ts";
 import { cite, messageStep } from "./steps.ts";
 
 /**
- * `n1 sends n0 "ack": value 5`, or `n1 asks lin-kv to set "log" to [1,8]`.
+ * Builds a step such as `n1 sends n0 "ack": value 5`, or `n1 asks lin-kv to set "log" to [1,8]`.
  *
- * @param key the clients' key that the story is about; a long object is abbreviated to that field
- * @param written the values that the story's operations wrote; a long list that was read keeps their entries
+ * @param key the client key that the story is about. A long object is shortened to this field.
+ * @param written the values that the story's operations wrote. They stay visible when a long list in a read
+ * result is shortened.
  */
 export function quotedStep(
   run: Run,
@@ -59,7 +60,7 @@ export function appendDeliveryOutcome(run: Run, messageId: number, step: Phrase)
   return phrase(run.isReconstructed ? "step-but-never-arrives" : "step-but-late", { step });
 }
 
-/** Whether the step of a service's reply also says what was asked. */
+/** Whether the sentence for a service's reply also describes the request. */
 export function repeatsRequest(run: Run, reply: SendEvent): boolean {
   const request = Journal.of(run).requestOf(reply);
   if (!isExactRecord(request?.body) || !isWellFormed(request.body)) return false;
@@ -113,7 +114,7 @@ function describeServiceMessage(
     : sets;
 }
 
-/** Whether a request to a service has a known type, and a value in each field that its phrase names. */
+/** Whether a service request has a known type and all the fields that are needed to describe it. */
 function isWellFormed({ type, key = null, value = null, to = null }: ExactRecord): boolean {
   if (key === null) return false;
   return type === "read" || (type === "write" && value !== null) || (type === "cas" && to !== null);

@@ -23,14 +23,14 @@ export function toLogEvents(node: string, lines: readonly string[], at: Nanoseco
 /** Python and Ruby report Ctrl-C as an exception, which is ignored here. */
 const INTERRUPT = /\b(Keyboard)?Interrupt\b/;
 
-/** Names the exceptions that the nodes logged, except one that `finding` states. */
+/** Describes the exceptions that the nodes logged. Skips an exception if `finding` already reports it. */
 export function describeErrorsInLogs(nodeLogs: StoredRun["nodeLogs"], finding?: Finding): readonly Phrase[] {
   return listErrors(nodeLogs, finding).map(({ sentence }) => sentence);
 }
 
 /**
- * Describes a node's last exception, the only one that could have been fatal. Empty if `describeErrorsInLogs`
- * already lists it first.
+ * Describes a node's last exception, because only the last one can have been fatal. Returns nothing if that
+ * exception is also the first result of `describeErrorsInLogs`.
  */
 export function describeLastError(node: string, log: readonly string[]): readonly Phrase[] {
   const nodeLogs = new Map([[node, log]]);

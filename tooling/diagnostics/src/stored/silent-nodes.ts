@@ -16,7 +16,10 @@ import { type Finding, plainFinding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import { describeErrorsInLogs, describeLastError } from "./node-logs.ts";
 
-/** A request only counts as unanswered if the journal continues this long. A healthy node replies sooner. */
+/**
+ * A request counts as unanswered only if it arrived at least this long before the journal ends. A healthy
+ * node replies sooner.
+ */
 const MIN_SILENCE_NS = 1e9;
 const MAX_SHOWN_REQUESTS = 5;
 const MAX_SHOWN_LOG_LINES = 3;
@@ -24,13 +27,14 @@ const MAX_SHOWN_LOG_LINES = 3;
 interface Silence {
   /** The time of the node's last message, or null if it never sent one. */
   readonly since: Nanoseconds | null;
-  /** The client requests that the node received after that. */
+  /** The client requests that arrived after the node's last message. */
   readonly unanswered: JournalEvent[];
 }
 
 /**
  * @param faultyNodes - the nodes whose silence is already explained
- * @param messages - the source of the times in the report, since the journal's clock starts earlier
+ * @param messages - supplies the timestamps to report. The journal's timestamps differ, because its clock
+ * starts earlier.
  */
 export function findSilentNodes(
   { journal, nodeLogs }: Pick<StoredRun, "journal" | "nodeLogs">,

@@ -19,10 +19,13 @@ import { explainAnomaly, explainWitness } from "./explain-anomaly.ts";
 import { describeGarbageRead, findAlteredReply } from "./read-anomalies.ts";
 import { warnOfVanishedWrites } from "./vanished-writes.ts";
 
-/** Anomalies that no user intends, even under a model that allows them. */
+/** These anomalies get a warning even if the model allows them, because no user intends them. */
 const UNINTENDED_ANOMALIES = ["internal", "G1a", "G1b"] as const;
 
-/** Returns the findings of the first check that has any, because the later ones may follow from it. */
+/**
+ * Runs the checks in order, and stops at the first one that finds something. Later findings might only be
+ * consequences.
+ */
 export function findWarnings(context: TransactionContext, analysis: TransactionAnalysis): readonly Finding[] {
   const checks = [
     () => findUnwrittenValues(context),
@@ -49,8 +52,8 @@ export function findUnwrittenValues(context: TransactionContext): readonly Findi
 }
 
 /**
- * Explains replies that change or omit a requested step. They are only warnings in a bare history and under
- * Maelstrom's verdict.
+ * Explains replies that change or omit a requested step. Such a reply is normally an error. It is a warning
+ * if we have only a history, or use Maelstrom's verdict.
  */
 export function explainAlteredReplies(
   context: TransactionContext,
@@ -89,7 +92,8 @@ function warnOfUnintendedAnomalies(
     if (witness === null || reported.has(kind)) continue;
     const explained = explainWitness(context, witness);
     const details = [phrase("detail-allowed-by-model")];
-    // Do not call a missed own write "allowed". Elle overlooks it, but no model intends to permit it.
+    // If a transaction missed its own write, do not call that "allowed". Elle overlooks this anomaly, but no
+    // model intends to permit it.
     const isAllowed = kind !== "internal" || explained.phenomenon === "non-repeatable-read";
     const because = [...(explained.because ?? []), ...(isAllowed ? [phrase("anomaly-allowed")] : [])];
     const warning = { ...explained, because, details, quotes: [...(explained.quotes ?? []), ...details] };

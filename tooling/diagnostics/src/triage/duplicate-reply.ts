@@ -5,8 +5,8 @@
  *     n0 → c1   error    in_reply_to 4
  *     n0 → c1   cas_ok   in_reply_to 4
  *
- * The client takes the first reply and drops the second, so the history never shows it. The usual cause is a
- * handler that sends an error and then carries on, and so changes state that the client believes unchanged.
+ * The client drops the second reply, so the history shows only the first. Usually the handler sent an error
+ * and then kept running. It therefore changed the state, while the client believes that nothing changed.
  *
  * The client that sends `init` disconnects after the first reply. A second reply after that makes Maelstrom
  * ignore the node.
@@ -40,11 +40,17 @@ import { quoteReply } from "./malformed-reply.ts";
 export interface DuplicateReply {
   readonly request: SendEvent;
   readonly first: SendEvent;
-  /** A fault if the client had already left, because such a reply never enters the network. */
+  /**
+   * If the client had already disconnected, the second reply never enters the network, and is recorded as a
+   * fault event.
+   */
   readonly second: SendEvent | NodeFaultEvent;
 }
 
-/** @param mutesNodes whether the run ignored a node after a reply to a client that had left, as Maelstrom does */
+/**
+ * @param mutesNodes whether the run followed Maelstrom's rule of ignoring a node once it replies to a
+ * disconnected client
+ */
 export function explainDuplicateReplies(run: Run, mutesNodes = false): readonly Finding[] {
   // Show harmful duplicates before mere repetitions.
   const isHarmful = (duplicate: DuplicateReply) =>
@@ -75,8 +81,8 @@ function isContradictory({ first, second }: DuplicateReply): boolean {
 }
 
 /**
- * Counts only replies from the node that was asked. A leader that replies for a follower may rightly do so
- * again when the network duplicates the forwarded request.
+ * Finds duplicate replies from the node that the client contacted. Ignores other nodes: if the network
+ * duplicates a forwarded request, a correct leader may reply twice on a follower's behalf.
  */
 function findDeliveredDuplicates(run: Run): DuplicateReply[] {
   if (areRepliesInOrder(run)) return [];
@@ -92,8 +98,8 @@ function findDeliveredDuplicates(run: Run): DuplicateReply[] {
 }
 
 /**
- * Whether each client only gets replies from nodes, with increasing `in_reply_to`. That rules out duplicates without
- * the journal, which is costly to build.
+ * A quick check that rules out duplicates without the cost of building the journal. True if every message to
+ * a client is a node's reply, and each client sees increasing `in_reply_to` values.
  */
 function areRepliesInOrder(run: Run): boolean {
   const latestIdByClient = new Map<string, number>();
@@ -112,7 +118,8 @@ function areRepliesInOrder(run: Run): boolean {
  */
 function mayBeMisaddressed(run: Run, { request, second }: DuplicateReply): boolean {
   if (findUnmatchedReplies(run).some(({ reply }) => reply === second)) return true;
-  // Each client numbers its own requests, so the reply may be for another client that waited in vain.
+  // Different clients can use the same `msg_id`, so the reply may be meant for another client whose request
+  // timed out.
   const msgId = bodyField(request, "msg_id");
   return findTimedOutRequests(run)
     .filter(({ node, at, until }) => node === request.dest && at <= second.at && second.at <= until)

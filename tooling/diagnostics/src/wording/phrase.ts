@@ -51,7 +51,7 @@ export function unnest(nested: NestedPhrase): Phrase {
 /** A suggestion: one phrase, or several that are shown or left out together. */
 export type Advice = Phrase | readonly Phrase[];
 
-/** The id of advice begins with `advice-`. Any other phrase states something about the run. */
+/** Whether the phrase gives advice, rather than stating a fact about the run. */
 export function isAdvice({ id }: Phrase): boolean {
   return id.startsWith("advice-");
 }

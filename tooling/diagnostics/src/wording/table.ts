@@ -1,4 +1,4 @@
-/** The one table from ids to English, assembled from the files of each folder. */
+/** Maps every phrase id to its English wording, by merging the tables in `phrases/`. */
 
 import { CAUSE_WORDING } from "./phrases/causes.ts";
 import { CONCURRENCY_WORDING } from "./phrases/concurrency.ts";

@@ -24,7 +24,9 @@ export interface NarrowPass {
   readonly projectedMessagesPerOp: number;
 }
 
-/** Returns null unless the run meets the official limit on messages, and is within a fifth of it. */
+/**
+ * A pass is narrow if `msgs/op` is below the official limit by at most 20%. Returns null for any other run.
+ */
 export function findNarrowPass(part: Part, metrics: Metrics): NarrowPass | null {
   const requirement = part.limit?.find(({ measure }) => measure === "msgs/op");
   if (requirement === undefined || !("than" in requirement)) return null;

@@ -27,7 +27,7 @@ function classifyLine(line: string): NodeFault {
   return "fault" in output ? output.fault : { fault: "malformed-message", unquoted: "unknown" };
 }
 
-/** Puts each fault at its time, so that it follows the input which led to it. */
+/** Merges the faults into the events in time order, so that each fault follows the input that caused it. */
 export function insertFaults(
   events: readonly TraceEvent[],
   faults: readonly NodeFaultEvent[],
@@ -40,8 +40,8 @@ export function listLoggedOperations(log: RunLog): readonly OperationEvent[] {
   const nodes = listNodesInOrder(log);
   const events: OperationEvent[] = [];
   let at = 0;
-  // Drop `final`. The parser marks a counter's last reads as final, but this run ended before its final
-  // reads.
+  // Remove the `final` flag. The parser assumes that a counter's last reads are final reads, but this run
+  // ended before its final phase.
   for (const [index, { final: _final, ...parsed }] of parseOperations(log).entries()) {
     const { at: loggedAt = null, worker = null, exception } = log.operations[index] ?? {};
     // Keep times monotonic, because threads may log out of order.
@@ -69,8 +69,8 @@ function parseOperations({ operations }: RunLog): readonly Operation[] {
 }
 
 /**
- * Sorts nodes by their default names, because the log lists them in start order. Returns none for custom
- * names.
+ * Sorts the nodes as n0, n1, and so on, because the log lists them in start order. Returns an empty list if
+ * any node has a custom name.
  */
 function listNodesInOrder({ nodes }: RunLog): readonly string[] {
   if (!nodes.every(isDefaultNodeName)) return [];

@@ -10,7 +10,8 @@ export const echoWorkload: Workload = {
   client: ({ call }) => ({
     async invoke({ value }) {
       const { body } = await call(echo.echo, { echo: String(value) });
-      // The whole reply is the value, as on Maelstrom: its checker compares the `echo` within.
+      // Record the whole reply body, as Maelstrom does. Maelstrom's checker reads the `echo` field from the
+      // body.
       return { type: "ok", value: body };
     },
   }),

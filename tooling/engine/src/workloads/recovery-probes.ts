@@ -20,7 +20,10 @@ import {
 /** The default maximum transaction length. */
 const KEYS_PER_TRANSACTION = 4;
 
-/** Kafka's final polls last for ten seconds themselves, so its probe needs only the newest messages. */
+/**
+ * The Kafka probe checks only this many of the newest sends. That is enough, because the final polls continue
+ * for another ten seconds.
+ */
 const NEWEST_SEND_COUNT = 10;
 
 export const probeEcho: RecoveryProbe = async (askAll) =>
@@ -30,8 +33,8 @@ export const probeUniqueIds: RecoveryProbe = async (askAll) =>
   (await askAll(({ call }) => call(uniqueIds.generate, {}))) !== null;
 
 /**
- * Requires every node to have every value that was not refused, including values of unknown outcome, which
- * might still arrive.
+ * Every node must have every broadcast value, except for refused broadcasts. Indeterminate broadcasts count
+ * too, because their values might still arrive.
  */
 export const probeBroadcast: RecoveryProbe = async (askAll, history) => {
   const values = listPossibleUpdates(history, "broadcast");

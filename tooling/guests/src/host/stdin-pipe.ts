@@ -6,7 +6,10 @@
  */
 import type { Chunk } from "./guest.ts";
 
-/** The buffer of Java's `OutputStreamWriter`, and the capacity of a pipe on Linux. A character counts as a byte. */
+/**
+ * A write is limited by the buffer of Java's `OutputStreamWriter`, and a chunk by the capacity of a Linux
+ * pipe. We count each character as one byte.
+ */
 const MAX_WRITE_LENGTH = 8_192;
 const MAX_CHUNK_LENGTH = 65_536;
 
@@ -35,7 +38,7 @@ export class StdinPipe {
     return line === undefined ? { text: "", messages: [] } : { text: line.text, messages: [line.message] };
   }
 
-  /** Removes as much as one `read` returns. */
+  /** Consumes as much text as one `read` system call would return. */
   readChunk(): Chunk {
     let text = "";
     const messages: number[] = [];

@@ -1,17 +1,20 @@
 /**
- * Keeps the simulator's thread and the nodes of a run on one core. Only one of them runs at a time, yet the kernel
- * spreads them out, so each turn would wake an idle core whose caches lack the turn's data.
+ * Pins the simulator's thread and a run's nodes to one core. They take turns, so only one runs at a time.
+ * Without pinning, the kernel spreads them across cores, and each turn wakes an idle core with cold caches.
  *
- * The kernel cannot move a pinned thread away from a busy core. So the run is unpinned for the first turns of each
- * interval, and is then pinned to the core that the kernel has chosen. Node.js cannot set an affinity, so a fork server does.
+ * The kernel cannot move a pinned thread away from a busy core. So we unpin the run for the first turns of
+ * each interval, and then pin it to the core that the kernel chose. A fork server sets the CPU affinity,
+ * because Node.js cannot.
  */
 import { getThreadId } from "../thread-timer.ts";
 import type { Channel } from "./channel.ts";
 import { type ForkServer, ServerFailed } from "./fork-server.ts";
 
-/** An interval takes at most about a second. */
+/** How often the run is unpinned. This many turns take about a second at most. */
 export const TURNS_PER_INTERVAL = 2_000;
-/** The number of turns at the start of each interval in which the kernel may move the run. */
+/**
+ * Each interval starts with this many unpinned turns, so that the kernel can move the run to another core.
+ */
 export const UNPINNED_TURNS = 100;
 
 type Node = Pick<Channel, "pid" | "isOpen">;
@@ -65,7 +68,10 @@ export class SharedCore {
     return this.#nodes.filter(({ isOpen }) => isOpen);
   }
 
-  /** Returns false if the server is lost. Its nodes end with it, so the loss is reported when one of them next runs. */
+  /**
+   * Returns false if the fork server has died. The server's nodes die with it, so the failure is reported on
+   * a node's next turn.
+   */
   #ask(request: "pin" | "unpin"): boolean {
     const pids = this.#listRunningNodes().map(({ pid }) => pid);
     try {

@@ -6,7 +6,8 @@ interface Shape {
 }
 
 /**
- * Ignored in the comparison, because handlers rarely need them and generic message structs declare them all.
+ * The comparison ignores these keys. Handlers rarely need them, and generic message structs declare all of
+ * them.
  */
 const PROTOCOL_KEYS = new Set(
   "id src dest body type msg_id in_reply_to code text node_id node_ids".split(" "),
@@ -15,8 +16,9 @@ const PROTOCOL_KEYS = new Set(
 export interface Decoding {
   readonly decodedKeys: Set<string>;
   /**
-   * Undecoded keys of an object that also left a struct field empty, which suggests a missing or misspelt
-   * tag, or an unexported field. Other ignored keys are normal.
+   * Keys that were probably ignored by mistake. Ignoring a key is normal, so a key is listed only if its
+   * struct also has an unfilled field. That combination suggests a missing or misspelt tag, or an unexported
+   * field.
    */
   readonly droppedKeys: Set<string>;
 }

@@ -18,7 +18,8 @@ export function watchRealIo(onFound: () => void): RealIoWatch {
   let need: RealTimeNeed | undefined;
   const hook = createHook({
     init(_id, type) {
-      // The providers are the kinds of resources that Node implements natively. Timers are not among them.
+      // `asyncWrapProviders` lists the resource types that Node implements natively. It does not include
+      // timers.
       if (need !== undefined || type === "PROMISE" || !(type in asyncWrapProviders)) return;
       need = {
         cause: "lack",

@@ -1,4 +1,4 @@
-/** Finds the RPC in which a client's operation failed, which need not be its first. */
+/** A client operation may consist of several RPCs. This module finds the one that failed. */
 import type { Operation } from "../operation.ts";
 import type { SendEvent } from "../trace/events.ts";
 import { isClient } from "./address.ts";
@@ -19,7 +19,7 @@ export function findLastExchange(run: Run, op: Operation): Exchange {
   return { request, reply: hasReturned(outcome) ? outcome.reply : undefined };
 }
 
-/** Returns the RPC in which an operation failed, if that was not its first. */
+/** Returns the RPC in which an operation failed. Returns undefined if it was the operation's first RPC. */
 export function findFailedFollowUp(run: Run, op: Operation): Exchange | undefined {
   return hasFailed(op) ? findFollowUps(run).get(op.index) : undefined;
 }
@@ -29,8 +29,8 @@ function hasFailed({ type }: Operation): boolean {
 }
 
 /**
- * Maps the index of each operation that failed after several RPCs to the last of them. A client has one RPC
- * open at a time, so one pass that tracks each client's latest exchange finds them all.
+ * Maps a failed operation's index to its last RPC, for operations with several RPCs. A client has only one
+ * RPC open at a time, so it is enough to track each client's latest exchange in one pass.
  */
 const findFollowUps = perRun((run: Run): ReadonlyMap<number, Exchange> => {
   const latestByClient = new Map<string, Exchange>();
@@ -41,8 +41,8 @@ const findFollowUps = perRun((run: Run): ReadonlyMap<number, Exchange> => {
     } else if (event.kind === "recv") {
       recordReply(latestByClient, run.messages.get(event.id));
     } else if (event.kind === "op" && hasFailed(event.op)) {
-      // `request` and `reply` refer to the operation's first RPC. If that RPC got no reply, the client sent
-      // no more.
+      // `event.request` and `event.reply` refer to the operation's first RPC. If that RPC got no reply, there
+      // was no follow-up RPC.
       if (event.client === undefined || event.reply === undefined) continue;
       const latest = latestByClient.get(event.client);
       if (latest !== undefined && latest.request?.id !== event.request) followUps.set(event.op.index, latest);

@@ -115,7 +115,8 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
     rethrowFlushError();
     trace.append(traceLine(event));
     if (event.kind === "op") {
-      // Both files contain the value, which may be long. A symbol prints verbatim, so the value is formatted only once.
+      // Format the value only once for both files, because it may be long. Wrapping the text in an
+      // `EdnSymbol` makes both printers emit it verbatim.
       const op = { ...event.op, value: new EdnSymbol(printEdn(event.op.value)) };
       historyEdn.append(printEdn(operationDatum(op)));
       historyText.append(printHistoryTextLine(op));

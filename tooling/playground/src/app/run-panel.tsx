@@ -21,7 +21,7 @@ export function RunPanel({ onHighlightLine, children, ...controlsProps }: Props)
   const isOfThisStep = runState.displayed?.workspace.step === workspace.step;
   const displayed = isOfThisStep && !isSlow ? runState.displayed : null;
 
-  // A new explanation starts at the top.
+  // Scroll to the top when a new explanation appears.
   const scrollKey = useMemo(() => displayed && getKeyIgnoringPartition(displayed.workspace), [displayed]);
   useLayoutEffect(() => panel.current?.scrollTo(0, 0), [scrollKey]);
 

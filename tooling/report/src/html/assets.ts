@@ -13,5 +13,8 @@ export const assets: Assets = BUILT_ASSETS;
 
 declare const BUILT_FONT_FACES: string | undefined;
 
-/** The program that bundles this module may define `@font-face` rules. Without them, pages use the reader's fonts. */
+/**
+ * The `@font-face` rules, if the bundler defined any. Without them, pages use the fonts on the reader's
+ * system.
+ */
 export const fontFaces: string = typeof BUILT_FONT_FACES === "string" ? BUILT_FONT_FACES : "";

@@ -82,8 +82,8 @@ export function renderLead(
 }
 
 /**
- * Lists the findings that qualify an error and are shown with it: that Maelstrom would accept the run, or
- * that the operations that the node does support are correct.
+ * Lists the caveats to show with an error. A caveat says either that Maelstrom would accept the run, or that
+ * the node's supported operations are correct.
  */
 function listQualifications(findings: readonly Finding[]): readonly Finding[] {
   if (findings[0]?.severity !== "error") return [];

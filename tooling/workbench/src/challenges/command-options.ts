@@ -18,7 +18,9 @@ export interface ChallengesOptions extends ProgramRequest {
   readonly store: string;
 }
 
-/** Whether a pass counts in full, which requires the extra tests and the default options. */
+/**
+ * Whether the run includes the extra tests and uses the default options. Only then does a pass fully count.
+ */
 export function isFullTest({ official, testArguments }: ChallengesOptions): boolean {
   return !official && testArguments.length === 0;
 }

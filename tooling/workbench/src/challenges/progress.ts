@@ -32,8 +32,8 @@ export interface Progress {
   /** The status of each part that has a program in the table, by its id. */
   readonly statuses: ReadonlyMap<string, PartStatus>;
   /**
-   * The results of other programs in subfolders. Lists the best one for each part, if it beats the status in
-   * this folder.
+   * For each part, the best result that a different program achieved in a subfolder. Listed only if that
+   * result beats the part's status in this folder.
    */
   readonly elsewhere: readonly FolderResult[];
 }
@@ -86,8 +86,8 @@ export async function readProgress(
 }
 
 /**
- * Returns the ids of the parts that any version of their program has passed, in any of the folders. Old
- * versions count because users extend one file from part to part, and the node for 3e may fail 3d.
+ * Returns the ids of the parts that have passed in any of the folders. Passes by older versions of a part's
+ * program count too. Users extend one file from part to part, so the version for 3e may no longer pass 3d.
  *
  * @param folders - absolute paths, which need not exist
  */
@@ -145,7 +145,8 @@ async function readStandings(
     const { current, outdated } = classifyPasses(passes, inputs && (await addOlderDigests(inputs, passes)));
     for (const { id } of parts) {
       const failure = failures.find(({ row }) => row === id);
-      // The same code may have passed with other arguments or variables.
+      // A current failure overrides a pass, because the same code may have passed with different arguments or
+      // environment variables.
       const hasCurrentFailure = failure !== undefined && inputs !== null && isResultOf(failure, inputs);
       let status: PartStatus = "not run";
       if (current.includes(id) && !hasCurrentFailure) status = "passed";
@@ -158,13 +159,16 @@ async function readStandings(
   return standings;
 }
 
-/** Returns the direct subfolders, and the deeper ones on the way to a program, as absolute paths. */
+/**
+ * Returns the absolute paths of all direct subfolders, and of any deeper folder that is an ancestor of a
+ * program.
+ */
 function listFoldersBelow(
   here: readonly Standing[],
   storeName: string,
   directory: string,
 ): readonly string[] {
-  // Only a store inside the working directory has counterparts in other folders.
+  // Subfolders have their own stores only if `--store` is a relative path inside the working directory.
   if (!isWithin(resolve(directory, storeName), directory) || isAbsolute(storeName)) return [];
   const onTheWay = here.flatMap(({ program }) => listAncestors(program));
   const folders = new Set([...listEntries(directory), ...onTheWay]);

@@ -48,7 +48,10 @@ export function describeAttempt(
   return [`${result} ${reason}`, ...describeDivergence(node, peers, differences)].join("\n");
 }
 
-/** Shows where the replay first diverged from the recording, preferably before the original mistake. */
+/**
+ * Shows the first difference between the replay and the recording. Prefers a difference that precedes the
+ * node's original mistake.
+ */
 function describeDivergence(
   node: string,
   peers: MockPeers,
@@ -71,7 +74,8 @@ export function describeStopPoints({ target, headline }: Reproduction, isInvaria
   ];
   for (const { message } of stopPoints) lines.push(`  ${message.src} → ${node}  ${formatBody(message.body)}`);
   if (wrongOutput !== null) {
-    // If the values changed in this replay, they will change again under the debugger.
+    // A headline means that the replay produced different values. They will change again under the debugger,
+    // so do not predict them.
     const mistakeLabel = headline === null ? "Its mistake will be:" : "This was its mistake just now:";
     lines.push(isInvariant ? "It will send:" : mistakeLabel);
     lines.push(`  ${formatOutput(node, wrongOutput)}`);

@@ -12,7 +12,10 @@ import { formatBytes, measureDirectory } from "../store/size.ts";
 import { chooseTighter, countFreeBytes, type MemoryLimit, type MemoryLimits } from "./limits.ts";
 import { isPipe, measureHistory } from "./measure-history.ts";
 
-/** A valid history of a single register needs the least memory: 350 to 400 bytes for each operation. */
+/**
+ * A lower bound on memory use. The best case, a valid single-register history, needs 350 to 400 bytes per
+ * operation.
+ */
 const MIN_BYTES_PER_OPERATION = 330;
 /**
  * An upper bound on memory use per byte of history text. The worst case, an invalid history.txt, needs half

@@ -5,7 +5,10 @@ export interface Executable {
   /** The absolute path. */
   readonly file: string;
   readonly args: readonly string[];
-  /** The folder in which a command line was typed. It runs there, because its words may be relative paths. */
+  /**
+   * The folder in which the user typed the command. The command runs there, because it may contain relative
+   * paths.
+   */
   readonly cwd?: string;
   /** Added to the inherited environment. */
   readonly env?: NodeJS.ProcessEnv;

@@ -1,6 +1,7 @@
 /**
- * Decides how much of a run must be repeated to label the messages that its report cites, and adds those labels.
- * Finding a message's source line takes a stack trace, so a full repeat is slower than the run itself.
+ * Labels the messages in a report with their source lines. Finding the lines requires replaying the run with
+ * a stack trace per message. A full replay is slower than the original run, so this module also decides how
+ * much to replay.
  */
 import { addStepSource, type Finding, findLabelledMessage } from "@gossip-glomers/diagnostics";
 import { hasEndedInStorm, hasFailed, type RunOutcome, type RunResult } from "@gossip-glomers/engine";
@@ -10,8 +11,8 @@ import type { Run, TraceEvent } from "@gossip-glomers/history";
 const MAX_SMALL_RUN_EVENTS = 2_000;
 
 /**
- * Whether the whole run must be repeated. Diagnosing a failure or an exception uses source lines, so we
- * cannot tell in advance what the report will cite.
+ * Whether the whole run must be replayed. After a failure or an exception, the diagnosis itself depends on
+ * source lines. We then cannot predict which messages the report will cite.
  */
 export function needsAllLines(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed" || outcome.events.length <= MAX_SMALL_RUN_EVENTS) return true;
@@ -28,8 +29,8 @@ export function countCitedEvents(run: Run, findings: readonly Finding[]): number
 }
 
 /**
- * Copies the source lines of repeated events to the run's messages, and labels its findings. The messages are changed
- * in place, because rebuilding the indexes of a large run would take longer than the repeat.
+ * Copies source lines from the replay's events to the run's messages and findings. Mutates the messages,
+ * because rebuilding a large run's indexes would take longer than the replay.
  */
 export function copySourceLines(judged: RunResult, repeated: readonly TraceEvent[]): RunResult {
   const { run } = judged;

@@ -1,6 +1,6 @@
 /**
- * Measures for how long we and the nodes wait for a processor during a run in real time. The engine's
- * `machine-load.ts` decides what such a wait excuses.
+ * Measures how long this process and the nodes wait for a CPU during a real-time run. The engine's
+ * `machine-load.ts` decides which failures those waits can explain.
  */
 import { availableParallelism, cpus } from "node:os";
 import { setTimeout } from "node:timers/promises";
@@ -14,16 +14,19 @@ const MIN_IDLE_FRACTION = 0.05;
 /** The period of the timer that notices our own stalls. */
 const PROBE_INTERVAL_MS = 5;
 
-/** A timer is this late on an idle machine too, because the event loop counts whole milliseconds. */
+/** Timers can fire this late even on an idle machine, because the event loop counts whole milliseconds. */
 const TIMER_RESOLUTION_MS = 2;
 
-/** Kept long, because sampling reads a file per node thread, and blocks message delivery meanwhile. */
+/**
+ * Sample rarely, because each sample reads one file per node thread, and blocks message delivery while it
+ * does.
+ */
 const SAMPLE_INTERVAL_MS = 500;
 
 /** The system counts idle time in ticks of 10 ms, so a shorter sample would be noise. */
 const IDLE_SAMPLE_MS = 200;
 
-/** Takes a short sample, and tells whether a whole core was idle that this process may use. */
+/** Samples CPU use briefly, and returns whether a whole core is idle and available to this process. */
 export async function hasIdleCore(): Promise<boolean> {
   const start = performance.now();
   const idleMsAtStart = readTotalIdleMs();
@@ -32,7 +35,7 @@ export async function hasIdleCore(): Promise<boolean> {
   return availableParallelism() > 1 && idleMs >= performance.now() - start;
 }
 
-/** A moment, with the processor time that this process had used by then. */
+/** A timestamp, and this process's total CPU time at that point. */
 interface Instant {
   readonly atMs: number;
   readonly ranMs: number;
@@ -54,14 +57,14 @@ export class LoadMonitor {
   #longestLatenessMs = 0;
   #totalLatenessMs = 0;
 
-  /** @param leader - the id of the node's first process, which must lead a session */
+  /** @param leader - the PID of the node's first process. That process must be a session leader. */
   follow(node: string, leader: number): void {
     this.#nodes.set(leader, node);
   }
 
   /**
-   * Discards the samples so far when the first operation begins. CPU load during a successful setup is
-   * irrelevant.
+   * Call this when the first operation begins. It discards the earlier samples, because CPU load during a
+   * successful setup is irrelevant.
    */
   endSetup(): void {
     if (!this.#isInSetup) return;
@@ -71,7 +74,7 @@ export class LoadMonitor {
     this.#starvedMs = 0;
   }
 
-  /** Stops measuring. Later calls return the same. */
+  /** Stops measuring. Later calls return the same result. */
   stop(): MachineLoad {
     if (this.#result !== null) return this.#result;
     clearInterval(this.#probe);
@@ -93,8 +96,8 @@ export class LoadMonitor {
   }
 
   /**
-   * Measures how late the probe timer fired. Excludes our own CPU time, because the nodes' messages cause
-   * that.
+   * Measures how late the probe timer fired. Subtracts our own CPU time, because that delay comes from
+   * handling the nodes' messages.
    */
   #measureLateness(): void {
     const now = readInstant();

@@ -30,8 +30,8 @@ import { toSimulatedRun } from "./simulated-run.ts";
 type Options = api.SimulateOptions<api.AnyWorkload>;
 
 /**
- * Replaces the workload file in the stored command. The test imported the workload, so we do not know its
- * path.
+ * Stands in for the workload's path in the stored command. The test imports the workload itself, so we do not
+ * know the real path.
  */
 const WORKLOAD_PLACEHOLDER = "./WORKLOAD";
 
@@ -124,7 +124,11 @@ function validateOptions(options: Options): void {
   if (listSeeds(options).length === 0) throw new TypeError("seeds must be at least 1.");
 }
 
-/** @throws {OptionError} if `glomers test` would reject a rate or a latency, so that a failure could not be repeated */
+/**
+ * Ensures that the user can reproduce a failure with `glomers test`.
+ *
+ * @throws {OptionError} if that command would reject a rate or a latency
+ */
 function assertValidLoad({ rates, latenciesMs }: SweepRange): void {
   for (const rate of rates) parseRunOptions(["--rate", String(rate)]);
   for (const latencyMs of latenciesMs) parseRunOptions(["--latency", String(latencyMs)]);

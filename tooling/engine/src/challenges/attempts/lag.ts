@@ -1,7 +1,6 @@
 /**
- * Decides whether a real process has stopped replicating, or only needs more than the short recovery period.
- * It compares the process with the same run in virtual time, which is much quicker than waiting for a full
- * recovery.
+ * Decides whether a real process has stopped replicating, or just needs a longer recovery period. Waiting for
+ * a full recovery would be slow, so we compare the process with the same run in virtual time.
  */
 import { describeLoggedErrors } from "@gossip-glomers/diagnostics";
 import { involvesClient, type Run, typeOf } from "@gossip-glomers/history";

@@ -4,7 +4,7 @@ import { type Operation, pairCalls } from "@gossip-glomers/history";
 import type { Message, Messages } from "./definition.ts";
 import { decodeValue, type Payload, sketchValue } from "./operation-value.ts";
 
-/** The `Call` of `api.ts`, which documents the fields, for any messages. */
+/** An untyped version of `Call` in `api.ts`. The fields are documented there. */
 export interface Call {
   readonly type: string;
   readonly request: Payload;
@@ -24,13 +24,13 @@ const NANOSECONDS_PER_MS = 1e6;
 /**
  * Returns the calls in the order of their invocations.
  *
- * @throws {MalformedOperationError} if an operation does not fit the messages
+ * @throws {MalformedOperationError} if an operation does not match the workload's message definitions
  */
 export function readCalls(messages: Messages, history: readonly Operation[]): readonly Call[] {
   return pairCalls(history).map(({ invocation, completion }) => readCall(messages, invocation, completion));
 }
 
-/** @param completion - null if the history ends first */
+/** @param completion - null if the operation never completed */
 export function readCall(messages: Messages, invocation: Operation, completion: Operation | null): Call {
   const message = messages.get(invocation.f);
   if (message === undefined) {

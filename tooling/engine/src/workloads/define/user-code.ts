@@ -22,20 +22,23 @@ let lastCallId = 0;
 /** Ids wrap around here, so that they remain small integers for V8. */
 const MAX_CALL_ID = 2 ** 30 - 1;
 
-/** Keeps the id of the running call in `shared[0]` from now on, so that another thread can detect a stuck one. */
+/**
+ * From now on, stores the running call's id in `shared[0]`. Another thread can watch the id to detect a stuck
+ * call.
+ */
 export function publishRunningCall(shared: Int32Array): void {
   runningCall = shared;
 }
 
 /**
- * Returns the error for a function of a workload that has not returned, or null if none is running. This is
- * for code that interrupts a stuck thread, and so runs on top of that function's stack.
+ * Builds the error for a stuck workload function, or returns null if no function is running. Call this from
+ * the stuck thread's interrupt handler, while the function is still on the stack.
  */
 export function explainStuckWorkload(limitSeconds: number): WorkloadError | null {
   return running?.explainStuck(limitSeconds) ?? null;
 }
 
-/** One function of a definition. With an empty path, it is the top level of a file. */
+/** Wraps one function of the user's definition. An empty `part` path stands for a file's top-level code. */
 export class UserFunction {
   readonly #locate: Locate;
   readonly #part: PartPath;
@@ -66,7 +69,7 @@ export class UserFunction {
 
   /** Marks the function as running during `action`, so that an endless loop is attributed to it. */
   watch<Result>(action: () => Result): Result {
-    // Calls nest when a file imports another. The outermost one has the id.
+    // Calls nest when one file imports another. Publish only the outermost call's id.
     const outer = running;
     running = this;
     lastCallId = (lastCallId % MAX_CALL_ID) + 1;

@@ -42,7 +42,7 @@ export class GoCommandError extends Error {
  */
 export function runGo(args: readonly string[], invocation: GoInvocation): Promise<string> {
   const { directory, env, command = "go" } = invocation;
-  // Set PWD, because Go prefers its spelling of the working directory when it forms paths.
+  // Set PWD too, because Go prefers PWD to the resolved working directory when it builds paths.
   const options = { cwd: directory, env: { ...env, PWD: directory }, maxBuffer: MAX_OUTPUT_BYTES };
   return new Promise((resolve, reject) => {
     execFile(command, args, options, (error, stdout, stderr) => {

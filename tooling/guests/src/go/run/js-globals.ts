@@ -42,7 +42,7 @@ const USER_ID = 1000;
 const FIRST_PID = 300;
 const PID_COUNT = 32_768 - FIRST_PID;
 
-/** Calls a Go function later, with Node's `(error, result)`. */
+/** Queues a call to a Go callback, with Node-style `(error, result)` arguments. */
 export type QueueCallback = (callback: unknown, args: readonly unknown[]) => void;
 
 export function createJsGlobals(system: GuestSystem, random: Random, queueCallback: QueueCallback): object {

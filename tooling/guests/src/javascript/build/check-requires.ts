@@ -6,14 +6,17 @@ import { createRequire } from "node:module";
 import type { CompiledModule } from "../run/program.ts";
 import { MissingImportError } from "./compile-errors.ts";
 
-/** Matches what may extend module resolution: a Node flag in a shebang, or code that customizes `require`. */
+/**
+ * Matches signs that a program may change module resolution: a Node flag in a shebang, or code that
+ * customizes `require`.
+ */
 const CHANGES_SEARCH = /^#!.* -|\bmodule\.paths\b|\brequire\(["'](node:)?module["']\)/;
 
 const REQUIRE = /^require\(["'](.+?)["']\)/;
 
 /**
  * @param files - the absolute path of each module
- * @throws {MissingImportError} unless a process may find the module after all
+ * @throws {MissingImportError} if a module is missing, and a real Node process would not find it either
  */
 export async function checkRequires(
   modules: readonly CompiledModule[],

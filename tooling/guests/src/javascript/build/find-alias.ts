@@ -1,6 +1,6 @@
 /**
- * Finds imports that resolve only through `tsconfig.json`. They fail in Node, which ignores that file,
- * because `tsc` does not rewrite them.
+ * Finds imports that resolve only through `tsconfig.json`. Such imports fail at run time, because `tsc` does
+ * not rewrite them and Node ignores `tsconfig.json`.
  */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -7,8 +7,8 @@ import { hoistExports } from "./hoist-exports.ts";
 import type { SourceFile } from "./source-file.ts";
 
 /**
- * Sucrase turns an import into a call of `require`, which a module may have declared itself. So specifiers get this
- * prefix, by which those calls are found and renamed afterwards.
+ * Sucrase turns imports into `require` calls, but a module may declare its own `require`. We add this prefix
+ * to import specifiers, so that we can find and rename the generated calls afterwards.
  */
 const IMPORT_MARK = "glomers-import:";
 const MARKED_REQUIRE = new RegExp(`require\\((['"])${IMPORT_MARK}`, "g");

@@ -20,7 +20,9 @@ export class StandardStreams {
   readonly #decoders = { 1: new StringDecoder(), 2: new StringDecoder() };
   /** The senders of the messages that were serialized and not yet written, by their text. */
   readonly #senders = new Map<string, SourceLocation | undefined>();
-  /** The senders that are known before their messages are serialized, by the messages' bodies. */
+  /**
+   * Maps a message body to the line that sent it. `noteSender` adds entries before the message is serialized.
+   */
   readonly #sendersByBody = new WeakMap<object, SourceLocation | undefined>();
   /** Calls of `fs.read` that wait for input. */
   readonly #waitingReads: (() => void)[] = [];
@@ -99,7 +101,10 @@ export class StandardStreams {
     );
   }
 
-  /** Records the line behind a message whose sender will have left the stack, such as the `throw` of an error reply. */
+  /**
+   * Records a message's source line early, for cases where the line will be off the stack at serialization.
+   * An example is a `throw` that becomes an error reply.
+   */
   noteSender(body: object, locate: () => SourceLocation | undefined): void {
     if (this.#locator !== null) this.#sendersByBody.set(body, locate());
   }

@@ -12,9 +12,9 @@ import { runStep, type StepResult } from "./run-step.ts";
 import { planPythonStart } from "./start.ts";
 
 /**
- * The working directory for executable scripts. Maelstrom and real-time runs start them outside the project,
- * so relative paths must not find project files here either. Nodes cannot write files, so they can share it,
- * and a fixed name keeps traces reproducible.
+ * The working directory for executable scripts. It lies outside the project, as on Maelstrom and in real
+ * time, so relative paths do not find project files. All nodes can share the directory, because they cannot
+ * write files. A fixed path keeps traces reproducible.
  */
 const NEUTRAL_DIRECTORY = "/";
 
@@ -34,7 +34,7 @@ interface Sources {
   readonly firstPackage: PackageImport | null;
 }
 
-/** An import that must fail unless its package is installed. */
+/** An import that can succeed only if its package is installed. */
 interface PackageImport extends Omit<Diagnostic, "message"> {
   readonly name: string;
 }
@@ -66,8 +66,8 @@ export async function buildPythonProgram(
   const firstFolder = moduleName === null ? dirname(realpathSync(path)) : directory;
   const folders = listImportFolders(firstFolder, directory);
 
-  // The probe is slow behind a shim, so start the other steps speculatively with the previous build's
-  // interpreter.
+  // Finding the interpreter is slow behind a shim such as pyenv's. Meanwhile, start the other steps
+  // speculatively with the previous build's interpreter.
   const probe = findInterpreter(path, start, options.directory, env);
   const latest = latestBuilds.get(path);
   const earlyListing = latest && runListing(latest.program.interpreter, script, folders);
@@ -99,8 +99,8 @@ export async function buildPythonProgram(
 }
 
 /**
- * Lists the folder's modules, because a fork server unloads any standard modules that they shadow. See
- * `list_shadowed_modules`.
+ * Lists the folder's modules. They affect a fork server's setup, because the server unloads standard modules
+ * with the same names. See `list_shadowed_modules`.
  */
 function listModules(folder: string): readonly string[] {
   return readdirSync(folder).filter(

@@ -1,10 +1,10 @@
 /**
  * Infers the message types passed to a call, from the source of the enclosing function.
  *
- * This is a backward slice (Weiser, "Program Slicing", 1981): it begins with the call's statement, and follows each
- * variable to the earlier statements that define it. It enters no branch, loop or closure with a block, because that may
- * not have run. So it finds `ReadOk` in `let reply = Payload::ReadOk { .. }; send(reply)`, and nothing in a helper that
- * sends its parameter, or in a loop that sends the result of a `match`.
+ * This is a backward slice (Weiser, "Program Slicing", 1981). It starts at the call, and follows each
+ * variable back to its definitions. It skips the blocks of branches, loops and closures, because those may
+ * not have run. For example, it finds `ReadOk` in `let reply = Payload::ReadOk { .. }; send(reply)`. It finds
+ * nothing if a helper sends its parameter, or if a loop sends the result of a `match`.
  */
 import { isOneOf, type TokenTree } from "./token-trees.ts";
 
@@ -16,7 +16,7 @@ interface Slice {
   readonly types: Set<string>;
 }
 
-/** Within a statement, braces after one of these hold code that may not run. */
+/** A block may not run if it follows one of these tokens in the same statement. */
 const CONTROL_WORDS = ["if", "else", "match", "for", "while", "loop", "async", "|", "||"];
 
 const TYPE_IN_JSON = /"type\\?": ?\\?"([^"\\]+)/g;
@@ -44,8 +44,8 @@ export function listPassedTypes(file: readonly TokenTree[], offset: number): Rea
 }
 
 /**
- * Returns the statements in the function that always run before the offset, followed by the statement at the
- * offset.
+ * Returns the statement at `offset`, preceded by the earlier statements of its function. Includes only
+ * statements that must have run.
  */
 function listStatementsUpTo(file: readonly TokenTree[], offset: number): Statement[] {
   const isAtOffset = ({ start, end }: TokenTree): boolean => start <= offset && offset < end;
@@ -89,8 +89,8 @@ function beginsStatement(tree: TokenTree | undefined): boolean {
 }
 
 /**
- * Whether a statement only writes a newline or flushes. Stdout is buffered, so that is what triggers the
- * write after `to_writer(&mut out, &reply)`.
+ * Whether a statement only writes a newline or flushes. Stdout is buffered, so the output of
+ * `to_writer(&mut out, &reply)` is not written until such a statement runs.
  */
 function onlyEndsLine(statement: Statement): boolean {
   return statement.some((tree, index) => {
@@ -101,7 +101,10 @@ function onlyEndsLine(statement: Statement): boolean {
   });
 }
 
-/** Follows `let x = …` and `x.field = …`. A call such as `node.send(Gossip)` does not make `node` a message. */
+/**
+ * Adds a definition such as `let x = …` or `x.field = …` to the slice. Ignores method calls, because
+ * `node.send(Gossip)` does not define `node`.
+ */
 function addDefinition(statement: Statement, slice: Slice): void {
   const equals = statement.findIndex((tree) => isOneOf(tree, "="));
   if (equals < 0) return;

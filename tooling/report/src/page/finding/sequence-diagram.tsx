@@ -17,7 +17,7 @@ interface Props {
   readonly activeIndex: number;
   /** The step that Tab focuses. Hovering can temporarily make a different step active. */
   readonly selectedIndex: number;
-  /** The steps after this many are dimmed. */
+  /** How many steps are revealed. Later steps are dimmed. */
   readonly revealedCount: number;
   readonly onHover: (index: number | null) => void;
   readonly onSelect: (index: number) => void;
@@ -88,7 +88,7 @@ function classifyStep({ isGuilty, isWrong }: StoryStep): string {
 
 const SENTENCE_FONT_SIZE_PX = 14;
 const AVERAGE_CHARACTER_WIDTH_PX = 7;
-/** Keeps rounding from wrapping a sentence that just fits. */
+/** Extra width, so that a rounding error cannot wrap a sentence that barely fits. */
 const MEASUREMENT_SLACK_PX = 2;
 
 const measuringContext = document.createElement("canvas").getContext("2d");

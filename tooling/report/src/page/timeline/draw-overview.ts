@@ -20,7 +20,7 @@ const BAR_OPACITY = { insideFrame: 0.9, outsideFrame: 0.35 };
 /** Losses are marked below the histogram, and failed operations above it. */
 const TICK = { width: 1.5, height: 5, lossY: OVERVIEW.bottom + 3, failureY: OVERVIEW.top - 4 };
 const MIN_FRAME_WIDTH = 3;
-/** The lines from the frame to the ends of the time axis stop above its labels. */
+/** Two connector lines join the frame to the ends of the time axis. They stop here, above the axis labels. */
 const CONNECTOR_END_Y = AXIS_Y - 12;
 
 /** The visible span, in the overview's coordinates. */

@@ -1,4 +1,7 @@
-/** `challenges --save`: writes the programs that were named, remembered or guessed into `glomers.json`, and drafts the rest. */
+/**
+ * `challenges --save`: writes each part's named, remembered or guessed program to `glomers.json`. The
+ * remaining parts get commented-out draft entries.
+ */
 import { existsSync, realpathSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -39,7 +42,7 @@ export function saveTable(request: ProgramRequest, context: Context): ExitCode {
     folder,
   );
   const entries = formatEntries(table, context);
-  // A flag names every program, so the folder need not be searched.
+  // If a flag names the program, all parts use it, so skip searching the folder.
   const drafts = request.flags.named === null ? listDrafts(table, folder.contents, directory) : [];
   const newDrafts = drafts.filter((draft) => !draft.entries.every((entry) => text.includes(entry)));
   const added = [...entries, ...newDrafts.flatMap((draft) => [draft.heading, ...draft.entries])];

@@ -12,7 +12,7 @@ interface TableLine {
   readonly mark: string;
 }
 
-/** A longer program overflows on its own line, instead of widening the whole column. */
+/** Caps the width of the program column. A longer name overflows its cell. */
 const MAX_PROGRAM_WIDTH = 50;
 
 const MAX_NAMED_CONTENDERS = 3;
@@ -21,9 +21,10 @@ export const NOT_ATTEMPTED = "not attempted";
 export const NONE_FOUND = "none found";
 
 /**
- * Consecutive parts with the same program and mark share a line, which gives the reason for the first of them.
+ * Renders the table. Consecutive parts with the same program and status share a line. That line shows the
+ * first part's reason.
  *
- * @param marks - by the parts' ids. Without any, their column is left out.
+ * @param marks - the status of each part, by id. If empty, the status column is omitted.
  */
 export function renderProgramTable(
   table: ProgramTable,

@@ -14,12 +14,12 @@ import {
 export interface Repeat<A extends Attempt> {
   readonly cause: Cause;
   readonly conditions: Conditions;
-  /** The attempt that counts so far. */
+  /** The attempt that currently decides the result. */
   readonly failed: A;
 }
 
 /**
- * Retries until the rules request no further attempt. After an interruption, the attempt that counts may be
+ * Retries for as long as the rules request it. After an interruption, the returned `counted` attempt may be
  * incomplete.
  */
 export async function makeAttempts<A extends Attempt>(

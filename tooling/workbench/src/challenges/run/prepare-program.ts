@@ -35,10 +35,11 @@ export async function prepareProgram(
     inputs === null ? [] : [...listPasses(inputs.scope), ...listBaselinePasses(parts, inputs.scope)];
   const comparableInputs = inputs && (await addOlderDigests(inputs, passes));
 
-  // Compiling now reports a compile error once, as a bad argument, instead of failing every part.
+  // Compile up front, so that a compile error is reported once, as a bad argument. Otherwise it would fail
+  // every part.
   const compile = () => compileGuest(program, isVirtualOnly);
   const isFromFolder = origin === "guessed" || origin === "configured";
-  // Log no build notice for a named program, because scripts may expect an empty stderr.
+  // If the user named the program, do not log the build notice, because scripts may expect an empty stderr.
   if (language?.compilation === "slow") await showBuild(compile, origin !== "named", context);
   else if (language !== null && isFromFolder) await compile();
 
@@ -50,7 +51,8 @@ async function compileGuest(program: BuiltProgram, isVirtualOnly: boolean): Prom
   try {
     await program.load();
   } catch (error) {
-    // Let the parts report a broken template. Each gets the same error from `load`.
+    // If a project from `glomers new` fails to load, let each part report it. Each part calls `load` and gets
+    // the same error.
     if (!needsRealTime(error) && program.guess?.isTemplate && program.language?.failsPartsOfBrokenTemplate)
       return;
     if (isVirtualOnly || !needsRealTime(error)) throw error;

@@ -35,7 +35,7 @@ type Options = ChallengesOptions & {
   readonly failedIds: readonly string[];
 };
 
-/** Leaves out the programs that an interruption has kept from starting. */
+/** Runs each program on its parts. After an interruption, the result omits programs that never started. */
 export async function runPrograms(
   table: ProgramTable,
   options: ChallengesOptions & { readonly seed: number },
@@ -161,8 +161,8 @@ function tabulateProgram(
 }
 
 /**
- * Returns how the program failed to start as a node. Returns null if it is known to be a node, because its
- * files show that, or because it started in some part.
+ * Returns how the program failed to start as a node. Returns null if the program's files show that it is a
+ * node, or if it started successfully in any part.
  */
 function findFalseStart(
   program: BuiltProgram,

@@ -58,7 +58,7 @@ export class Folder {
     return this.#supposedRecord ?? listRememberedPrograms(this.#place);
   }
 
-  /** Returns this folder as it would be with other remembered programs. */
+  /** Returns a copy of this folder that uses `record` as its remembered programs. */
   withRemembered(record: readonly RememberedProgram[]): Folder {
     const folder = new Folder(this.#place);
     folder.#contents = this.contents;

@@ -17,7 +17,10 @@ import { selectOwnInputs } from "./select-inputs.ts";
 const MIN_POLL_INTERVAL_MS = 25;
 const MAX_POLL_INTERVAL_MS = 1_000;
 
-/** Pause for this multiple of the scan time, so that polling a large folder uses little CPU. */
+/**
+ * The pause after a scan is this many times longer than the scan, so that polling a large folder uses little
+ * CPU.
+ */
 const PAUSE_PER_SCAN_TIME = 30;
 
 /** A snapshot of the watched files. The fields are opaque, and only meant to be compared. */
@@ -73,7 +76,7 @@ export class InputWatcher {
       const own = selectOwnInputs(listInputs(scope, disk), scope, disk);
       // Compare content rather than times, because a build may regenerate a source in every round.
       const comparesContent = runsCommand(scope.subject, scope.directory);
-      // Watch neighbouring nodes too, because a dynamic import may load them.
+      // Also watch other nodes' sources in the same folders, because a dynamic import may load them.
       for (const file of [...own.code, ...own.neighbours]) {
         sentinels.add(file);
         versions.push(comparesContent ? `${file} ${disk.hashFile(file)}` : stampFile(file));

@@ -15,22 +15,28 @@ import { selectOwnInputs } from "./select-inputs.ts";
 /** Excluded from the digest, because the shell changes them automatically. */
 const SHELL_VARIABLES: ReadonlySet<string> = new Set(["_", "PWD", "OLDPWD", "SHLVL"]);
 
-/** A runtime or a compiler reads these, although no code names them. */
+/**
+ * Environment variables that runtimes and compilers read. They are hashed even if the program never mentions
+ * them.
+ */
 const TOOL_VARIABLES =
   /^(GO(FLAGS|MAXPROCS|EXPERIMENT)|RUSTFLAGS|C(XX)?FLAGS|NODE_OPTIONS|PYTHON(PATH|UNBUFFERED)|RUBY(LIB|OPT)|CLASSPATH)$/;
 
 /** Identifies a version of a program, even after its folder is moved. */
 export interface Digests {
-  /** Covers everything, and decides whether `--changed` skips a part. Null if not all inputs are known. */
+  /**
+   * A hash of all inputs. `--changed` uses it to decide whether to skip a part. Null if some inputs are
+   * unknown.
+   */
   readonly digest: string | null;
   /**
-   * The `digest` that the program would have as a process (`scope.subject`). It lets a Python or Rust
-   * program's real-time pass also count in virtual time.
+   * The `digest` that the program would have if it ran as a real process (`scope.subject`). When a Python or
+   * Rust program passes in real time, this digest lets the pass count in virtual time too.
    */
   readonly processDigest: string | null;
   /** Covers the program's own code. With `namedDigest`, it decides whether `--list` marks a pass as outdated. */
   readonly codeDigest: string;
-  /** Covers the files that the code or the command names. Null if not all inputs are known. */
+  /** A hash of the files mentioned in the code or the command. Null if some inputs are unknown. */
   readonly namedDigest: string | null;
   /** By absolute path. */
   readonly hashes: ReadonlyMap<string, string>;
@@ -38,11 +44,14 @@ export interface Digests {
 
 export interface InputSnapshot extends Digests {
   readonly scope: InputScope;
-  /** Returns the digests that release a22059f72 stored. The first call may take seconds in a large repository. */
+  /**
+   * Computes the digests in the way that release a22059f72 did. The first call may take seconds in a large
+   * repository.
+   */
   readonly digestAllCode: () => Digests;
-  /** The code's digests by the methods of still earlier releases. Empty unless a stored pass needs them. */
+  /** The code digests as releases before a22059f72 computed them. Empty unless a stored pass needs them. */
   readonly olderDigests: ReadonlyMap<string, string>;
-  /** The same program under the other names by which it has stored passes. */
+  /** Passes may be stored under other names for the same program. These are the snapshots for those names. */
   readonly aliases?: readonly InputSnapshot[];
 }
 

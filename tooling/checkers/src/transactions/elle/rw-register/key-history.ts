@@ -16,7 +16,7 @@ import { appendCompactly, createVersion, type Version } from "../key-versions.ts
 /** An aborted or intermediate write, which no other transaction may see. */
 interface HiddenWrite {
   readonly transaction: Transaction;
-  /** The completion, or the invocation if the completion leaves the write out. */
+  /** The operation that lists the write. This is the completion if possible, and otherwise the invocation. */
   readonly operation: Operation;
   /** Whether this is its transaction's last write to the key. */
   readonly isFinal: boolean;
@@ -24,16 +24,20 @@ interface HiddenWrite {
 
 export interface RegisterHistory {
   readonly key: Datum;
-  /** Keyed by value. At first, `successors` only records that nil precedes every other version. */
+  /**
+   * The register's versions, keyed by value. Initially only nil has `successors`, because nil precedes every
+   * other version.
+   */
   readonly versions: Map<Identity, Version>;
   /** By value. */
   readonly hiddenWrites: Map<Identity, HiddenWrite>;
 }
 
 /**
- * A transaction read `earlier` and then wrote `later`. The two are equal if it read its own later write. Elle
- * does not report that as cyclic, although any other reader of the version then both precedes and follows the
- * writer.
+ * A transaction read `earlier` and then wrote `later`.
+ *
+ * Both are the same version if the transaction read a value before writing that value. Any other reader of
+ * the version then both precedes and follows the writer. Even so, Elle does not report the pair as cyclic.
  */
 export interface VersionPair {
   readonly earlier: Version;
@@ -72,8 +76,8 @@ export class RegisterHistories {
       const hidden = { transaction, operation: completion, isFinal };
       this.#registerOf(step).hiddenWrites.set(identityOf(step.value), hidden);
     }
-    // Elle also counts the intermediate writes of the request, since they may have happened even if the reply
-    // leaves them out.
+    // Like Elle, also add intermediate writes that appear only in the request. They may have happened even
+    // though the reply omits them.
     if (requestedSteps === steps) return;
     for (const step of requestedSteps) {
       if (!isWrite(step) || isFinalWrite(step, requestedSteps)) continue;
