@@ -3,9 +3,9 @@ import { spawnSync } from "node:child_process";
 import { findPythonOrWarn } from "./python.ts";
 
 /**
- * Returns whether to run a language's tests. In CI and in `.ci/run`, which sets REQUIRE_LANGUAGES, they run
- * and fail if the language is missing. An untested Python version only skips them, so that a new Python
- * release cannot break CI.
+ * Returns whether to run a language's tests. In CI and in `.ci/run` (which sets REQUIRE_LANGUAGES), a missing
+ * language makes the tests fail. If Python is installed but its version is untested, the tests are skipped,
+ * so that a new Python release cannot break CI.
  */
 export function canTest(command: "bun" | "cargo" | "deno" | "go" | "python3" | "ruby"): boolean {
   const isInstalled = spawnSync(command, [command === "go" ? "version" : "--version"]).status === 0;

@@ -1,10 +1,10 @@
 /**
  * A sequence of write-once slots in lin-kv, and one node's progress through it.
  *
- * Each slot is a key of its own. The node whose compare-and-set creates the key has decided the slot, which
- * is consensus with the store as the arbiter. A slot never changes, so anyone may pass it on: the winner tells
- * its peers in one message each, where a read would take two. That is only a shortcut. A node that misses the
- * message finds the slot in the store.
+ * Each slot is a separate key. A node decides a slot by creating its key with compare-and-set, so the store
+ * provides the consensus. A decided slot never changes, so any node may forward it. The winner sends it to
+ * each peer in one message, whereas a read costs two. This is only an optimization: a node that misses the
+ * message reads the slot from the store.
  *
  * Invariant: a node tries a slot only when it has all earlier ones. So there are no gaps, and the sequence
  * ends at the first missing key.
@@ -28,7 +28,7 @@ export class Slots<Value extends Json> {
   /** The number of slots delivered, and so the index of the next. */
   #length = 0;
   #freshAt = Number.NEGATIVE_INFINITY;
-  /** The window of parallel reads in flight, which all catch-ups share. See `#readWindow` for its result. */
+  /** The pending `#readWindow` call, if any. Concurrent catch-ups share it. */
   #window: Promise<boolean> | undefined;
 
   /** @param deliver is called once for each slot, in order */
@@ -74,8 +74,8 @@ export class Slots<Value extends Json> {
     const earlierWindow = this.#window;
     const hasBacklog = await this.#fetch(this.#length, deadline);
     if (hasBacklog) {
-      // A window that began before this call may have missed a slot that was decided in between. So wait for
-      // it to end, which it does before our deadline, and ignore its result.
+      // Reads that started before this call may have missed a newly decided slot. Wait for those reads, and
+      // ignore their result. They always finish before our deadline.
       await Promise.allSettled([earlierWindow]);
       await this.#readBacklog(deadline);
     }
@@ -96,7 +96,7 @@ export class Slots<Value extends Json> {
     }
   }
 
-  /** Reads the next `size` slots in parallel, and resolves to whether they reach past the end. */
+  /** Reads the next `size` slots in parallel. Resolves to true if any of them is still undecided. */
   async #readWindow(size: number): Promise<boolean> {
     // The window has its own deadline, so that one caller's timeout does not fail the others.
     const deadline = new Deadline(this.#node.runtime);

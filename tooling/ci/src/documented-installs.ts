@@ -2,7 +2,10 @@
  * Extracts the install commands from the docs, so that the checks can run them without adding any options.
  */
 
-/** Returns the command for a git URL, with `"$GIT_URL"` in place of the page's address, which no test may fetch. */
+/**
+ * Returns the command that installs from git. Replaces the documented URL with `"$GIT_URL"`, because tests
+ * must not fetch the real URL.
+ */
 export function findGitInstall(page: string): string {
   const command = findCommand(page, /`(npm install [^`]*git\+[^`\s]+)`/, "npm install … git+URL");
   return command.replace(/git\+\S+/, '"$GIT_URL"');

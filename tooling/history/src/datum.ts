@@ -7,7 +7,8 @@
  * keyword.
  *
  * The other classes exist so that a stored result prints exactly as it was read: `(1)` is not `[1]`, and
- * `1.0` is not `1`. Code that builds results needs `EdnList` and `Float` wherever Maelstrom's have them.
+ * `1.0` is not `1`. Our results must use `EdnList` and `Float` wherever Maelstrom's results contain a list or
+ * a float.
  */
 
 /** An EDN keyword, written `:name`. */

@@ -69,14 +69,15 @@ export function readExactJson(text: string): ExactJson {
 }
 
 /**
- * An escape, a quotation mark or a number. A pattern for a whole string would repeat a group, and the engine's
- * stack would grow with each escape.
+ * Matches an escape, a quotation mark or a number. We avoid matching whole strings: that needs a repeated
+ * group, and each escape would then grow the regex engine's stack.
  */
 const TOKEN = /\\.|"|-?\d[\d.eE+-]*/g;
 
 /**
- * Matches every number that `JSON.parse` may change, and some that it would not: −0, 16 digits, an exponent,
- * or a fraction of zeros. The leading delimiter keeps a UUID such as `03e1-…` from matching as an exponent.
+ * Matches the numbers that `JSON.parse` may change: −0, and those with 16 digits, an exponent or an all-zero
+ * fraction. False positives are possible. A delimiter must come first, so that a UUID such as `03e1-…` does
+ * not look like an exponent.
  */
 const INEXACT_NUMBER = /(?:^|[[:,\s])(?:-0|-?(?:\d{16}|\d+(?:\.\d+)?[eE]|\d+\.0+(?!\d)))/;
 
@@ -107,7 +108,10 @@ export function exactInteger(rounded: number, literal: string): number | bigint 
   return Number.isSafeInteger(rounded) ? rounded + 0 : BigInt(literal);
 }
 
-/** Returns a deep copy with the numbers of `JSON.parse`. An in-process node gets this, and may mutate it. */
+/**
+ * Returns a deep copy, with numbers rounded as `JSON.parse` would round them. An in-process node receives the
+ * copy and may mutate it.
+ */
 export function roundedJson(value: ExactJson): Json {
   return copyWithNumbers(value, roundToDouble);
 }

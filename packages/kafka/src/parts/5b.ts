@@ -38,7 +38,7 @@ export function server(node: Node): void {
           await committed.update(`committed/${key}`, (current = offset) => Math.max(offset, current));
         }
       } catch (error) {
-        // One key's error may say that nothing was changed, but an earlier key may have been.
+        // The error may claim that nothing changed, but earlier keys may already be committed.
         throw RpcError.timeout(`some offsets may be committed: ${error}`);
       }
     },

@@ -93,7 +93,10 @@ export class RpcError extends Error {
     Object.defineProperty(RpcError.prototype, BRAND, { value: true });
   }
 
-  /** Makes `instanceof RpcError` hold for the errors of any copy of this package. Subclasses keep the usual test. */
+  /**
+   * Makes `instanceof RpcError` also accept errors from other copies of this package. For a subclass,
+   * `instanceof` checks the prototype chain as usual.
+   */
   static override [Symbol.hasInstance](value: unknown): boolean {
     // biome-ignore lint/complexity/noThisInStatic: `this` may be a subclass
     return this === RpcError ? isRpcError(value) : Function.prototype[Symbol.hasInstance].call(this, value);

@@ -22,8 +22,9 @@
  * round. Connected nodes therefore converge: either both ends of a working link follow the first node, which
  * relays between them, or one of them uses the link.
  *
- * "In time" follows the measured round trip to the hub. A false suspicion ends with a new measurement and is
- * therefore not repeated, which is what makes a timeout an eventually accurate failure detector.
+ * The timeout in rule 1 adapts to the measured round-trip time to the hub. After a false suspicion, the node
+ * gets a new measurement and does not repeat the mistake. This makes the timeout an eventually accurate
+ * failure detector.
  *
  * There may be several hubs at a time, and that is safe. A hub only relays entries and decides nothing, so a
  * false suspicion costs messages, never data. This is why no terms, votes or quorums are needed.
@@ -33,16 +34,18 @@ import { type Peer, PROBE_INTERVAL_MS } from "./peer.ts";
 import { isBehind, type VersionVector } from "./version-vector.ts";
 
 /**
- * After this long without a message from a peer, a node sends it a heartbeat. Otherwise, with nothing to
- * send, a follower would never notice that it is cut off, nor a hub that a follower has restarted and is
- * empty.
+ * A node sends a heartbeat to any peer that has been silent for this long. Without heartbeats, an idle
+ * follower would never notice that it is cut off. An idle hub would never notice that a follower has
+ * restarted and lost its data.
  */
 const HEARTBEAT_AFTER_MS = 10_000;
 
-/** How long a hub collects entries, and so holds back its acknowledgements. */
+/**
+ * How long a hub collects entries before it sends a batch. Its acknowledgements are delayed by the same time.
+ */
 export interface BatchDelays {
   readonly firstNodeMs: number;
-  /** The delay of any other hub. */
+  /** The delay when the hub is not the first node. */
   readonly substituteMs: number;
 }
 
@@ -50,7 +53,10 @@ export class HubFailover {
   readonly #node: Node;
   readonly #batchDelays: BatchDelays;
   #hubId: string;
-  /** Counts the changes of `#hubId`. A timeout that began before the latest change is void. */
+  /**
+   * Incremented whenever `#hubId` changes. A pending timeout is ignored if the count has changed since the
+   * wait began.
+   */
   #changeCount = 0;
 
   constructor(node: Node, batchDelays: BatchDelays) {
@@ -73,7 +79,10 @@ export class HubFailover {
     return this.#hasFailedOver ? this.#batchDelays.substituteMs : this.#batchDelays.firstNodeMs;
   }
 
-  /** Whether this node outranks a peer, which may therefore follow it even while it follows another node. */
+  /**
+   * Whether this node outranks the peer. If so, the peer may use this node as its hub, even while this node
+   * follows a different hub.
+   */
   mayBeHubOf(peerId: string): boolean {
     const { id, nodeIds } = this.#node;
     return nodeIds.indexOf(id) < nodeIds.indexOf(peerId);
@@ -87,7 +96,9 @@ export class HubFailover {
     return outranksHub;
   }
 
-  /** Whether to push to a peer even if it seems to have everything, to find out whether that is still so. */
+  /**
+   * Whether to push to a peer that seems up to date. The push verifies that the peer still has everything.
+   */
   isHeartbeatDue(peer: Peer, now: number): boolean {
     // A substitute hub that hears from a higher-ranked node steps down without notifying its followers, so
     // they must keep probing it. The first node never steps down.
@@ -96,7 +107,8 @@ export class HubFailover {
 
   /**
    * Chooses the peer to gossip with in this round, besides the hub. Peers take turns, because pushing to all
-   * would cost n² messages. A takeover is sent to all of them, so a short partition costs nothing extra.
+   * would cost n² messages. Recently contacted peers are skipped. A takeover contacts every peer, so a short
+   * partition causes no extra pushes.
    */
   chooseExtraPeer(peers: readonly Peer[], now: number): Peer | undefined {
     if (!this.#hasFailedOver) return undefined;
@@ -129,8 +141,8 @@ export class HubFailover {
       const isAcked = hub.lastReceivedAt >= sentAt && !isBehind(hub.reportedVersion, sentVersion);
       // Also require an RTT sample, or the next wait would use the initial timeout again.
       if ((isAcked && hub.rtt.hasSample) || changeCount !== this.#changeCount) return false;
-      // The hub's first message restarts the wait. Otherwise a new cluster on a slow network would begin with
-      // every node taking over, at a cost of n² messages, before any round trip has been measured.
+      // Restart the wait when the hub's first message arrives. A new cluster has not measured any round trip
+      // yet. On a slow network, every node would otherwise time out and take over, at a cost of n² messages.
       const silenceMs = this.#node.runtime.now() - hub.lastReceivedAt;
       waitedMs = hub.hasBeenHeard === hadBeenHeard ? stepEndMs : Math.min(silenceMs, stepEndMs);
       if (waitedMs < this.#getTimeoutMs(hub)) repeatPush();
@@ -143,7 +155,7 @@ export class HubFailover {
     return this.#hubId !== this.#node.nodeIds[0];
   }
 
-  /** Leaves time to repeat a lost push once. */
+  /** Returns how long to wait for an acknowledgement. The time allows for resending a lost push once. */
   #getTimeoutMs(hub: Peer): number {
     return 2 * hub.rtt.timeoutMs + this.batchDelayMs;
   }

@@ -72,8 +72,8 @@ export function runNode<const O extends Options = Record<never, never>>(
   setup: (node: Node, options: ValuesOf<O>) => void,
   program: Program<O>,
 ): void {
-  // A caller in JavaScript may leave `program` out. The type cannot allow that: an optional parameter or an
-  // overload would break code that wraps `runNode` or stands in for it.
+  // JavaScript callers may omit `program`. The signature still requires it, because an optional parameter or
+  // an overload would break code that wraps or replaces `runNode`.
   const described: Program<O> = program ?? describeUnnamedProgram();
   const host = connectToHost();
   main(setup, described, host).catch((error: unknown) => {

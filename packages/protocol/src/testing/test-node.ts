@@ -67,9 +67,9 @@ export class TestNode {
   }
 
   /**
-   * Crashes the node, if it is running, and starts it again with an empty memory. Advances time until it
-   * has replied to `init`. `sent` and `logged` begin anew, and so do its random numbers, with another seed.
-   * The skew of its wall clock stays.
+   * Crashes the node, if it is running, and starts it again with an empty memory. Advances time until it has
+   * replied to `init`. The restart clears `sent` and `logged`, and gives the node a new random seed. The node
+   * keeps its clock skew.
    * @throws {Error} if the node has had no `init` yet, or does not reply with `init_ok` now.
    *
    * @example
@@ -137,8 +137,8 @@ export class TestNode {
    */
   request<Request extends object, Reply extends object, Actual extends AnyPayload = unknown>(
     src: string,
-    // `Readonly` makes this assignable to `AnyBody`, so a function that takes only bodies can still replace
-    // this method.
+    // `Readonly` makes a definition assignable to `AnyBody`. Users can then replace this method with a
+    // function that accepts only `AnyBody`.
     definition: Readonly<Definition<Request, Reply>>,
     ...rest: [payload: CheckedPayload<Uninferred<Request>, Actual, ReservedFields<ReservedInSend>>]
   ): Promise<Reply>;

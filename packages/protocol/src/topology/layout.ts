@@ -17,7 +17,7 @@ export const layouts: readonly Layout[] = ["line", "grid", "tree", "tree2", "tre
 /**
  * Arranges `nodes`, in the given order, in a layout.
  *
- * As in Maelstrom, a line of a single node is empty: that node has no entry, not an empty one.
+ * A `line` with a single node returns `{}` rather than `{ n0: [] }`, to match Maelstrom.
  *
  * @throws {RangeError} if there is no such layout.
  */

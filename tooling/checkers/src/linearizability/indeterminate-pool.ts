@@ -29,13 +29,14 @@ export class IndeterminatePool<Op> extends UsageCounts {
     this.#byExpected = groupBy(this.#groups, (group) => group.entries[0]?.expected);
   }
 
-  /** Returns the selected usage plus one operation. */
+  /** Returns the usage last passed to `select`, with `entry` also counted as used. */
   use(entry: Entry<Op>): Usage {
     return this.plusOne(this.#groupOf.get(entry) ?? 0);
   }
 
   /**
-   * Returns the next unused operation of each group that expects `expected`, if it was invoked before `time`.
+   * Looks at the groups whose expected value is `expected`, and returns each group's next unused operation.
+   * Omits operations invoked at or after `time`.
    */
   available(expected: number, time: number): Entry<Op>[] {
     const entries: Entry<Op>[] = [];

@@ -1,6 +1,6 @@
 /**
- * The two verdicts on unique-ids. If two ids cannot be compared, Maelstrom's checker throws and its verdict
- * is unknown.
+ * Selects our verdict or Maelstrom's for the unique-ids workload. If two ids cannot be compared, Maelstrom's
+ * checker throws and its verdict is unknown.
  */
 
 import type { Run } from "@gossip-glomers/history";

@@ -56,14 +56,15 @@ export function partitionCalls(calls: readonly RecordedCall[], model: AnyModel):
   return [...partitions].map(([key, entries]) => ({ key, entries }));
 }
 
-/** Returns null for an operation that constrains no order. */
+/** Returns null if the operation cannot affect whether the history is linearizable. */
 function toEntry(call: RecordedCall, model: AnyModel): ModelEntry | null {
   const { invocation, recorded } = call;
   const { type, invokedAt, completedAt } = recorded;
   const op = parseCall(call, model);
   const hasFailed = type === "fail";
   const error = hasFailed ? recorded.error : undefined;
-  // A failure changes nothing. It observes the state only if the model lists its error.
+  // A failed operation never changes the state. Treat it as a read if its error is in `model.errors`, and
+  // otherwise drop it.
   const hasListedError = error !== undefined && model.errors?.includes(error) === true;
   if (hasFailed && !hasListedError) return null;
   const isReadOnly = hasFailed || guard("isReadOnly", invocation, () => model.isReadOnly?.(op) === true);
@@ -77,7 +78,8 @@ function toEntry(call: RecordedCall, model: AnyModel): ModelEntry | null {
 
 /** @throws {MalformedOperationError} */
 export function parseCall({ invocation, completion, recorded }: RecordedCall, model: AnyModel): AnyOperation {
-  // The process is withheld, so that the search may treat equal operations as interchangeable.
+  // Hide the process id from the model. The search can then treat equal operations from different processes
+  // as interchangeable.
   const op = Object.freeze({ f: recorded.f, input: recorded.input, output: recorded.output });
   const parsed = guard("parse", invocation, () => model.parse?.(op) ?? op);
   if ("f" in parsed) return freezeDeeply(parsed);

@@ -9,7 +9,7 @@ import type { Nanoseconds, NodeFaultEvent, Run } from "@gossip-glomers/history";
 /** The maximum time between the two newlines. */
 const MAX_GAP_NS: Nanoseconds = 50e6;
 
-/** If `emptyLine` was caused by this race, returns the fault for the line with the two messages. */
+/** Finds the `trailing-text` fault that came from the same stdout race as `emptyLine`, if there is one. */
 export function findInterleavedLine(
   { nodeFaults }: Run,
   emptyLine: NodeFaultEvent,

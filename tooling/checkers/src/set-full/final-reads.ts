@@ -1,12 +1,15 @@
-/** Finds the reads by which a set must have converged. Only broadcast marks them; g-set and Jepsen do not. */
+/**
+ * Finds the final reads, which must show that the set has converged. Only broadcast histories mark these
+ * reads as final. Histories from g-set and Jepsen do not.
+ */
 import { type Call, isMarkedFinal, type Nanoseconds, type Operation } from "@gossip-glomers/history";
 
 /** The shortest pause in a history that counts as the recovery period. */
 const MIN_RECOVERY_NS: Nanoseconds = 1e9;
 
 /**
- * Returns the reads marked as final, or else those after the recovery period, whether or not they succeeded.
- * If there are neither, uses the last successful read, as Jepsen does.
+ * Returns the reads marked as final. If none are marked, returns the reads after the recovery period. Both
+ * cases include unsuccessful reads. The last resort is the last successful read, as in Jepsen.
  */
 export function findFinalReads(history: readonly Operation[], calls: readonly Call[]): readonly Call[] {
   const reads = calls.filter(isRead);
@@ -26,7 +29,10 @@ function isRead({ invocation }: Call): boolean {
   return invocation.f === "read";
 }
 
-/** Returns the index of the invocation that ends the last pause, or Infinity if a fault follows it. */
+/**
+ * Returns the index of the first invocation after the history's last pause. Returns Infinity if the nemesis
+ * acts after that pause.
+ */
 function findEndOfLastPause(history: readonly Operation[]): number {
   let end = Number.POSITIVE_INFINITY;
   let previousTime = Number.POSITIVE_INFINITY;

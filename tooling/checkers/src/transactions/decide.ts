@@ -26,8 +26,8 @@ export interface UndecidedModel {
 }
 
 /**
- * The model can only be confirmed through `strongerModel`, which the history violates, so the result is
- * unknown.
+ * The result is unknown. We can confirm the requested model only by checking `strongerModel`, and the history
+ * failed that check.
  */
 interface NoCompleteCheck {
   readonly reason: "no-complete-check";
@@ -53,7 +53,7 @@ export function decideModels(
 ): Decision {
   const checked: { readonly guarantee: Guarantee; readonly result: IsolationResult }[] = [];
   const check: Check = (guarantee) => {
-    // Reuse the result for the same guarantee, or for a stronger one that holds.
+    // Skip the check if this guarantee was already checked, or if a stronger guarantee is known to hold.
     const known = checked.find(
       (entry) =>
         implies(entry.guarantee, guarantee) &&

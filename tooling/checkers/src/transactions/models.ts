@@ -6,8 +6,9 @@ import { canonicalModelName } from "./elle/model/consistency-models.ts";
 import type { ClientOrder, Guarantee, IsolationLevel } from "./isolation/guarantee.ts";
 
 /**
- * The guarantees between which a model lies. A history satisfies the model if it satisfies `sufficient`, and
- * violates it if it violates `necessary`. If the two are the same, the model has a complete check.
+ * A lower and an upper bound on a model's strength. Satisfying `sufficient` proves that a history satisfies
+ * the model. Violating `necessary` proves that it violates the model. If the bounds are equal, the check is
+ * complete.
  */
 export interface ModelBounds {
   /** Null if the model implies none of the guarantees. */
@@ -55,13 +56,14 @@ const MODELS: ReadonlyMap<string, ModelBounds> = new Map([
   ["strong-session-serializable", exactly("serializable", "process")],
   ["PL-SS", exactly("serializable", "realtime")],
 
-  // Treat these as serializable. They differ from it only in predicates, replicas and the store's internal
-  // write order, none of which a history of single-key reads and writes shows.
+  // Treat these models as serializable. The only differences concern predicates, replicas and the store's
+  // internal write order. A history of single-key reads and writes cannot reveal those differences.
   ["PL-2.99", exactly("serializable")],
   ["1SR", exactly("serializable")],
   ["view-serializable", exactly("serializable")],
 
-  // Models of a single object apply to the whole store as one object, with transactions as its operations.
+  // The next two models are defined for a single object. We treat the whole store as that object, and each
+  // transaction as one operation.
   ["sequential", exactly("serializable", "process")],
   ["linearizable", exactly("serializable", "realtime")],
 

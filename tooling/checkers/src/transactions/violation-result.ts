@@ -18,9 +18,9 @@ export type ViolationName =
 /**
  * The name of a violation in `anomaly-types`.
  *
- * A cycle is inferred if one of its dependencies has `otherwise`: no read reveals the order of the two
- * versions, which holds only because the opposite order would close another cycle. Such a cycle gets one of
- * our own names. In these examples, one process runs T1 and then T2:
+ * A dependency with an `otherwise` field is inferred. No read reveals the order of its two versions, but the
+ * opposite order would close another cycle. A cycle with an inferred dependency gets one of our own names. In
+ * these examples, one process runs T1 and then T2:
  *
  *     stale-read       T1: w(x,1)   T2: w(x,2)          T3, later in that process: r(x)=1
  *                      T3 -rw-> T2 -process-> T3
@@ -38,20 +38,20 @@ export function anomalyName(violation: Violation): ViolationName {
   const isInferred = cycle.some((dependency) => "otherwise" in dependency);
   if (!isInferred) return classifyCycle(cycle.map(({ type }) => RELATIONS[type]));
   if (!cycle.every(hasEvidentOrder)) return "inferred-cycle";
-  // The patterns below can assume that rw comes first: witness.ts starts an inferred cycle with its closing
-  // edge, and prefers an rw edge for that.
+  // The patterns below assume that the rw edge comes first. witness.ts lists an inferred cycle's closing edge
+  // first, and picks an rw edge as the closing edge when possible.
   const types = cycle.map(({ type }) => type).join(" ");
   if (types === "rw process" || types === "rw realtime") return "stale-read";
   return types === "rw wr" ? "fractured-read" : "inferred-cycle";
 }
 
 /**
- * Whether the order of versions behind a dependency is beyond doubt: the opposite order would contradict
- * reads or the client order outright. Otherwise both orders lead to an anomaly, and it is open which of the
- * two happened.
+ * Whether a dependency's version order is certain. It is certain if the opposite order would directly
+ * contradict the reads or the client order. If not, both orders lead to an anomaly, and we cannot tell which
+ * anomaly happened.
  *
- * "Outright" means that the cycle in `otherwise` has no rw edge, and no edge that is itself inferred. A
- * dependency without `otherwise` is always evident.
+ * A contradiction is direct if the cycle in `otherwise` has no rw edge and no inferred edge. Without
+ * `otherwise`, the order is always certain.
  */
 function hasEvidentOrder(dependency: Dependency): boolean {
   const otherwise = "otherwise" in dependency ? dependency.otherwise : [];

@@ -13,7 +13,10 @@ export interface Manifest {
   readonly repository?: { readonly url: string };
   readonly bin?: Readonly<Record<string, string>>;
   readonly exports?: Exports;
-  /** Its `exports` lack the condition that points to the sources, which are not published. */
+  /**
+   * The sources are not published, so these `exports` omit the export condition that resolves to source
+   * files.
+   */
   readonly publishConfig?: { readonly access?: string; readonly exports?: Exports };
   readonly scripts?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;

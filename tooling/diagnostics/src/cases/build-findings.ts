@@ -26,7 +26,10 @@ export interface FindingCase {
   readonly headline: HeadlinePhrase;
   readonly because?: readonly Phrase[];
   readonly steps?: readonly Step[];
-  /** Messages about other keys are not added to the steps. The default is the key that the headline names. */
+  /**
+   * The key that this case is about. Messages about other keys are not added to the steps. Defaults to the
+   * key in the headline.
+   */
   readonly key?: string | undefined;
   /** A few words that distinguish this case in a list. The default is the headline. */
   readonly label?: Phrase;
@@ -58,7 +61,7 @@ const MAX_OTHER_CASES = 100;
 interface FindingOptions {
   /** Advice that applies to all cases. It is shown once. */
   readonly advice?: Advice;
-  /** The number of further cases that the caller counted, but does not pass. */
+  /** The number of additional cases that the caller left out of `cases`. */
   readonly omittedCount?: number;
 }
 

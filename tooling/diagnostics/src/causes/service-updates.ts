@@ -42,8 +42,9 @@ import { explainStaleServiceRead } from "./service-reads.ts";
 const PRECONDITION_FAILED = 22;
 
 /**
- * Finds the plain write to `key` that lost an update by these operations' handlers. If the handlers use cas,
- * this is any write that undid a cas. Otherwise it is their own write over a value they had not read.
+ * Finds the plain write to `key` that caused a lost update while `operations` were handled. If the handlers
+ * use cas, looks for any write that undid a cas. Otherwise looks for a handler that overwrote a value without
+ * having read it.
  */
 export function explainLostUpdate(
   run: Run,
@@ -59,12 +60,18 @@ export function explainLostUpdate(
   return explainUndoneCas(run, handlings.flatMap(listCalls)) ?? (write && explainOverwrite(write));
 }
 
-/** A write over an unread value. It may belong to a concurrent request, which uses a key with a similar name. */
+/**
+ * A write that replaced a value the node had not read. It is only a candidate: a concurrent request may have
+ * made the write, to a similarly named key.
+ */
 interface Overwrite {
   readonly write: ServiceCall;
   /** Whether an unbroken chain of calls leads from the request to the write. Waiting for a lock breaks the chain. */
   readonly followsRequest: boolean;
-  /** Whether the node read the key while it handled the request. A node with a cache read it earlier. */
+  /**
+   * Whether the node read the key while handling this request. False if the node used a value cached from an
+   * earlier read.
+   */
   readonly hasOwnRead: boolean;
 }
 
@@ -169,7 +176,7 @@ export function explainOverwrite(update: ServiceCall): Cause | undefined {
   const overwrite = describeOverwrite(update, overwritten);
   const isReordered = wasOvertaken(update, overwritten);
 
-  // A node that overwrites its own update races with itself, which it can prevent without a cas.
+  // The node overwrote its own update. It can prevent such a local race without using cas.
   if (overwritten.node === update.node) {
     if (isReordered) return { ...overwrite, advice: phrase("advice-wait-before-storing-again") };
     const hadReadOwnUpdate = lastRead !== undefined && isSameDatum(overwritten.value, lastRead.value);
@@ -186,8 +193,8 @@ export function explainOverwrite(update: ServiceCall): Cause | undefined {
 }
 
 /**
- * Explains an overwrite whose value came from a peer's message, received just before. The node's own last
- * read then belongs to another request.
+ * Explains an overwrite in which the node stored a value that it had just received from a peer. The node's
+ * last read is irrelevant here, because it was for another request.
  */
 export function explainRelayedOverwrite(run: Run, update: ServiceCall): Cause | undefined {
   const { node, value, request, previousUpdate: overwritten } = update;
@@ -214,7 +221,7 @@ export function describeRefusedCas({ node, service, from, value, request, reply 
 }
 
 /**
- * Recognises a node that lost the race for a key, or found none, and passed the service's error on to its client.
+ * Recognises a node that forwarded a service's error to its client, after a cas conflict or a missing key.
  *
  *     c1 → n0       add
  *     n0 → seq-kv   cas     from 0 to 3   (answered with error 22)

@@ -1,9 +1,9 @@
 /**
  * Explains the runs of the g-counter and pn-counter workloads.
  *
- * A run is invalid if a read returns a total that the adds cannot make. Unlike the values of a set,
- * sums repeat, so no add can be followed through the messages. The search for a cause depends on where the
- * nodes keep the counter: in a key-value service (stored-counter.ts), or among themselves
+ * A run is invalid if no combination of adds gives the total that a read returned. A set's values are unique,
+ * but sums are not, so we cannot trace an add through the messages. The search for a cause depends on where
+ * the nodes keep the counter: in a key-value service (stored-counter.ts), or among themselves
  * (replicated-counter.ts).
  */
 import {
@@ -57,8 +57,8 @@ export function explainCounter(run: Run, analysis: CounterAnalysis): readonly Fi
     (reads) => buildWrongTotalCase(run, analysis, reads) ?? [],
   );
   const findings = buildFindings(run, "wrong-total", "error", cases);
-  // If missing adds can explain every wrong final read, report the earlier reads too. An impossible read
-  // among them would be a separate bug.
+  // If lost adds can explain all the wrong final reads, an impossible total earlier in the run would be a
+  // separate bug. In that case, report the earlier reads too.
   const areAddsOnlyMissing = wrong.every(({ read }) => mayBePartialSum(run, totalOf(read)));
   return areAddsOnlyMissing ? [...findings, ...explainEarlierReads(run, analysis)] : findings;
 }
@@ -127,8 +127,9 @@ function describeWrongRead(operation: Operation): WitnessOperation {
 }
 
 /**
- * Picks an example add for the story: the latest one that was acknowledged despite a failed message. The
- * message must be the handler's last to the reading node or to a service.
+ * Picks an example for the story: the latest add that was acknowledged although one of its handler's messages
+ * failed. Considers only the handler's last message to the reading node, and its last message to each
+ * service.
  */
 function findFailedAdd(run: Run, read: Operation): readonly WitnessOperation[] {
   const reader = run.operationEvents.get(read.index)?.node;
@@ -145,7 +146,7 @@ function findCause(run: Run, { read: operation, sums }: JudgedRead): Cause | und
   if (handling === null || listAdds(run).length === 0) return undefined;
   const read = { ...handling, operation, total: Number(totalOf(operation)) };
   if (!isCounterInService(run)) return explainReplicatedCounter(run, read);
-  // Nodes that use a service may pass their adds to each other as well.
+  // Look for deltas lost between nodes first. Even nodes that use a service may send adds to each other.
   const isAcceptable = (total: number) => isPossibleSum(sums, total) === true;
   return explainLostDeltas(run, read) ?? explainStoredCounter(run, read, isAcceptable);
 }

@@ -6,9 +6,9 @@
  *     n0 → seq-kv   cas   from 75 to 78   (answered with error 22)
  *     n0 → c1       add_ok
  *
- * Comparing two sums per node works whether the node stores each add at once, or batches them in the
- * background. It needs the outcome of every add and every update, and each node must store its own adds.
- * A node is blamed only if its sums differ in the direction in which the total is wrong.
+ * For each node, we compare the sum of its clients' adds with the sum that it stored. This works even if the
+ * node batches adds in the background. The outcome of every add and update must be known, and each node must
+ * store its own adds. If the total is too low, only a node that stored too little is blamed, and vice versa.
  */
 import { bodyField, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
 import { describeRefusedCas } from "../causes/service-updates.ts";
@@ -35,7 +35,7 @@ interface Change {
   readonly delta: number;
 }
 
-/** The sum of the adds that a node received, beside the sum that it stored. */
+/** Compares how much a node's clients added with how much the node stored. */
 interface Balance {
   readonly node: string;
   readonly service: string;
@@ -68,7 +68,10 @@ function computeBalance(run: Run, node: string): Balance | undefined {
   return { node, service, changes, addedSum, storedSum, shortfall: addedSum - storedSum };
 }
 
-/** Whether nodes may forward adds for others to store, in which case a node's two sums need not agree. */
+/**
+ * Whether nodes appear to forward adds to a peer that stores them. If so, a correct node's `addedSum` and
+ * `storedSum` can differ.
+ */
 function mayPassAddsOn(run: Run, balances: readonly Balance[]): boolean {
   if (listPeerMessages(run).length === 0) return false;
   const realUpdates = listCounterUpdates(run).filter((update) => !isNoOpCas(update));
@@ -96,8 +99,9 @@ function explainImbalance(run: Run, balance: Balance): Cause {
 }
 
 /**
- * Returns the first add for which the node stored a different amount, and that update. An update is
- * attributed to an add only if no other add or update overlapped it on that node.
+ * Finds the first add that the node stored with the wrong amount. Returns the add request and the update
+ * request. Skips adds that overlap another add or several updates on that node, because the match would be
+ * ambiguous.
  */
 function citeMisstoredAdd(run: Run, { node, changes }: Balance): readonly SendEvent[] {
   const journal = Journal.of(run);
@@ -131,8 +135,8 @@ function listChanges(run: Run, node: string): readonly Change[] {
  * Returns the number that an update replaces. That is 0 for a cas that creates its key, because `from` is
  * then ignored.
  *
- * A failed cas counts as an attempt to create the key if `from` is a fraction. Nodes send a fraction so that
- * no existing total can match.
+ * To create a key, nodes may send a fractional `from` that cannot match any existing total. We therefore
+ * treat a failed cas with a fractional `from` as an attempted creation.
  */
 function findReplacedNumber(call: ServiceCall): number {
   if (call.type !== "cas") return getStoredNumber(call.previousUpdate);

@@ -1,4 +1,7 @@
-/** The symptom that the counter's recognisers explain. A cause must agree with its direction and size. */
+/**
+ * Describes a wrong counter read. A proposed cause must explain whether the total is too high or too low, and
+ * by how much.
+ */
 
 import type { Operation, Run } from "@gossip-glomers/history";
 import type { Reading } from "../causes/lost-write.ts";

@@ -9,9 +9,9 @@
  *     late          the first one arrived after the read
  *     received      it arrived before the read, so the reader ignored it
  *
- * Each workload supplies the messages that carry the write, and how certain that is. "Received" requires a
- * certain carrier, and "never sent" a complete list of possible carriers. causes/lost-write.ts describes the
- * result.
+ * A *carrier* is a message that contains the write. Each workload lists the carriers, and says how reliable
+ * its list is. We report `received` only for a definite carrier, and `never-sent` only if the list is
+ * complete. causes/lost-write.ts describes the result.
  */
 import { Journal, type Run, type SendEvent, senderOf, type TracePosition } from "@gossip-glomers/history";
 import { listReactions } from "./handler-activity.ts";
@@ -21,19 +21,19 @@ import { listServiceCalls } from "./service-calls.ts";
 export interface Carriers {
   /** In the order of sending, lost ones included. */
   readonly messages: readonly SendEvent[];
-  /** If false, the messages are only possible carriers. */
+  /** True if the messages definitely contain the write, and false if they only might. */
   readonly isCertain: boolean;
-  /** Whether no other message can have brought the write to the reader. */
+  /** Whether `messages` includes every message that could have brought the write to the reader. */
   readonly isComplete: boolean;
 }
 
 export interface TrackedWrite {
-  /** The request that brought the write to the node which executed it, its *origin*. */
+  /** The write request. Its receiver executed the write, and is called the write's *origin*. */
   readonly request: SendEvent;
   readonly carriers: Carriers;
 }
 
-/** The read that lacks the write. It took its snapshot between the two positions. */
+/** The read that missed the write. It observed the node's state at some point between `start` and `end`. */
 interface Reader {
   readonly node: string;
   readonly start: TracePosition;
@@ -44,9 +44,12 @@ export type Fate =
   | { readonly kind: "never-sent" }
   | {
       readonly kind: "lost";
-      /** The last of the `attempts`. If the carriers are uncertain, the first, which is the likeliest. */
+      /**
+       * Normally the last of `attempts`. If `isCertain` is false, this is the first attempt, because that
+       * most likely contained the write.
+       */
       readonly carrier: SendEvent;
-      /** The carriers that one node sent to the reader before the reader replied. */
+      /** One sender's attempts to deliver the write to the reader, up to the time the reader replied. */
       readonly attempts: readonly SendEvent[];
       /** Whether no node sent the write to the reader afterwards. */
       readonly isFinal: boolean;
@@ -91,7 +94,9 @@ export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fa
   return wasNeverSent ? { kind: "never-sent" } : undefined;
 }
 
-/** Whether the write may have travelled, but in no form that its workload recognises. */
+/**
+ * Whether we found no carrier, but the nodes may have sent the write in a format that we cannot recognise.
+ */
 export function isUnreadable({ messages, isComplete }: Carriers): boolean {
   return messages.length === 0 && !isComplete;
 }

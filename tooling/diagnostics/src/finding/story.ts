@@ -44,8 +44,8 @@ export type Story = {
 };
 
 /**
- * A line of evidence. `repeats` names a view with the same information, so a report that shows that view can
- * omit the line.
+ * A line of evidence. `repeats` names a report view that already contains this information. Reports with that
+ * view can omit the line.
  */
 export type Quote = Phrase & { readonly repeats?: "code" | "linearization" | "log" | "run" };
 
@@ -82,7 +82,10 @@ export type StepRole =
   | "cut"
   /** The end of a `cut`: the partition heals, or the node resumes. */
   | "healed"
-  /** The absence of an expected event, such as a reply, or its reason within a node: "n0 gives no answer". */
+  /**
+   * An expected event did not happen: "n0 gives no answer". Also used for a step that shows the reason inside
+   * the node.
+   */
   | "silence";
 
 export type StoryStep = {
@@ -111,13 +114,13 @@ export type StoryStep = {
   /** The line that a goroutine has reached in this step, or where the node crashes. */
   readonly visit?: Visit;
   /**
-   * The nodes to which this step *gives* the value that the story follows. A diagram draws them as having the
-   * value from the step's arrival on.
+   * The nodes that receive the story's value in this step. A diagram marks them as holding the value once the
+   * step's message arrives.
    */
   readonly gives?: readonly string[];
   /**
-   * The opposite of `gives`: the nodes that are shown, in this step, to lack the value. A diagram *takes* its
-   * mark away from them. No message is implied.
+   * The opposite of `gives`: this step reveals that these nodes lack the value. A diagram stops marking them
+   * as holding it. The step need not involve a message.
    */
   readonly takes?: readonly string[];
   /** Marks the symptom: a reply that is incorrect. */
@@ -128,8 +131,8 @@ export type StoryStep = {
    */
   readonly isGuilty?: boolean;
   /**
-   * Set on the root-cause step if its message is the last relevant one that the receiver handled before going
-   * silent.
+   * Set on the root-cause step if the receiver went silent after this message, and handled no other relevant
+   * message in between.
    */
   readonly precedesSilence?: boolean;
   /**
@@ -147,7 +150,8 @@ export type EventStep = StepFields & { readonly message?: never };
 declare const isCited: unique symbol;
 
 /**
- * A step before rendering. Only `cite` can set a message's phrase, so `{ ...step, phrase }` does not compile.
+ * A step before rendering. If the step cites a message, its phrase must come from `cite`. The type enforces
+ * this: `{ ...step, phrase }` does not compile.
  */
 export type Step = EventStep | (StepFields & { readonly phrase: { readonly [isCited]: true } });
 

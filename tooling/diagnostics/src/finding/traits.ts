@@ -35,7 +35,10 @@ export interface FindingTraits {
    * successful operations, or any successful read for the checker to judge.
    */
   readonly absence: "update" | "reply" | "success" | "read" | null;
-  /** Whether it shows a node problem that would keep clients waiting even on an idle machine. */
+  /**
+   * Whether the finding reveals a problem in the node that would keep clients waiting, even on an idle
+   * machine.
+   */
   readonly explainsWait: boolean;
   /**
    * Whether CPU load could cause the finding. Load only delays messages, so it can cause late or missing
@@ -43,19 +46,20 @@ export interface FindingTraits {
    */
   readonly mayBeDueToLoad: boolean;
   /**
-   * Set if an injected fault can cause this finding by making a correct node unavailable. "failures" reports
-   * the failed operations themselves, and "consequence" a result of too few succeeding.
+   * Set if an injected fault can cause this finding by making a correct node unavailable. With "failures",
+   * the finding reports the failed operations themselves. With "consequence", it reports a side effect of
+   * having too few successful operations.
    */
   readonly unavailability: "failures" | "consequence" | null;
   /** Whether sweeps omit this warning, because correct nodes often get it under faults. */
   readonly isRoutineWarning: boolean;
   /** Whether an injected fault accounts for it, as a partition does for the timeout of an RPC. */
   readonly isDueToFault: boolean;
-  /** Whether it is about the way in which the run was checked, rather than about what happened in it. */
+  /** Whether the finding describes how we checked the run, rather than what the nodes did. */
   readonly isAboutCheck: boolean;
 }
 
-/** The traits in which a finding may differ from others of its kind. */
+/** The traits that an individual finding may override. Its kind supplies the defaults. */
 export type OwnTraits = Partial<
   Pick<FindingTraits, "question" | "reach" | "absence" | "explainsWait" | "mayBeDueToLoad" | "isDueToFault">
 >;
@@ -63,7 +67,10 @@ export type OwnTraits = Partial<
 /** The traits of a finding that shows what a node did instead of replying, such as throwing an error. */
 export const NODE_MISTAKE: OwnTraits = { explainsWait: true, mayBeDueToLoad: false };
 
-/** The defaults, for an independent finding such as a wrong answer. Neither CPU load nor faults excuse it. */
+/**
+ * The default traits. They describe a standalone finding, such as a wrong answer, that cannot be blamed on
+ * CPU load or injected faults.
+ */
 const PLAIN: FindingTraits = {
   question: null,
   reach: null,
@@ -89,7 +96,10 @@ const MISSING_UPDATE: FindingTraits = { ...DELAY, absence: "update" };
 const NOTHING_CHECKED: FindingTraits = { ...DELAY, absence: "read" };
 const ABOUT_CHECK: FindingTraits = { ...PLAIN, isAboutCheck: true };
 
-/** Elle composes the names of dependency cycles, so the table does not list them. All are wrong answers. */
+/**
+ * The table omits dependency cycles, because Elle builds their names dynamically. Every cycle is a wrong
+ * answer, and gets the `PLAIN` traits.
+ */
 const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTraits } = {
   // A node's process and its output.
   deadlock: { ...CRASH, question: "deadlock" },
@@ -114,7 +124,8 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "trailing-text": BAD_OUTPUT,
   "unterminated-reply": { ...BAD_OUTPUT, reach: "delays" },
   "malformed-reply": BAD_OUTPUT,
-  // A node that relies on a request which the service misunderstood can go wrong in any way.
+  // The service misunderstood the request, but the node relies on it. This can cause any kind of later
+  // failure.
   "malformed-request": { ...BAD_OUTPUT, reach: "anything" },
   // The client has used the first reply, so nothing is missing.
   "duplicate-reply": { ...BAD_OUTPUT, reach: null, explainsWait: false },
@@ -270,8 +281,8 @@ export function isStormFinding(finding: Parameters<typeof getTraits>[0]): boolea
 }
 
 /**
- * Whether a finding contributes to the verdict. An uncaught error may head a failure report, but never fails
- * a run.
+ * Whether a finding contributes to the verdict. An uncaught error can appear first in a failure report, but
+ * it never makes a run fail.
  */
 export function isReasonForVerdict({
   kind,

@@ -1,5 +1,5 @@
 /**
- * Explains a record that the final polls at some node lack, although another poll returned it.
+ * Explains why a node's final polls missed a record that another poll returned.
  *
  *     c1 -> n0   send 15 to key 7, which gets offset 4
  *     c2 -> n1   poll of key 7 from offset 4, answered with nothing until the run ends

@@ -4,8 +4,8 @@
  *     c1 -> n1   write 5 to key 7, which n1 confirms
  *     c2 -> n1   read key 7, which returns null
  *
- * The weak isolation levels let a read return any old state, so such a node passes. But no way of resolving
- * conflicts makes a register empty again, or prefers the earlier of two writes that one node executed in turn.
+ * The weak isolation levels let a read return any old state, so such a node passes. But conflict resolution
+ * cannot explain the loss: it never empties a register, and never reverses two sequential writes on one node.
  *
  * A correct node can also miss its own write. These cases get no warning:
  *
@@ -43,7 +43,10 @@ interface Register {
   readonly node: string;
   /** Each transaction's final write, in the order of their confirmations. */
   readonly writes: TransactionAccess[];
-  /** Only reads of a key that their transaction had not written, because those show the node's state. */
+  /**
+   * Excludes reads that follow a write to this key in the same transaction. Those reads do not reveal the
+   * node's state.
+   */
   readonly reads: TransactionAccess[];
 }
 

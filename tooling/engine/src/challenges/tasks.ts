@@ -3,12 +3,12 @@
  * they name no language and no library. Limits are in `challenges.ts`, and example messages in the protocol's
  * reference.
  *
- * The texts have two marks: `code`, and a *term* where it is defined.
+ * The texts support two kinds of markup: backticks around code, and asterisks around a newly defined term.
  */
 import type { ServiceName } from "@gossip-glomers/protocol";
 
 export interface Task {
-  /** The task in one short paragraph, for a reader who has solved the part before. */
+  /** The task in one short paragraph. It assumes that the reader has solved the previous part. */
   readonly goal: string;
   /** Paragraphs with the other facts that a solution needs. */
   readonly details: readonly string[];
@@ -18,7 +18,7 @@ export interface Task {
   readonly conditions: readonly string[];
   /** The first hint directs attention to the difficulty, without naming the remedy. */
   readonly question: string;
-  /** The second hint is the technique. */
+  /** The second hint names the technique that solves the task. */
   readonly idea: string;
   /** The last hint gives the steps of a solution. The playground shows edits of its starter code instead. */
   readonly outline: readonly string[];

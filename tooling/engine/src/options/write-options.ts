@@ -37,7 +37,7 @@ export function toRunArguments(options: TestOptions): readonly string[] {
   return argv;
 }
 
-/** Returns the options that name a subject. Its own arguments are not among them. */
+/** Returns the options that select the program under test. Omits the arguments passed to that program. */
 export function toSubjectArguments({
   kind,
   file,
@@ -51,7 +51,8 @@ export function toSubjectArguments({
 }
 
 /**
- * Whether omitting the option is certain to give its `fallback` value. Some defaults depend on other options.
+ * Whether the option is guaranteed to default to `fallback` when omitted. Some options have a default that
+ * depends on other options.
  */
 function isFallbackCertain(
   name: string,

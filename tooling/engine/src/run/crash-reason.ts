@@ -27,7 +27,10 @@ import { adviseOnImport } from "./import-advice.ts";
 /** Matches the number of stderr lines that Maelstrom shows for a crashed node. */
 const STDERR_TAIL_LINES = 32;
 
-/** The stderr lines in a brief report: few if the cause is known, and more if stderr is the only evidence. */
+/**
+ * How many stderr lines a brief report quotes. It quotes more when the cause is unknown, because stderr is
+ * then the only evidence.
+ */
 const BRIEF_STDERR_LINES = { besideCause: 4, alone: 18 };
 
 interface CrashWording {
@@ -132,7 +135,7 @@ export function identifyCrash(thrown: unknown, run: Run): string {
   return thrown.failure.problem === "timeout" ? "no reply in the setup" : "wrong reply in the setup";
 }
 
-/** Whether a slow machine can explain the error. It cannot make a node exit, or print something wrong. */
+/** Whether a slow machine can explain the error. Slowness never explains a node's exit or invalid output. */
 export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   if (!(thrown instanceof SetupError)) return true;
   if (explainServiceRequests(run).length > 0) return false;
@@ -143,7 +146,10 @@ export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   return !hasFault && !hasDeadlock(run) && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0;
 }
 
-/** Finds a duplicate reply that got the node muted, which explains why it seems silent. */
+/**
+ * Finds a duplicate reply that made the run ignore the node's later output. Such a node only appears to be
+ * silent.
+ */
 function findMutingReply(run: Run, node: string): Finding | undefined {
   const hasLateReply = run.nodeFaults.some(
     (event) => event.node === node && event.fault.fault === "late-reply",
@@ -175,8 +181,8 @@ function locateThrownError(run: Run, message: string): readonly string[] {
 }
 
 /**
- * Lists the faults of a node and of the peer that it waits for. Includes deadlocks on any node, because this
- * node may be blocked on them indirectly. Omits the node's own exit, which the error already reports.
+ * Lists the faults of `node` and `awaitedPeer`. Also includes every other node's deadlocks, because they may
+ * block `node` indirectly. Omits the exit of `node`, because the error already reports it.
  */
 function listFaults(run: Run, node: string, awaitedPeer: string | undefined): readonly Finding[] {
   const isRelevant = (finding: Finding) => {

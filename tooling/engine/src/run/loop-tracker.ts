@@ -1,14 +1,16 @@
 /**
- * Tracks forwarding loops for the storm limit. Counting hops takes a fifth of the time in a run with many
- * messages, and the limit needs the counts only during a long burst. So events are buffered until then, and
- * the oldest are dropped. Dropping events undercounts hops, which at worst delays the detection of a loop.
+ * Tracks forwarding loops for the limit on message storms. Counting hops would take a fifth of a
+ * message-heavy run's time, and the counts are needed only during a long burst. The tracker therefore buffers
+ * recent events, and counts hops on demand. It misses the hops of older events, but at worst this delays
+ * detecting a loop.
  */
 import { HopCounter } from "@gossip-glomers/diagnostics";
 import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
 
 /**
- * A growing loop builds up its next burst within a few times as many events as its latest one had. Keeping more than
- * that would make the events of ordinary runs outlive V8's young generation, which costs time and memory.
+ * The size of the event buffer. A few events per message of the latest burst are enough to see a growing loop
+ * build its next burst. With a larger buffer, events in ordinary runs would outlive V8's young generation,
+ * and cost time and memory.
  */
 const KEPT_EVENTS = { min: 250, perMessageInBurst: 8, max: 5_000 };
 
@@ -52,7 +54,10 @@ export class LoopTracker {
     this.#loopingRequestsInFlight.clear();
   }
 
-  /** Counts the postponed events. Returns whether the last one sends a looping request, or the reply to one. */
+  /**
+   * Counts the hops in the buffered events. Returns whether the last event sends a looping request or a reply
+   * to such a request.
+   */
   catchUp(): boolean {
     this.#hops ??= new HopCounter(this.#nodeCount, (message) => this.#sentOnResuming.has(message));
     let isLooping = false;

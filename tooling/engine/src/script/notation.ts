@@ -57,7 +57,10 @@ const TIME = String.raw`(\d+(?:\.\d+)?)\s*(ms|s)?`;
 const LINE = new RegExp(String.raw`^${TIME}(?:\s*-\s*${TIME})?\s+(\S+)\s*(.*)$`);
 const DELAY = new RegExp(`^${TIME}$`);
 
-/** Captures the side, the event, and optionally the type of a message and a count. */
+/**
+ * Captures the words of a crash point such as `before send vote_ok 2`. The message type and the count are
+ * optional.
+ */
 const CRASH_POINT = /^(\S+) (\S+)(?: (?!\d+$)(\S+))?(?: ([1-9]\d*))?$/;
 /** Captures a signed number and its unit. */
 const CLOCK_ERROR = /^([+-]\d+(?:\.\d+)?)(ms|s|%)$/;
@@ -202,7 +205,7 @@ function isLink(word: string): boolean {
   return ends.length === 2 && !ends.includes("");
 }
 
-/** Returns the ends of a script's links that are named like nodes but are not among them: probably typos. */
+/** Finds likely typos in a script's links: endpoints that look like node names but are not in `nodes`. */
 export function findUnknownNodes({ faults }: Script, nodes: readonly string[]): readonly string[] {
   const ends = faults.flatMap(({ targets }) => targets).flatMap((target) => target.split("->"));
   return [...new Set(ends)].filter((end) => isDefaultNodeName(end) && !nodes.includes(end));
@@ -294,7 +297,10 @@ function formatOperation({ at, thread, f, value }: ScriptedOperation, nodes: rea
   return words.join(" ");
 }
 
-/** Avoids the exponent that `String` uses below a microsecond, which `TIME` does not accept. */
+/**
+ * Uses `toFixed` because `String` would print very short times as `1e-7`, and `TIME` cannot parse an
+ * exponent.
+ */
 function formatSeconds(nanoseconds: number): string {
   return (nanoseconds / 1e9).toFixed(9).replace(/\.?0+$/, "");
 }

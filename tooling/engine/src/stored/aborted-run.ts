@@ -29,7 +29,10 @@ import { findStructuralProblem, findWorkloadProblem } from "./validate-history.t
 
 export interface AbortedRun {
   readonly run: Run;
-  /** The `stats` of results.edn. They count every operation that was invoked, although `run` may have fewer. */
+  /**
+   * The `stats` entry of results.edn. It counts every invoked operation, including any that are missing from
+   * `run`.
+   */
   readonly stats: DatumRecord;
   readonly unfinished: Unfinished;
   readonly findings: readonly Finding[];
@@ -47,8 +50,8 @@ export function explainAbortedRun(stored: StoredRun, log: RunLog | null, config:
   const mistakes = operations === null ? findSetupMistakes(run) : findMistakes(run, config);
   const errors = mistakes.filter(({ severity }) => severity === "error");
   const warnings = mistakes.filter(({ severity }) => severity === "warning");
-  // Report the cause first. If Maelstrom stopped for a reason such as a timeout, the nodes' errors led to it,
-  // so they come first. If a node exited, that is a separate bug, and it precedes the errors.
+  // Report the cause first. Node errors normally come first, because they led to whatever stopped Maelstrom,
+  // such as a timeout. A node's exit is a separate bug, so it goes before the errors.
   const isEffect = errors.length > 0 && crash?.kind !== "node-exited";
   const unfinished =
     crash === null

@@ -17,7 +17,10 @@ export class GuestLog {
   #hasWarned = false;
   #linesInStep = 0;
 
-  /** @param quota - shared by the logs of all nodes. It only warns, because the simulator trims long logs. */
+  /**
+   * @param quota - shared by the logs of all nodes. Exceeding it causes only a warning, because the simulator
+   * trims long logs.
+   */
   constructor(quota: OutputQuota, onLine: (line: string) => void, reportFault: (fault: NodeFault) => void) {
     this.#quota = quota;
     this.#reportFault = reportFault;

@@ -1,9 +1,9 @@
 /**
  * Builds a module that exports `server`. Nothing is run.
  *
- * Node.js evaluates a module only once, and never frees it. So the user's modules are compiled to functions
- * that each node calls, as for a whole program. Node.js loads packages itself, because they may be large or
- * native, and this keeps a single copy of their classes.
+ * Node.js evaluates a module only once, and never frees it. We therefore compile the user's modules to
+ * functions, like those of a standalone program, and each node calls them. We leave packages to Node.js,
+ * because they may be large or native. That also keeps a single copy of their classes.
  */
 import { readFileSync, realpathSync } from "node:fs";
 import { join, relative, sep } from "node:path";
@@ -32,8 +32,8 @@ const LIBRARY_PACKAGES: ReadonlySet<unknown> = new Set([
 ]);
 
 /**
- * @param computedFiles - files that the server loads, although no string literal names them
- * @throws {InvalidValue} with the reason and a remedy, if a file has a syntax error or imports what does not exist
+ * @param computedFiles - files that the server loads through a path computed at run time
+ * @throws {InvalidValue} with the reason and a remedy, if a file has a syntax error or an unresolved import
  */
 export async function buildServerProgram(
   path: string,

@@ -6,9 +6,12 @@ import type { SourceRoot } from "./sender-locator.ts";
 
 export interface ServerProgram {
   readonly language: "server";
-  /** The modules of which each node gets its own instance, the entry point first. Their paths are absolute. */
+  /**
+   * Each node gets a separate instance of these modules. The entry point comes first, and all paths are
+   * absolute.
+   */
   readonly modules: readonly CompiledModule[];
-  /** The imports that Node.js loads itself, once for all nodes of a thread. */
+  /** The imports that we leave to Node.js. It loads them once per thread, so the nodes share them. */
   readonly packageImports: readonly PackageImport[];
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -28,7 +31,7 @@ export interface PackageImport {
   readonly importer: string;
   readonly specifier: string;
   readonly url: string;
-  /** The names that are imported from it. Null for a call of `import()`, which may fail. */
+  /** The imported names. Null for a dynamic `import()`, which is allowed to fail. */
   readonly names: readonly string[] | null;
 }
 

@@ -49,7 +49,7 @@ export function isSourceFile(path: string, { folder, otherFiles }: SourceRoot): 
 /** Call this before the server registers its handlers. */
 export function createSenderLocator(node: Node, root: SourceRoot): SenderLocator {
   const handlersByType = new Map<unknown, SourceLocation>();
-  /** By the sender and `msg_id` of a request. */
+  /** The location of each request's handler, keyed by the request's `src` and `msg_id`. */
   const handlersByRequest = new Map<string, SourceLocation>();
   /** Cached, because most stack traces repeat and parsing is slow. */
   const callsByStack = new Map<string, Frame | undefined>();
@@ -98,7 +98,10 @@ function observeCalls(
   Reflect.set(node, method, observed);
 }
 
-/** Returns the callers of `callee` as text, because test runners apply their source maps only to the text. */
+/**
+ * Returns the stack above `callee`. Uses the string form, because test runners apply source maps only to that
+ * form.
+ */
 function captureStack(callee: CallableFunction): string {
   const { stackTraceLimit } = Error;
   const holder: { stack?: string } = {};

@@ -25,13 +25,13 @@ export interface Delivery {
   readonly position: TracePosition;
 }
 
-/** The messages on one link that have the same msg_id. A retry may reuse one, and so does a restarted node. */
+/** The messages on one link that share a msg_id. Ids can repeat when a node retries a request or restarts. */
 interface IdGroup {
-  /** The last that arrived, or else the first that was sent. */
+  /** The most recently delivered message. Before any delivery, the first message sent. */
   latest: SendEvent;
   /**
-   * The requests that have arrived and have no reply yet, once for each delivery. It is a linked list, because an
-   * array reserves room for 17 items, and there is a group for almost every request.
+   * The delivered requests that still await a reply, with one entry per delivery. A linked list saves memory:
+   * almost every request has its own group, and an array would reserve room for 17 items.
    */
   waiting: Stack<SendEvent>;
   lastReply: SendEvent | undefined;
@@ -126,14 +126,14 @@ export class Journal {
     return this.sentAs(src).filter(({ dest }) => dest === receiver);
   }
 
-  /** The first reply to a request, by `in_reply_to` or by a correlation id of the nodes' own. */
+  /** Returns the first reply to a request. Matches by `in_reply_to`, or else by a custom correlation id. */
   replyTo(request: SendEvent): SendEvent | undefined {
     return this.#replyByRequestId[request.id] ?? this.#getCorrelated().replyByRequest.get(request);
   }
 
   /**
-   * The request that a message answers, or undefined if the message is not a reply. A request is always sent
-   * before its reply, so a chain of replies has a beginning.
+   * The request that a message answers, or undefined if the message is not a reply. Following these links
+   * repeatedly cannot loop, because a request is always sent before its reply.
    */
   requestOf(reply: SendEvent): SendEvent | undefined {
     return this.#requestByReplyId[reply.id] ?? this.#getCorrelated().requestByReply.get(reply);
@@ -166,7 +166,8 @@ export class Journal {
     const { id, src, dest } = message;
     this.#sendPositions[id] = position;
     getOrAdd(this.#bySender, senderOf(message), (): SendEvent[] => []).push(message);
-    // The lookup comes first. A node's reply to itself may reuse the request's msg_id, and must not match itself.
+    // Find the request before indexing this message. When a node replies to itself and reuses the msg_id, the
+    // reply could otherwise match itself.
     this.#matchRequest(message, groupsByLink);
     const msgId = bodyField(message, "msg_id");
     if (typeof msgId !== "number") return;
@@ -182,7 +183,8 @@ export class Journal {
   #matchRequest(message: SendEvent, groupsByLink: GroupsByLink): void {
     const { id, src, dest } = message;
     const inReplyTo = bodyField(message, "in_reply_to");
-    // An `in_reply_to` such as "7" shows which request the node meant, but its receiver does not accept it.
+    // The receiver rejects a string `in_reply_to`, such as "7". Link such a reply to its request, but leave
+    // the request unanswered.
     const isMistyped = typeof inReplyTo === "string" && inReplyTo !== "";
     const msgId = isMistyped ? Number(inReplyTo) : inReplyTo;
     const group = typeof msgId === "number" ? groupsByLink.get(dest)?.get(src)?.get(msgId) : undefined;
@@ -197,8 +199,8 @@ export class Journal {
   }
 
   /**
-   * Matches a service's reply to a request that has no msg_id. That must be the last request delivered,
-   * because a service replies before it reads the next.
+   * Finds the request behind a service's reply, when that request had no msg_id. A service handles one
+   * request at a time, so it must be answering the last request delivered.
    */
   #findRequestWithoutId({ src, dest }: SendEvent): SendEvent | undefined {
     if (!isService(src)) return undefined;
@@ -221,8 +223,8 @@ export class Journal {
 
   /** Matches the replies that have no `in_reply_to`. See correlation-ids.ts. */
   #correlate() {
-    // A message that was answered by its msg_id is a request. Without this filter, `{"type":"cas","key":0}`
-    // would pass for the reply to `{"type":"backup","key":0}`.
+    // Exclude messages that got a normal reply, because they must be requests. Otherwise
+    // `{"type":"cas","key":0}` would be mistaken for the reply to `{"type":"backup","key":0}`.
     const unmatched = [...this.#run.messages.values()].filter(
       (message) =>
         isBetweenNodes(message) && !this.isReply(message) && this.#replyByRequestId[message.id] === undefined,

@@ -9,14 +9,17 @@ export interface Partition {
   /** The time of the heal, or of the end of the run. */
   readonly to: Nanoseconds;
   /**
-   * The connected components in which every pair of nodes has a working link. A ring of majorities has none:
-   * it is connected, but each node is cut off from some others.
+   * A side is a connected component whose nodes can all reach each other directly. A `majorities-ring`
+   * partition has no sides: the ring is connected, but each node is cut off from some others.
    */
   readonly sides: readonly ReadonlySet<string>[];
   readonly grudge: Grudge;
 }
 
-/** Returns the partitions and the one-way cuts, in order, each for the time in which it certainly held. */
+/**
+ * Returns the partitions in order, including one-way partitions. Each interval covers only the time when the
+ * partition was definitely in effect.
+ */
 export function findPartitions(run: Run, nodes: readonly string[]): readonly Partition[] {
   const end = run.history.at(-1)?.time ?? 0;
   const partitions: Partition[] = [];
@@ -53,7 +56,9 @@ function findSides(nodes: readonly string[], grudge: Grudge): Partition["sides"]
 export interface PartitionSummary {
   /** The sides, if no message can pass between them. Empty for a ring or a one-way partition. */
   readonly sides: readonly (readonly string[])[];
-  /** The nodes outside the largest side or, without sides, all nodes that drop some messages. */
+  /**
+   * The nodes outside the largest side. If `sides` is empty, every node that drops messages from some peer.
+   */
   readonly cutOff: readonly string[];
 }
 

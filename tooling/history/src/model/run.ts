@@ -45,7 +45,10 @@ export interface Run {
   readonly logs: ReadonlyMap<string, readonly LogEvent[]>;
   /** Null in virtual time, and wherever the load was not measured. */
   readonly machineLoad: MachineLoad | null;
-  /** Set if the history has an order but no times. Each `time` is then a position, which no report may show. */
+  /**
+   * Set if the history is ordered but has no timestamps. Each `time` field then holds a position, and reports
+   * must not display it.
+   */
   readonly isUntimed?: true;
   /**
    * Set if the events come from Maelstrom's journal. The journal omits node logs, node exits and each
@@ -64,7 +67,7 @@ export type ReplyContract = ReadonlyMap<string, ExpectedReply>;
 export interface ExpectedReply {
   /** Returns the JSON Pointer of the first place where a body is malformed, or null if it is valid. */
   readonly check: ((body: unknown) => { readonly path: string } | null) | null;
-  /** Each field's JSON, with names in place of values. */
+  /** A JSON template for each field, with placeholder names instead of real values. */
   readonly shape: { readonly [field: string]: { readonly sketch: string } };
 }
 

@@ -1,7 +1,7 @@
 /** A file of the store cannot be read or written. The message says which file, why, and what to do. */
 export class StoreError extends Error {
   override readonly name: string = "StoreError";
-  /** The failed action and its cause. A caller that has better advice than `advice` can combine the two itself. */
+  /** The failed action and its cause, without the advice. A caller can append better advice to this text. */
   readonly problem: string;
   readonly advice: string;
 

@@ -16,7 +16,7 @@ export interface LoggedOperation {
 const MAX_KEPT_CHARS = 2 ** 22;
 
 const OPERATION = /^(\d+|:nemesis)\t:(invoke|ok|fail|info)\t(:[^\t]*\t[^\t\n]*).*/;
-/** An operation whose client throws gets this warning, and no line for its completion. */
+/** When a client throws, Jepsen logs this warning instead of the operation's completion. */
 const CRASHED_PROCESS = /^Process (\d+) crashed\n([\w.$]+)(?:: )?([\s\S]*)/;
 const WORKER = /^jepsen worker (\d+)$/;
 
@@ -25,11 +25,11 @@ export function isOperation({ message }: LogEntry): boolean {
 }
 
 export class OperationLog {
-  /** The first operations. A long run has more than fit into memory. */
+  /** Only the earliest operations are kept, because a long run would not fit in memory. */
   readonly kept: LoggedOperation[] = [];
   /** Counts all client operations, including those not kept. */
   readonly counts: Record<OperationType, number> = { invoke: 0, ok: 0, fail: 0, info: 0 };
-  /** The function and the value of each process's open operation. */
+  /** Maps each process to the `f` and `value` of its pending operation. */
   readonly #openCalls = new Map<string, string>();
   #keptChars = 0;
 

@@ -1,6 +1,7 @@
 /**
- * Recovers what a node printed, from the exception that killed Maelstrom's reader of its stdout (MAELSTROM.md 4.2).
- * Maelstrom's own reasons are dropped, because the line is judged again as in any run.
+ * Recovers a node's invalid output. Such output kills Maelstrom's stdout reader with an exception
+ * (MAELSTROM.md 4.2). We extract the line from that exception and validate it ourselves, ignoring Maelstrom's
+ * explanation.
  */
 import {
   type ExactRecord,
@@ -11,7 +12,7 @@ import {
 } from "@gossip-glomers/history";
 import type { LogEntry } from "./log-entries.ts";
 
-/** The invalid line, or a fault if it cannot be derived from a line alone. */
+/** Usually the invalid line. If a line is not enough to determine the fault, the fault itself. */
 export type RejectedOutput = { readonly line: string } | { readonly fault: NodeFault };
 
 const NOT_JSON = /printed a line to STDOUT which was not well-formed JSON:\n([^\n]*)/;
@@ -79,8 +80,8 @@ function parseAddressFault(field: "dest" | "src", printed: string): NodeFault {
 }
 
 /**
- * Parses only the envelope and `in_reply_to`, for a body that is ambiguous because a field name contains a
- * space.
+ * A fallback that parses only the envelope and `in_reply_to`. The printed body is ambiguous when a field name
+ * contains a space.
  */
 function readWithoutBody(printed: string): ExactRecord | null {
   const envelope = readPrintedRecord(printed.replace(/, :body .*/s, "}"));

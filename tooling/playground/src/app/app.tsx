@@ -62,8 +62,8 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
   const showFailedRun = ({ run, displayed }: GradingFailure): void => {
     const { options, seed } = run;
     if (displayed !== null) runState.display(displayed);
-    // Only preview official tests and the smoke run, so that the user keeps working with a short run. An
-    // official test is too long, and the smoke run has too few requests to measure limits.
+    // Show official tests and the smoke run as a temporary preview, without replacing the user's short run.
+    // An official test is too long to work with, and the smoke run has too few requests to measure limits.
     const { planned } = run;
     const isPreview = planned !== null && (planned.kind !== "extra" || planned.name === "smoke");
     if (isPreview) controls.startPreview({ options, seed });

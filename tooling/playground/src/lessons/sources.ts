@@ -13,7 +13,7 @@ export type ExampleExchange = readonly [request: object, reply: object];
 
 declare const EXAMPLE_EXCHANGES: Readonly<Record<string, readonly ExampleExchange[]>>;
 
-/** The comment with which a solution begins. It names its part, and compares it with the part before. */
+/** Matches a solution's header comment. The header names the part, and compares it with the previous part. */
 const HEADER_COMMENT = /^\/\*\*.*?\*\/\n/s;
 
 /** A step begins with the solution of the previous step of its challenge, if there is one. */
@@ -35,7 +35,7 @@ export function getSolution(step: Step): string {
 
 export function isStarterCode(step: Step, code: string): boolean {
   if (code === getStarterCode(step) || isReleasedCode("starter", step.id, code)) return true;
-  // In earlier releases, a step began with the previous solution, including its header.
+  // In earlier releases, the starter code was the previous solution with its header comment left in.
   const previous = findPreviousStep(step);
   return previous !== undefined && isSolution(previous, code);
 }

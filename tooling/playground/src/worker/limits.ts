@@ -60,7 +60,10 @@ export async function evaluateLimits(
   return limits;
 }
 
-/** Uses the significant digits of the run's summary, or more if different numbers would look the same. */
+/**
+ * Returns the same number of significant digits as the run's summary uses. Adds digits if rounding would make
+ * `value` and `bound` look equal.
+ */
 function chooseDigits(metric: MetricName, value: number, bound: number): number {
   const digits = metric === "msgs/op" ? 3 : 4;
   const lookEqual = formatMetric(metric, value, digits) === formatMetric(metric, bound, digits);
@@ -84,8 +87,8 @@ function explainViolation(metric: MetricName, { run, header }: RunResult, contex
 }
 
 /**
- * Says how many operations were broadcasts. Reads cost no messages, so the cost per value would otherwise
- * seem to contradict the cost per operation.
+ * Says how many operations were broadcasts. The rest are reads, which cost no messages. This explains to the
+ * user why the cost per value differs from the cost per operation.
  */
 function describeBroadcastShare({ history }: Run): string {
   const requests = history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
@@ -93,7 +96,10 @@ function describeBroadcastShare({ history }: Run): string {
   return `${broadcasts.length} of the ${requests.length} operations added a value.`;
 }
 
-/** The baseline is needed after every edit, but changes only with the options and the seed. */
+/**
+ * Avoids measuring the baseline again after every edit. The result changes only when the options or the seed
+ * change.
+ */
 const baselineCache = new Map<string, number | undefined>();
 
 /** Measures the node of an earlier step, with the same options and seed. */

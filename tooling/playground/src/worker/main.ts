@@ -18,7 +18,7 @@ import type {
 } from "./messages.ts";
 import { simulate } from "./simulate.ts";
 
-/** If the browser has not reported a syntax error after this time, there is none. */
+/** How long to wait for the browser to report a syntax error, before assuming that there is none. */
 const SYNTAX_ERROR_TIMEOUT_MS = 50;
 
 // Remove the worker's global `name`, so that an undeclared `name` in the user's code throws instead of being
@@ -28,7 +28,7 @@ Reflect.deleteProperty(globalThis, "name");
 /** Responds to the current request. Calls after the first are ignored. */
 let respond: (response: RunResponse) => void = () => {};
 let currentCode = "";
-/** Explains the first promise of the current run that was rejected, and that nothing handled. */
+/** The explanation of the current run's first unhandled rejection. */
 let firstRejection: StoppedRun | null = null;
 
 addEventListener("message", async ({ data: { id, request } }: MessageEvent<RequestEnvelope>) => {
@@ -53,8 +53,8 @@ addEventListener("unhandledrejection", (event) => {
 });
 
 /**
- * Adds an unhandled rejection to a valid run as a note. For any other run, returns the rejection as the best
- * explanation.
+ * If the run is valid, attaches the unhandled rejection as a note. Otherwise returns the rejection instead,
+ * because it best explains the failure.
  */
 function addRejection(response: RunResponse, rejection: StoppedRun | null): RunResponse {
   if (rejection === null) return response;

@@ -12,7 +12,7 @@ export const SOURCE_FILE = "server.ts";
 /** The lookbehind excludes the frames of other files, such as `test-server.ts` and `src/server.ts`. */
 const SOURCE_FRAME = /(?<![\w/-])server\.ts:(\d+)/g;
 
-/** More lines than a user's file has. */
+/** Library line numbers start after this offset, far beyond the end of any user's file. */
 const LIBRARY_LINE_OFFSET = 100_000;
 
 /** In JavaScriptCore, an error has the line of its innermost frame as a property. */
@@ -29,22 +29,24 @@ export function isJavaScriptCore(): boolean {
 }
 
 /**
- * Puts empty lines before the worker's script. In JavaScriptCore, both that script and the user's code go through
- * `eval`, so neither has a file name. Only the line's number can tell which of them made an error.
+ * Prepends empty lines to the worker's script, so that an error's line number shows whether it came from our
+ * code or the user's. In JavaScriptCore, both go through `eval`, so neither has a file name.
  */
 export function shiftLibraryLines(script: string): string {
   return "\n".repeat(LIBRARY_LINE_OFFSET) + script;
 }
 
 function isSyntaxErrorInSource(error: Error): error is SyntaxError & { readonly lineNumber: number } {
-  // `JSON.parse` throws a SyntaxError, too. Its position is that of the call, which is just as good.
+  // This also matches a SyntaxError from `JSON.parse`. That is fine, because its `lineNumber` points to the
+  // call.
   return error instanceof SyntaxError && "lineNumber" in error && typeof error.lineNumber === "number";
 }
 
 /**
  * Returns the lines of the user's code on an error's stack, innermost first.
  *
- * @param lastCallLine the line that last made a call. In JavaScriptCore, a library's error is attributed to it.
+ * @param lastCallLine the user's line that made the most recent call. In JavaScriptCore, we report this line
+ * for errors thrown inside a library.
  */
 export function findSourceLines(error: unknown, lastCallLine: number | null = null): readonly number[] {
   if (!(error instanceof Error)) return [];
@@ -57,16 +59,16 @@ export function findSourceLines(error: unknown, lastCallLine: number | null = nu
 }
 
 /**
- * Raises V8's limit, because ten frames may not reach the user's code. Lowers JavaScriptCore's, because its
- * frames only clutter the node's log, and two suffice for the `line` property.
+ * In V8, raises the limit, because the default ten frames may not reach the user's code. In JavaScriptCore,
+ * lowers it: the frames only clutter the node's log, and the `line` property needs just two.
  */
 export function setStackTraceLimit(): void {
   Error.stackTraceLimit = isJavaScriptCore() ? 2 : 16;
 }
 
 /**
- * Reduces `error.stack`, which the node logs, to the message and the user's frames. JavaScriptCore's own
- * stack contains neither. A read-only stack is left unchanged.
+ * Rewrites `error.stack` for the node's log, so that it contains only the message and the user's frames.
+ * JavaScriptCore's native stack lacks both. A read-only stack is left unchanged.
  */
 export function replaceUselessStack(error: unknown): void {
   if (!(error instanceof Error)) return;

@@ -54,7 +54,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     workload,
     nodes,
     settings: describeSettings(header),
-    // Without a replay command the run is Maelstrom's, and the header's seed is a placeholder.
+    // Only Maelstrom's runs lack a replay command. Hide their seed, because it is just a placeholder.
     seed: again === null ? null : seed,
     valid,
     success: describeSuccess(
@@ -74,7 +74,8 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
 }
 
 /**
- * Labels the page with the part that did not pass, and adds the reason if the run's findings do not give it.
+ * Labels the page with the part that failed or was not judged. Adds the reason, unless the run's findings
+ * already explain it.
  */
 export function leadWithPart(page: PageData, part: StoredPart | null): PageData {
   if (part === null) return page;

@@ -5,10 +5,13 @@ import { pluralize } from "../format.ts";
 import { quoteLine } from "./escape.ts";
 import { renderField } from "./text.ts";
 
-/** The nodes run the same program, so further ones rarely add anything. */
+/** All nodes run the same program, so quoting more of them rarely helps. */
 const MAX_QUOTED_NODES = 3;
 
-/** A message's `type` field, also inside a JSON string. Go's library logs every message that it handles. */
+/**
+ * Detects a logged message by its `type` field, even with escaped quotes. Go's library logs every message
+ * that it handles.
+ */
 const MESSAGE_TYPE_FIELD = /"type\\?":/;
 const FAILURE_WORD = /error|exception|panic|fail/i;
 
@@ -36,7 +39,10 @@ export function renderStderr({
   return fields.length === 0 ? [] : [fields.map((field) => renderField("Stderr", field)).join("\n")];
 }
 
-/** Rejects lines that only log a message, which the trace already shows, and bare punctuation such as `}`. */
+/**
+ * Returns false for bare punctuation such as `}`. Also rejects lines that only log a message, because the
+ * trace already shows messages.
+ */
 function isInformative(line: string): boolean {
   if (!MESSAGE_TYPE_FIELD.test(line)) return /[\p{L}\p{N}]/u.test(line);
   const [textBeforeMessage = ""] = line.split("{", 1);

@@ -2,9 +2,9 @@
  * Records in the store which parts each program has passed, and with which inputs. The record outlives the runs,
  * which `clean` deletes.
  *
- * `passed.json` maps a program's path from the store, which survives a move of the whole folder, to its passes.
- * Under `FAILURES_KEY`, it has the parts that each program has failed and not passed since.
- * Older releases wrote only the id of each part, or a digest by one of the methods in `older-digests.ts`.
+ * `passed.json` maps each program's path to its passes. Paths are relative to the store, so the whole folder
+ * can be moved. The `FAILURES_KEY` entry lists each program's parts whose latest result was a failure. Older
+ * releases stored only the part's id, or used a digest method from `older-digests.ts`.
  */
 import { readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
@@ -35,9 +35,11 @@ const ALL_CODE_METHOD = "inputs";
 export interface Pass {
   /** The part's id. The name `row` is part of the file format. */
   readonly row: string;
-  /** The digest of the program's code. Null if the release stored none. */
+  /** The digest of the program's code. Null if an older release saved the pass without a digest. */
   readonly code: string | null;
-  /** Null if the release did not say. Any older method may then have made the digest. */
+  /**
+   * How `code` was computed. Null if an older release did not record this. We then try every older method.
+   */
   readonly digestMethod: string | null;
   readonly args: readonly string[];
   readonly env?: Subject["env"];
@@ -48,7 +50,7 @@ export interface Pass {
   readonly msgsPerOp: number | null;
 }
 
-/** The version of a program that has failed a part. */
+/** Records a failed part, and which version of the program failed it. */
 type Failure = Pick<Pass, "row" | "code" | "digestMethod" | "args" | "env">;
 
 type ProgramPlace = Pick<InputScope, "subject" | "directory" | "store">;
@@ -64,7 +66,10 @@ export function listPasses(place: ProgramPlace): readonly Pass[] {
   return lookUp(readPasses(place.store), place);
 }
 
-/** Returns the latest failure of each part that the program has not passed since, with these arguments and variables. */
+/**
+ * Returns the latest failure of each part that is still failing. Considers only runs with the same arguments
+ * and environment variables.
+ */
 export function listFailures(place: ProgramPlace): readonly Failure[] {
   const failures = lookUp(readFailures(place.store), place);
   return failures.filter((failure) => hasSameSettings(failure, place.subject));
@@ -90,8 +95,8 @@ function lookUp<Result>(
 }
 
 /**
- * Adds the digests needed to compare a snapshot with passes stored by earlier releases, or under the
- * program's aliases.
+ * Adds extra digests to a snapshot. They let us compare it with passes that an earlier release stored, and
+ * with passes stored under an alias of the program.
  */
 export async function addOlderDigests(
   snapshot: InputSnapshot,
@@ -114,8 +119,8 @@ async function snapshotAliases(place: ProgramPlace): Promise<readonly InputSnaps
   const stored = listAliases(place.subject, directory).filter((subject) =>
     passesByProgram.has(getKey({ ...place, subject })),
   );
-  // Use placeholders for the environment and version. Only `--changed` compares them, and it ignores passes
-  // from the other clock.
+  // Placeholders are enough for the environment and version, because only `--changed` compares them. It
+  // ignores an alias's passes, because they used the other clock (real or virtual time).
   const context = { directory, env: {}, version: "" };
   const snapshots = await Promise.all(stored.map((subject) => snapshotInputs(subject, store, context)));
   return snapshots.filter((snapshot) => snapshot !== null);
@@ -196,8 +201,8 @@ export function recordResults(snapshot: InputSnapshot, results: readonly PartSum
 }
 
 /**
- * Gives an older pass of the same code the new digests. A pass without a digest gets them too, and so counts
- * until the next change.
+ * Migrates an old pass to the current digests, if the code is unchanged. A pass without a digest is also
+ * migrated, and stays current until the code next changes.
  */
 function upgradePass(pass: Pass, snapshot: InputSnapshot): Pass {
   const upgraded = { ...pass, code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
@@ -228,7 +233,9 @@ function updateFailures(
   return failures;
 }
 
-/** Whether a pass or a failure is of this code, with these arguments and variables. */
+/**
+ * Whether the result was recorded for the snapshot's code, with the same arguments and environment variables.
+ */
 export function isResultOf(result: Pass | Failure, snapshot: InputSnapshot): boolean {
   const versions = [snapshot, ...(snapshot.aliases ?? [])];
   return (
@@ -245,7 +252,7 @@ function isFromSnapshot({ digestMethod }: Pass | Failure): boolean {
   return digestMethod === DIGEST_METHOD || digestMethod === ALL_CODE_METHOD;
 }
 
-/** Returns the snapshot's digests, computed by the same method as the stored result's. */
+/** Returns the snapshot's digests for the stored result's `digestMethod`, so that the two can be compared. */
 function selectDigests({ digestMethod }: Pass | Failure, snapshot: InputSnapshot): Digests {
   return digestMethod === ALL_CODE_METHOD ? snapshot.digestAllCode() : snapshot;
 }
@@ -264,7 +271,10 @@ function hasSameCode(result: Pass | Failure, snapshot: InputSnapshot): boolean {
   return code === olderDigests.get(digestMethod);
 }
 
-/** Keeps each part's latest pass, and the pass with the highest `msgs/op`, as a baseline for later parts. */
+/**
+ * Keeps up to two passes per part: the latest, and the one with the highest `msgs/op`. Later parts use the
+ * second as their baseline.
+ */
 function prunePasses(passes: readonly Pass[]): readonly Pass[] {
   const kept = new Set<Pass | undefined>();
   for (const id of listParts(passes)) {
@@ -284,7 +294,10 @@ export function listRecordedParts(store: string): readonly string[] {
   return listParts([...readPasses(store).values(), ...readFailures(store).values()].flat());
 }
 
-/** Returns the passes, oldest first, by the program's path from the store. A missing or damaged file has none. */
+/**
+ * Returns each program's passes, oldest first. The keys are program paths relative to the store. A missing or
+ * damaged file gives an empty map.
+ */
 export function readPasses(store: string): ReadonlyMap<string, readonly Pass[]> {
   const { [FAILURES_KEY]: _failures, ...passes } = readRecord(store);
   return parseLists(passes);

@@ -1,8 +1,9 @@
 /**
  * Reports a history that does not fit in memory with a one-line error, like any other bad input.
  *
- * Histories that are certainly too large are rejected before parsing. If the rest certainly fit, this process
- * checks them. Otherwise a child process does, and any history that exhausts its memory is rejected too.
+ * We reject a history before parsing if it is certainly too large. If all remaining histories certainly fit,
+ * this process checks them. Otherwise a child process checks them, and we also reject any history that makes
+ * the child run out of memory.
  */
 import { resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";

@@ -119,7 +119,7 @@ function faultOutput(fault: NodeFault, at: Nanoseconds): Output | null {
     const description = fault.signal === null ? `exits with code ${fault.code}` : `dies of ${fault.signal}`;
     return { ...common, body: description, contentKey: description, topicKey: "exit" };
   }
-  // The line never ended, so it is not an output that a replay could match.
+  // The node never printed the newline, so a replay has no complete line to match.
   if (fault.fault === "unterminated-reply") return null;
   if (!("line" in fault) || fault.fault === "flood" || fault.fault === "trailing-text") return null;
   return { ...common, body: fault.line, contentKey: fault.line, topicKey: fault.fault };

@@ -12,7 +12,7 @@ export interface WatchdogData {
 }
 
 export const SLOT = {
-  /** A timer advances this while the event loop is free. */
+  /** A counter driven by a timer. It stops advancing when the event loop is blocked. */
   heartbeat: 0,
   /** 1 during a run, and otherwise 0. */
   run: 1,

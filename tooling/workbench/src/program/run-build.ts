@@ -17,7 +17,7 @@ const CARGO_PROGRESS = /^ +(Compiling|Download(ed|ing)|Updating|Locking|Adding|B
 export interface BuildControls {
   readonly directory: string;
   readonly env: NodeJS.ProcessEnv;
-  /** Stops the build. Without it, the build stays in our process group, where Ctrl-C reaches it. */
+  /** Stops the build. If omitted, the build runs in our process group, so that Ctrl-C stops it directly. */
   readonly signal?: AbortSignal;
   /** Receives the latest line of its output. */
   readonly report?: (line: string) => void;
@@ -72,7 +72,7 @@ function startBuild(
 }
 
 /**
- * Returns Cargo's messages, or nothing for any other tool.
+ * Runs the build. Returns Cargo's JSON messages, or "" for any other build tool.
  *
  * @param build - null if a shell is to run `command`
  * @throws {OptionError} with the build's output, if it fails

@@ -14,7 +14,7 @@ export interface JudgedJob extends TestCase {
 }
 
 export interface RunJob extends JudgedJob {
-  /** `screen` also judges the run, and sends its events only if it does not pass. */
+  /** In a `screen` job, the worker also judges the run, and omits the events if the run passes. */
   readonly kind: "run" | "screen";
   readonly endsEarly: boolean;
   readonly omitsSourceLines: boolean;
@@ -50,7 +50,7 @@ export interface JobSummary {
 }
 
 export interface ExploreLimits {
-  /** The bounds of a schedule, which `explore/schedule.ts` defines. */
+  /** `steps` and `losses` limit each schedule. See `explore/schedule.ts` for their definitions. */
   readonly steps: number;
   readonly losses: number;
   /** The real time after which no further schedule is tried. */
@@ -69,7 +69,9 @@ export interface ExploreResult<Run> extends ExploreProgress {
   readonly failure: Run | null;
 }
 
-/** All that a sweep needs of a valid run. Unlike the run, it is cheap to send from a worker thread. */
+/**
+ * A summary of a valid run, for sweeps. It is much cheaper to send from a worker thread than the full run.
+ */
 export interface PassedRun {
   readonly metrics: ReportedMetrics;
   readonly duration: Nanoseconds;

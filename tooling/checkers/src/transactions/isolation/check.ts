@@ -48,7 +48,10 @@ export interface SearchUnfinished {
   readonly steps: number;
 }
 
-/** Several transactions wrote what `read` returned. The other reads show no violation. */
+/**
+ * The source of `read` is ambiguous, because several transactions wrote the value it returned. The other
+ * reads show no violation.
+ */
 export interface RepeatedValues {
   readonly valid: "unknown";
   readonly reason: "repeated-values";
@@ -80,8 +83,9 @@ export function checkGuarantee(
 }
 
 /**
- * For a guarantee that needs a search, first tries its real-time variant with half the budget. That variant
- * implies the others, holds for many stores, and leaves far fewer orders to search.
+ * A shortcut for guarantees that need a search: checks the real-time variant, with half the budget. If that
+ * variant holds, so does the requested guarantee. Many stores satisfy it, and it leaves far fewer orders to
+ * search.
  */
 function holdsInRealTime(readsFrom: ReadsFrom, { level, order }: Guarantee, meter: WorkMeter): boolean {
   if (order === "realtime" || !isAtLeast(level, "snapshot-isolation")) return false;

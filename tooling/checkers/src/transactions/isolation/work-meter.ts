@@ -4,7 +4,7 @@
  */
 import type { SearchBudget } from "../../search-budget.ts";
 
-/** The meter calls the budget's callbacks once per this many steps, which take a few milliseconds. */
+/** The number of steps between calls to `onProgress` and `aborted`. This is a few milliseconds of work. */
 const ABORT_CHECK_INTERVAL_STEPS = 100_000;
 
 /** Thrown to stop a check. Always caught within this folder. */

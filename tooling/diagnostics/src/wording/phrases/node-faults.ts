@@ -26,7 +26,7 @@ export const FAULT_WORDING = {
     `${p.node} printed more than one message on a line.`,
   "message-not-json": (p: { node: string }): string => `${p.node} printed a message that is not JSON.`,
   "envelope-invalid": (p: { node: string }): string => `${p.node} sent a message with an invalid envelope.`,
-  /** `reason` is the parser's error for a line of `node`. */
+  /** `reason` is the error from parsing a line that `node` printed. */
   "parse-error": (p: { node: string; reason: string }): string => `${p.reason}.`,
   "envelope-field-has-wrong-type": (p: { problem: string; excerpt: string }): string =>
     `${p.problem}, but is ${p.excerpt}.`,
@@ -50,7 +50,7 @@ export const FAULT_WORDING = {
     `${p.node} replied to ${p.client} after that client had disconnected.`,
 
   // Any fault
-  /** A line of stdout keeps its colour codes, because they may be why it is not a message. */
+  /** Keeps colour codes in stdout, because they may be the reason that the line is not a valid message. */
   "detail-output": ({ stream, line }: { stream: string; line: string }): string =>
     `${stream}: ${stream === "stderr" ? removeColours(line) : line}`,
   "label-fault": (p: FaultLabel, renderer: Renderer): string => {
@@ -88,7 +88,10 @@ export const FAULT_WORDING = {
   "advice-terminate-line": "End each message with a newline.",
 
   // A call that only a real process can make
-  /** `action` is a phrase such as "uses fetch at main.js:3", which fails, or "polls at full speed", which is only slowed. */
+  /**
+   * `action` describes a call that fails ("uses fetch at main.js:3"), or behaviour that we only slow down
+   * ("polls at full speed").
+   */
   "call-unsupported": (p: { node: string; action: string }): string =>
     `${p.node} ${p.action}, which virtual time does not support.`,
   "advice-bin-if-call-is-needed": "If the node depends on that, test it with --bin.",

@@ -11,7 +11,10 @@ function formatMaelstromVerdict(valid: Validity): string {
   return valid ? "accepts" : "rejects";
 }
 
-/** The gaps in Maelstrom's checks, by the checker or the anomaly that makes our verdict stricter. */
+/**
+ * Describes what Maelstrom fails to check. Each key names a checker or anomaly for which we are stricter than
+ * Maelstrom.
+ */
 const OVERSIGHTS = {
   "altered-reply": "does not compare a reply with its request",
   counter: "checks only the final reads",

@@ -5,9 +5,9 @@
  * when a message arrives, so a turn can have both causes. To separate them, each line record includes its
  * goroutine's *timer mark*, which build/library-features.ts propagates on every wakeup.
  *
- * A line belongs to the execution of its cause, with two exceptions. A goroutine started after the node's
- * setup stays with the execution of its first line, whatever wakes it. And a reply continues the execution
- * that sent the request, so that a callback follows its call.
+ * A line belongs to the execution of the message or timer that caused it, with two exceptions. If a goroutine
+ * starts after the node's setup, all its lines go to one execution, whatever wakes it later. Lines caused by
+ * a reply go to the execution that sent the request, so that a callback appears after its call.
  */
 import {
   getOrAdd,
@@ -30,29 +30,29 @@ import type { ProcessObserver } from "../../record/recorder.ts";
 import type { GoProcess } from "../run/go-guest.ts";
 import { findAuthorFrame } from "../run/source-lines.ts";
 
-/** The label for an error that a line does not assign to a variable. */
+/** Shown in place of a variable name when the code discards an error. */
 const DROPPED_ERROR = "ignored error";
 
 interface Goroutine {
   /** The execution that owns this goroutine, or null if it serves the whole node. */
   readonly owner: Draft | null;
-  /** The execution for which it ran last. */
+  /** The execution that contains this goroutine's latest line. */
   draft: Draft;
 }
 
 /** A goroutine that has read stdin or written to stdout. */
 interface StreamUser {
   readonly id: number;
-  /** The address from which its stack can be walked while it waits. */
+  /** The start address for walking the goroutine's stack while it is parked. */
   readonly context: number;
   /** Set when a reader exits. Null if it never ran user code. */
   lastLine?: DraftLine | null;
 }
 
-/** The executions of one turn, by their causes. */
+/** A turn has up to two executions: one caused by a message, and one by timers. */
 interface Turn {
   message?: Draft;
-  /** Also takes the lines of a turn without a message, such as the start of the program. */
+  /** If the turn has no message, as at program start, all its lines go here. */
   timer?: Draft;
 }
 
@@ -84,7 +84,7 @@ export class ProcessRecorder implements ProcessObserver {
     this.#log.endStalls();
   }
 
-  /** Called at the end of a turn, if the goroutine that has read stdin is not waiting for more. */
+  /** Called at the end of a turn, unless the goroutine that reads stdin is waiting for more input. */
   noteStall(): void {
     const reader = this.#reader;
     if (reader === undefined || reader.lastLine === null) return;
@@ -123,7 +123,10 @@ export class ProcessRecorder implements ProcessObserver {
     this.#turn = this.#preemptedTurn;
   }
 
-  /** Called within the write that completes the message, so its sender is on the stack. */
+  /**
+   * Called during the write that completes the message. The code that sent the message is therefore still on
+   * the stack.
+   */
   noteSend(message: SendEvent): void {
     this.#current = this.#streamUser?.id ?? this.#current;
     const { source } = message;
@@ -134,8 +137,8 @@ export class ProcessRecorder implements ProcessObserver {
     }
     const draft = this.latestDraft;
     if (draft === undefined) return;
-    // When a library sends a handler's error reply, the message has no source line and follows the handler's
-    // `return`.
+    // If a handler returns an error, the library sends the reply, and the message has no source line.
+    // Attribute it to the handler's `return`.
     let line = this.#findLine(source);
     if (line === undefined && source !== undefined)
       line = this.#log.addLine(draft, createSendStatement(source), this.#current);
@@ -174,8 +177,8 @@ export class ProcessRecorder implements ProcessObserver {
     const key = `${toLineKey(location)} ${details}`;
     const statement = getOrAdd(this.#statements, key, () => parseStatement(location, details));
     const line = this.#log.addLine(this.#enterDraft(timerMark === "1"), statement, this.#current);
-    // The position is uncertain for a node-wide goroutine, which may return to reading input without running
-    // another line.
+    // A goroutine without an owner may go back to reading input without recording another line. We then
+    // cannot be sure that it waits at this line.
     this.#log.waits.begin(line, this.#goroutines.get(line.thread)?.owner === line.draft);
   }
 
@@ -207,7 +210,7 @@ export class ProcessRecorder implements ProcessObserver {
     }
   }
 
-  /** Returns the execution for which the current goroutine is running. */
+  /** Picks the execution that the current goroutine's next line belongs to. */
   #enterDraft(isWokenByTimer: boolean): Draft {
     const known = this.#goroutines.get(this.#current);
     const draft = known?.owner ?? this.#getDraftOfCause(isWokenByTimer);

@@ -8,7 +8,8 @@ const AVAILABLE_BYTES = 8_192;
 const encoder = new TextEncoder();
 
 /**
- * Writes both lists of pointers, each ending with a null pointer, and then the texts.
+ * Writes the argument pointers, then the environment pointers, then the strings. Each pointer list ends with
+ * a null pointer.
  *
  * @returns the address of the first list, or null if there is not enough space
  */

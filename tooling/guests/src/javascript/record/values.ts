@@ -7,7 +7,10 @@ const MAX_TEXT_LENGTH = 100;
 /** Stop printing a collection's elements after this many characters. */
 const MAX_COLLECTION_LENGTH = 60;
 
-/** Objects with more keys are printed only once, because listing even one key enumerates them all. */
+/**
+ * An object with more keys than this is printed only once. Printing it is slow, because listing even one key
+ * enumerates them all.
+ */
 const MAX_KEYS = 200;
 const largeObjects = new WeakSet<object>();
 
@@ -59,10 +62,10 @@ export function printValue(value: unknown, depth = 0): string | null {
   return printFields(dataKeys, (key) => fields.get(key));
 }
 
-/** Recognises the library's node, and objects that consist of methods, such as the client of a store. */
+/** Recognises our library's `Node`, and objects that contain only methods, such as a key-value client. */
 function isLibraryObject(object: object, keys: readonly string[]): boolean {
   if (keys[0] === "runtime" && keys[1] === "log") return true;
-  // A table of callbacks is data. Its keys are ids, which contain digits.
+  // A key with a digit is probably an id in a callback table. Treat such entries as data rather than methods.
   const isMethod = (key: string): boolean => typeof peek(object, key) === "function" && !/\d/.test(key);
   return keys.length > 0 && keys.every(isMethod);
 }

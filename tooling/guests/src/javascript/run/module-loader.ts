@@ -1,9 +1,9 @@
 /**
  * Evaluates the modules of a program for one process, or those of a server for one node.
  *
- * The builder has turned ES modules into functions that get their imports synchronously. So the loader first
- * evaluates an ES module's imports, in order, and then calls it. Such a function is `async` only if the module
- * has a top-level `await`, because `require` can load any other.
+ * The builder turns each ES module into a function that expects its imports to be ready. The loader therefore
+ * evaluates the imports in order, and then calls the function. The function is `async` only if the module has
+ * a top-level `await`. All other modules stay synchronous, so that `require` can load them.
  *
  * In an import cycle, a module runs before one of its dependencies, but may already use that dependency's
  * functions and re-exports. So ES modules without top-level `await` are compiled to generators that can be
@@ -38,8 +38,8 @@ const PATH_SPECIFIER = /^([./]|file:)/;
 const COMMONJS_PARAMETERS = ["require", "module", "__filename", "__dirname"];
 
 /**
- * @param variables - names that the module sees in place of globals. If there are any, the script evaluates to a
- *   function that takes their values in an object.
+ * @param variables - the globals to shadow in this module. If this is not empty, the script evaluates to a
+ * function, and the caller passes it an object with their values.
  * @throws {SyntaxError} whose stack begins with the file and the line
  */
 export function compileModule(module: CompiledModule, variables: readonly string[] = []): ModuleScript {
@@ -55,8 +55,8 @@ export function compileModule(module: CompiledModule, variables: readonly string
       lineOffset: -1,
     });
   try {
-    // Detect a top-level `await (x)` with a static block, which rejects it. A function body would parse it as
-    // a call.
+    // In an ordinary function, a top-level `await (x)` would parse as a function call. Detect it by compiling
+    // the code in a static block, where `await` is a syntax error.
     if (hasEsSyntax(module) && /\bawait\s*[([`]/.test(body)) new Script(`(class { static {${body}\n} })`);
     const script = hasEsSyntax(module)
       ? compile("function*", toGeneratorBody(body))
@@ -89,7 +89,10 @@ export interface Packages {
   getImported(importer: string, specifier: string): unknown;
   importDynamically(importer: string, specifier: string): Promise<unknown>;
   resolve(importer: string, specifier: string): string;
-  /** Returns the URL of a module that only one of Node's loaders can find, and any other specifier unchanged. */
+  /**
+   * If only a Node.js loader can resolve the specifier, returns the resolved URL. Otherwise returns the
+   * specifier unchanged.
+   */
   followAlias(importer: string, specifier: string): string;
 }
 
@@ -98,13 +101,13 @@ export interface LoaderHost {
   getBuiltin(specifier: string): unknown;
   /** Set only for a server. */
   readonly packages?: Packages;
-  /** Set only for a whole program that may compute a specifier. */
+  /** Set only for a standalone program that may compute import specifiers at run time. */
   readonly findLateScript?: FindLateModule<ModuleScript> | undefined;
   /** Set only for Deno and Bun programs. */
   readonly otherRuntime?: RuntimeModules | undefined;
   /** The directory in which the program sees its modules, if that is not `PROGRAM_DIRECTORY`. */
   readonly directory?: string | undefined;
-  /** Called when a module requested by path or computed name cannot be compiled. */
+  /** Called when a module cannot be compiled, if its specifier is a path or was computed at run time. */
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
 }
 
@@ -154,7 +157,10 @@ export class ModuleLoader {
     return script === undefined ? undefined : this.#createRequire(script.module);
   }
 
-  /** Returns a promise if the module has not finished yet. In a cycle, it returns before the module has run. */
+  /**
+   * Runs a module, and returns a promise if it is still running. In an import cycle, this method can return
+   * before the module has run.
+   */
   #evaluate(script: ModuleScript): Promise<unknown> | undefined {
     if (this.#instances.has(script)) return this.#pending.get(script);
     const { module } = script;
@@ -265,10 +271,10 @@ export class ModuleLoader {
   }
 
   async #importDynamically(from: CompiledModule, given: string): Promise<unknown> {
-    // Yield, so that the importer finishes first.
+    // Let the importing module finish its synchronous code first.
     await undefined;
     if (this.#isBuiltin(given)) return toNamespace(this.#host.getBuiltin(given));
-    // An alias that the build has not seen may still lead to one of its modules.
+    // Resolve aliases first. Even an alias unknown at build time may point to a module that we compiled.
     const specifier = this.#getPackagesFor(from, given, "imports")?.followAlias(from.path, given) ?? given;
     const packages = this.#getPackagesFor(from, specifier, "imports");
     if (packages) return packages.importDynamically(from.path, specifier);
@@ -279,8 +285,8 @@ export class ModuleLoader {
   }
 
   /**
-   * Returns an import's exports without evaluating it. While `from` is being linked, its later imports are
-   * still empty.
+   * Returns the exports of an imported module, without running that module. While `from` is being linked,
+   * imports that the loader has not reached yet appear empty.
    */
   #getImport(from: CompiledModule, specifier: string): unknown {
     if (this.#isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
@@ -296,7 +302,10 @@ export class ModuleLoader {
     return isBuiltin(specifier) || this.#host.otherRuntime?.builtins.has(specifier) === true;
   }
 
-  /** Returns the host's packages, if it has any and the specifier names no module of the build. */
+  /**
+   * Returns the host's package loader, if any. Returns undefined if the specifier refers to a module that we
+   * compiled.
+   */
   #getPackagesFor(from: CompiledModule, specifier: string, table: LinkTable): Packages | undefined {
     return this.#find(from, specifier, table) === undefined ? this.#host.packages : undefined;
   }
@@ -311,7 +320,8 @@ export class ModuleLoader {
       this.#find(from, specifier, table) ?? this.#host.findLateScript?.(from, specifier, condition);
     if (script !== undefined) return script;
     if (!from.isDependency) this.#host.otherRuntime?.noteMissing(specifier);
-    // Skip other bare names, because packages often probe for optional dependencies.
+    // Report only paths and computed specifiers. A missing bare name is common, because packages often probe
+    // for optional dependencies.
     const mayBeComputed = !from.isDependency && from.mayComputeSpecifier === true;
     if (PATH_SPECIFIER.test(specifier) || mayBeComputed) this.#host.onMissingFile?.(specifier);
     const error = new this.#host.realm.global.Error(

@@ -4,8 +4,8 @@
  * - The stdin *reader*, while there is unread input. Otherwise it may just be idle.
  * - A *main loop* fed by the reader, while it sleeps. In any other wait, it may be idle.
  *
- * The main loop must be the only thread that has replied to requests, because a worker that gossips each
- * value also runs for most of the input.
+ * A thread counts as the main loop only if no other thread has replied to a request. Running after most
+ * inputs is not enough, because a worker that gossips each value does that too.
  *
  * A reader that has exited gets no line, because its last line may share a basic block with another and go
  * unrecorded.
@@ -49,7 +49,7 @@ export class Stalls {
     if (this.#log.findHandlerOfRequest(message)?.isSetup === false) this.#repliers.add(thread);
   }
 
-  /** @param isMainLoop - whether the thread has run for most of the input */
+  /** @param isMainLoop - whether the thread has run in response to most input messages */
   mayHoldUpMessages(thread: number, { callees }: Call, isMainLoop: boolean): boolean {
     if (thread === this.#reader) return true;
     const isOnlyReplier = this.#repliers.size === 1 && this.#repliers.has(thread);

@@ -24,11 +24,14 @@ export interface Stage {
   readonly sourceFile: string | null;
   /** Whether the round has passed, and all later parts are solved. */
   readonly isAtEnd: boolean;
-  /** Null until the round has passed, and at the end. */
+  /** Null if the round has not passed, or if no later part remains. */
   readonly nextStep: Step | null;
-  /** Skips the parts with performance limits, if the current or next part has any. */
+  /**
+   * The step that skips past parts with performance limits. Set only if the current or next part has such
+   * limits.
+   */
   readonly skipStep: Step | null;
-  /** Leads to the first earlier part that is not solved. */
+  /** The step back to the first unsolved part before this one. */
   readonly backStep: Step | null;
 }
 
@@ -79,7 +82,7 @@ export async function readStage(
   };
 }
 
-/** The current part is the one whose report is on the screen, or the last once all have passed. */
+/** Returns the part whose report is on screen. If all parts have passed, returns the last part. */
 function findCurrent(table: ProgramTable, hasPassed: boolean, reportedPartId: string | null): WatchedPart {
   const watched = sortByPart(
     listAssignments(table).flatMap(({ program, parts }) => parts.map((part) => ({ part, program }))),

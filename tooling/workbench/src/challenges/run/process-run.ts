@@ -1,4 +1,4 @@
-/** Makes the process run, in which the real runtime confirms a pass in virtual time. */
+/** Runs a program as a real process, to confirm a pass from virtual time. We call this the *process run*. */
 import { basename } from "node:path";
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import { type Conditions, lagsBehind, PACE_RECOVERY_SECONDS, type PlannedRun } from "@gossip-glomers/engine";
@@ -25,7 +25,7 @@ import { hasRefusedCall } from "./virtual-runner.ts";
 interface Settings {
   readonly planned: PlannedRun;
   readonly isVirtualOnly: boolean;
-  /** Makes runs in virtual time. */
+  /** Executes runs in virtual time. */
   readonly simulator: Executor;
   /** Returns nothing if the process cannot be built or started. */
   planConfirmation(): Promise<Confirmation | null | undefined>;
@@ -94,12 +94,12 @@ export function createProcessRun(settings: Settings): ProcessRun {
     const attempt = await examine(await make(prepared.runner), prepared);
     const { hasFailed, obstacle, wait, isProven } = attempt.signs;
     const mayCopyMore = placeholders === null && prepared.scratch !== "empty" && isPartial(prepared.scratch);
-    // Leave failures that CPU load may explain to the retry rules.
+    // If CPU load may have caused the failure, do not retry here. The general retry rules handle that case.
     const mayBeLoad = wait !== undefined && !isProven;
     if (!mayCopyMore || !hasFailed || obstacle !== undefined || mayBeLoad) return attempt;
 
-    // Retry with the full copy even without a missing-file error. A node that lists a folder, or tests for a
-    // file, gets no such error.
+    // Retry with the full copy, even if no error mentions a missing file. A node can miss a file silently, by
+    // listing a folder or checking whether the file exists.
     const copy = await planScratch(prepared, FULL_COPY);
     if (copy === null || copy === "empty") return excuse(attempt, NAMED_FILES_TOO_LARGE);
     attempt.close();
@@ -114,7 +114,10 @@ export function createProcessRun(settings: Settings): ProcessRun {
     );
   }
 
-  /** Excuses a failure only if the nodes are known to need a file that exceeded our copy limit. */
+  /**
+   * Checks whether a failure is due to a file that was too large to copy. Excuses the failure only if the
+   * nodes definitely need that file.
+   */
   function examineCopy(attempt: MadeAttempt, { scratch }: Prepared): MadeAttempt {
     if (!attempt.signs.hasFailed || scratch === "empty" || placeholders === null) return attempt;
     const file = findUncopiedFile(scratch, placeholders, collectErrors(attempt));
@@ -129,7 +132,9 @@ export function createProcessRun(settings: Settings): ProcessRun {
     return { ...attempt, signs: { ...attempt.signs, copyGap } };
   }
 
-  /** Excuses a failure that glomers may have caused, or that a longer recovery would cure. */
+  /**
+   * Excuses a failure if glomers may have caused it, or if the nodes only needed a longer recovery period.
+   */
   async function examine(attempt: MadeAttempt, prepared: Prepared): Promise<MadeAttempt> {
     const obstacle = attempt.signs.hasFailed ? findOurFault(attempt, prepared) : undefined;
     if (obstacle !== undefined) return excuse(attempt, obstacle);
@@ -140,8 +145,9 @@ export function createProcessRun(settings: Settings): ProcessRun {
   }
 
   /**
-   * Whether the process did worse than a simulation of the same run. Only then is a retry with the full
-   * recovery worthwhile, since a correct node may need more than the short one.
+   * Whether the process did worse than a simulation of the same run. Even a correct node may need more than
+   * the shortened recovery period. A retry with the full period is worthwhile only if the simulation did
+   * better.
    */
   async function isLagging({ run: { outcome } }: MadeAttempt): Promise<boolean> {
     const pace = await simulator.start(planned, { recoverySeconds: PACE_RECOVERY_SECONDS, hasBudget: true });

@@ -1,6 +1,6 @@
 /**
- * Runs the parts of a batch of built programs that use the same clock. Parts run in this process, or each in
- * a child process.
+ * Runs a batch of parts, all in real time or all in virtual time. Their programs are already built. Parts run
+ * in this process, or each in a child process.
  */
 
 import { availableParallelism } from "node:os";
@@ -38,7 +38,7 @@ interface RunOptions
   readonly isRealTime: boolean;
   /** Whether the command runs further parts, before or after these. */
   readonly hasOtherParts: boolean;
-  /** The parts before these that have failed. */
+  /** The parts that failed in earlier batches. */
   readonly failedIds: readonly string[];
 }
 
@@ -49,8 +49,8 @@ export async function runParts(
 ): Promise<PartResults> {
   const isOwn = parts.some(({ program }) => program.origin !== "solutions");
   const { isRealTime } = options;
-  // Do not store the solutions' passes in virtual time. They run often, and writing would be a third of the
-  // work.
+  // Do not store passing virtual-time runs of the bundled solutions. These runs are frequent, and writing
+  // them to disk would be a third of the work.
   const storesPassingRuns = isOwn || isRealTime;
   // Simulate the solutions in shared worker threads, which stay warm. A child process per part would have to
   // warm up the JIT compiler each time.
@@ -61,8 +61,8 @@ export async function runParts(
   const failureOrder = new FailureOrder(options.failedIds);
 
   /**
-   * Shrinks only if the result will be shown. That takes a brief report, which a user's programs get only for
-   * their first failure.
+   * Shrinking is worthwhile only if the shrunk run will be shown. Only a brief report shows it. For the
+   * user's own programs, only the first failure gets a brief report.
    */
   async function isWorthShrinking(id: string): Promise<boolean> {
     if (isRealTime || options.verbose || context.results?.isJson === true) return false;
@@ -72,8 +72,8 @@ export async function runParts(
   const scheduling = {
     jobs,
     isRealTime,
-    // Test `--jobs` itself, because `jobs` may default to 1 in virtual time. A part that moves to real time
-    // should still overlap its runs.
+    // Only an explicit `--jobs 1` disables overlapping. `jobs` may also default to 1 in virtual time, but a
+    // part that falls back to real time should still overlap its runs.
     mayOverlapRuns: options.jobs !== 1,
     isSlow: storesPassingRuns,
     defersFailures,

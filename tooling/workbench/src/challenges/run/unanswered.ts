@@ -7,7 +7,10 @@ import { nameRun } from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
 import type { ExecutedRun } from "./execute-plan.ts";
 
-/** Describes the first run with unanswered requests. Skips excused extra tests, which prove nothing. */
+/**
+ * Describes the first run with unanswered requests. Skips extra tests whose failure was excused, because
+ * their results are inconclusive.
+ */
 export function warnOfUnansweredRequests(runs: readonly ExecutedRun[]): ResultFinding | null {
   for (const { planned, run, evidence } of runs) {
     if (run.outcome.kind === "crashed" || evidence.excuse !== undefined) continue;

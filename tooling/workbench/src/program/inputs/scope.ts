@@ -13,8 +13,8 @@ import { detectLanguage, detectRuntime, findLanguage, toProcess } from "../runti
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
   /**
-   * A Python or Rust guest is described here as if it ran as a process (`--bin`), because it reads the real
-   * disk.
+   * Python and Rust programs read the real disk even in virtual time. This field therefore describes them as
+   * processes (`--bin`).
    */
   readonly subject: Subject;
   /** The working directory, which may hold several projects. */
@@ -22,7 +22,7 @@ export interface InputScope {
   readonly store: string;
   /** The program's entry, Go package or executable. */
   readonly path: string;
-  /** The folder of its project. A process may read any file there. */
+  /** The program's project folder. A real process may read any file in it. */
   readonly root: string;
   /** The part of `root` that has the program's code: a folder, or a compiled executable. */
   readonly codeRoot: string;
@@ -33,7 +33,8 @@ export async function findInputScope(given: Subject, store: string, directory: s
   const subject = toProcess(given, directory);
   const place = { subject, store, directory };
   if (subject.build !== undefined) {
-    // `--module` may name a Cargo project elsewhere, or a member of a workspace that lies above the working directory.
+    // The root may be outside the working directory. `--module` can point to a Cargo project elsewhere, or to
+    // a workspace member whose root is a parent folder.
     const guestProcess = findLanguage(given, directory)?.process;
     const workspace = guestProcess?.findWorkspace?.(resolve(directory, given.file), directory) ?? directory;
     const root = isWithin(workspace, directory) ? directory : workspace;
@@ -46,11 +47,12 @@ export async function findInputScope(given: Subject, store: string, directory: s
 }
 
 function findProjectRoot({ kind }: Subject, path: string, codeRoot: string, directory: string): string {
-  // Use the template's folder, because a `glomers new` project is self-contained and often sits inside our
-  // clone. Go packages use their module instead.
+  // A `glomers new` project is self-contained, although it often sits inside a clone of this repository. Use
+  // that project's folder as the root. For a Go package, use its module instead.
   const template = detectLanguage(path).isPackage ? null : identifyTemplate("/", path.slice(1));
   if (template !== null) return resolve("/", template.folder);
-  // Unlike a guest, a process can read outside its package.
+  // Use the whole working directory. Unlike a simulated program, a real process can read files outside its
+  // package.
   if (kind === "bin" && isWithin(path, directory)) return directory;
   return statSync(codeRoot).isDirectory() ? codeRoot : directory;
 }
@@ -76,8 +78,8 @@ export function runsCommand(subject: Subject, directory: string): boolean {
 }
 
 /**
- * Outside the project, the search follows only manifests and named files, so that it does not crawl the whole
- * disk.
+ * Whether the path is in the project. Elsewhere, the input search follows only manifests and explicitly named
+ * files, to avoid crawling the whole disk.
  */
 export function isInProject(path: string, { root, directory }: InputScope): boolean {
   return isWithin(path, root) || isWithin(path, directory);

@@ -29,8 +29,8 @@ const DENO_SHEBANG = /^#!\S*\/env +-S +deno(?: +run)?((?: +-[^\s"']+)*) *$/m;
 export const SHEBANG_BYTES = 256;
 
 /**
- * Matches errors that point to the user's program: those that name a source file, or come from the `env` in
- * its shebang.
+ * Matches errors caused by the user's program. Such an error mentions a source file, or comes from the `env`
+ * command in the shebang.
  */
 const BLAMES_PROGRAM = /\.[cm]?[jt]s\b|\benv: /;
 
@@ -47,8 +47,8 @@ export async function findOtherRuntime(path: string, directory: string): Promise
   const texts = await readJavaScriptFiles(path);
   const runtime = identifyOtherRuntime(texts, listAncestors(dirname(path)));
   if (runtime === null || !(runtime.isRequired || isInstalled(runtime, directory))) return null;
-  // Pass on the environment variables that the code mentions, or a correct node might fail only in virtual
-  // time.
+  // Give the simulated node every environment variable that its code mentions. Without them, a correct node
+  // might fail only in virtual time.
   const words = new Set(texts.flatMap((text) => text.match(/\w+/g) ?? []));
   const readsEnvFiles = runtime.name === "Bun" && !startsItself(path);
   const env = { ...(readsEnvFiles && readEnvFiles(directory)), ...process.env };
@@ -131,8 +131,8 @@ export function planOtherConfirmation(
   return {
     subject: planOtherProcess(guest, runtime, directory),
     executable: { ...command, env: runtime.name === "Bun" ? addPackageFolders(env, directory) : env },
-    // Copy the project, because Bun reads settings from the working directory. The code runs in place, next
-    // to its packages.
+    // Use a copy of the project as the working directory, because Bun reads its settings there. The code
+    // still runs from its original location, next to its packages.
     copy: {},
     mayBeOurFault({ hasStarted, errors }) {
       // This error is our fault, because the scratch home folder lacks the modules that Deno cached in the
@@ -142,8 +142,8 @@ export function planOtherConfirmation(
       // We may have picked the wrong runtime. Some projects use Deno or Bun only to install packages or
       // format code, and bundle the program for Node.
       if (!runtime.isRequired) return true;
-      // Blame our setup unless the error points to the program, because a version manager may fail to find
-      // the runtime from the scratch folders.
+      // A version manager may be unable to find the runtime from our scratch folders. Assume that our setup
+      // is at fault, unless the error points to the program.
       return !BLAMES_PROGRAM.test(errors);
     },
   };

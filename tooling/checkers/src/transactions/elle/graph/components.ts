@@ -42,7 +42,7 @@ export function stronglyConnected(graph: Graph, relations: number): Int32Array {
       const target = targetOf(edge);
       if ((relationsOf(edge) & relations) === 0 || component[target] !== UNASSIGNED) continue;
       if (visitNumber[target] === UNVISITED) {
-        // Come back to this edge afterwards, to take over the target's low link.
+        // Revisit this edge once the target is finished, to update this vertex's low link from the target's.
         nextEdge[vertex] = i;
         return target;
       }
@@ -73,7 +73,8 @@ export function stronglyConnected(graph: Graph, relations: number): Int32Array {
 /** The vertices of each component that has more than one, and so contains a cycle. */
 export function cyclicComponents(graph: Graph, relations: number): readonly (readonly number[])[] {
   const components = stronglyConnected(graph, relations);
-  // Count first, so that the many components of a single vertex need no list.
+  // Most components contain a single vertex. Count the sizes first, to avoid allocating a list for each of
+  // those.
   const sizes = new Int32Array(graph.length);
   for (const component of components) sizes[component] = (sizes[component] ?? 0) + 1;
   const members = new Map<number, number[]>();

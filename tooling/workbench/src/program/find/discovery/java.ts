@@ -48,8 +48,8 @@ function listGradleFolders(tree: SourceTree, path: string, script: "build" | "se
 }
 
 /**
- * Uses `installDist` with the application plugin, which collects dependencies. Otherwise the project's jar
- * must contain them.
+ * If the project uses the application plugin, runs `installDist` to collect the dependencies. Otherwise
+ * builds the jar, and expects it to bundle them.
  */
 function planGradleBuild(tree: SourceTree, path: string): JavaBuild | null {
   const [module] = listGradleFolders(tree, path, "build");
@@ -74,7 +74,10 @@ function findWrapper({ root }: SourceTree, project: string, name: string): strin
   return hasExecuteBit(join(root, path)) ? `./${path}` : null;
 }
 
-/** @param folders - from the class's module to the outermost project, which also builds the modules it needs */
+/**
+ * @param folders - the Maven folders around the class, innermost first. We build the outermost, so that
+ * required modules are built too.
+ */
 function planMavenBuild(tree: SourceTree, folders: readonly string[]): JavaBuild | null {
   const [module] = folders;
   const project = folders.at(-1);

@@ -1,9 +1,10 @@
 /**
  * Finds the programs that need no build: scripts, modules on our library, and executables.
  *
- * In these languages, libraries look like programs, so we use the import graph. An imported file is a library
- * unless it has a main guard. A type-only import loads nothing, so its target is still a program if it runs a
- * top-level statement. JavaScript files with only declarations are not programs.
+ * In scripting languages, a library looks like a program, so we tell them apart by the import graph. An
+ * imported file is a library unless it has a main guard. A file imported only for its types is never loaded,
+ * so it counts as a program if it has a top-level statement. JavaScript files with only declarations are not
+ * programs.
  */
 import { basename, dirname, extname, join } from "node:path";
 import { initSync, parse } from "es-module-lexer";
@@ -34,14 +35,17 @@ const RUN_NODE_CALL = /\brunNode\(\s*server\b/;
 const RUN_SERVER_CALL = /\brunServer\(\s*server\b/;
 const RUN_SERVER_IMPORT = /\brunServer\b[\w\s,]*\}\s*from\s*["']@gossip-glomers\/protocol\/stdio["']/;
 
-/** A template's node that calls `serve` is a program, even if another script imports it. */
+/**
+ * A file created from a template counts as a program if it calls `serve`, even when another script imports
+ * it.
+ */
 const TEMPLATE_START = /^(await )?(maelstrom\.)?serve\b/m;
 
 type Imports = ReadonlyMap<SourceText, readonly SourceText[]>;
 
 interface Import {
   readonly name: string;
-  /** The text of the statement, if it is an ES module's. */
+  /** The import statement's source text. Set only for ES imports. */
   readonly statement?: string;
 }
 
@@ -81,7 +85,7 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
 
 /** Returns the script itself first. */
 function listReachable(script: SourceText, imports: Imports): readonly SourceText[] {
-  // The loop also visits the scripts that it adds.
+  // Iterating over a `Set` also visits the entries added during the loop.
   const reachable = new Set([script]);
   for (const importer of reachable) for (const target of imports.get(importer) ?? []) reachable.add(target);
   return [...reachable];
@@ -124,8 +128,8 @@ function listScripts(tree: SourceTree): readonly SourceText[] {
 }
 
 /**
- * Maps each script to its imports, and to the subset that it loads at run time. Resolves names in the
- * importer's folder, then in its ancestors.
+ * Maps each script to the scripts that it imports. `loads` is the same map without type-only imports. Looks
+ * for each import in the importer's folder, then in the parent folders.
  */
 function resolveImports(scripts: readonly SourceText[]): { imports: Imports; loads: Imports } {
   const toKey = (script: SourceText, name: string): string => `${detectLanguage(script)} ${name}`;

@@ -3,7 +3,10 @@ import { type Goal, rateClaim, readClaim } from "./name-fit.ts";
 import { isForGoal } from "./owner-commands.ts";
 import { findFinalLetterBefore, rankPrograms } from "./rank-programs.ts";
 
-/** Whether the user's commands and file names cover only earlier parts of the challenge. */
+/**
+ * Whether the user has not started this part yet: their commands and file names mention only earlier parts of
+ * the challenge.
+ */
 export function isUnattempted(contents: FolderContents, goal: Goal): boolean {
   const ranked = rankPrograms(contents, goal);
   const [best] = ranked;
@@ -12,11 +15,15 @@ export function isUnattempted(contents: FolderContents, goal: Goal): boolean {
   if (best.evidence === null || best.isDoubtful) return true;
   // We generated the command in a template's README, so it does not show the user's progress.
   if (contents.templates.has(best.candidate.entry)) return false;
-  // A program without part letters, such as `kafka` next to `kafka-single-node`, may solve any part.
+  // If a program's name implies no particular part, the program may solve any of them. An example is `kafka`
+  // next to `kafka-single-node`.
   return best.letters !== "";
 }
 
-/** Whether a rule such as `test-3e: test-3d` names the part, which has no command or program of its own. */
+/**
+ * Whether the part appears only in a task name, such as the rule `test-3e: test-3d`, and has no dedicated
+ * command or program.
+ */
 export function isNamedByTask({ taskNames, commands, candidates }: FolderContents, goal: Goal): boolean {
   const namesPart = (name: string): boolean => rateClaim(readClaim(name), goal) === "this part";
   if (commands.some((command) => isForGoal(command, goal))) return false;
