@@ -42,14 +42,14 @@ interface Shape<Event> {
   readonly event: fc.Arbitrary<Event | Fault>;
   readonly maxSteps: number;
   /**
-   * After a short pause, an event races with the previous event's messages. After a long one, it races with
-   * its timeouts.
+   * The pause between two events. After a short pause, the second event races with the first event's
+   * messages. After a long pause, it races with the first event's timeouts.
    */
   readonly pauseMs: fc.Arbitrary<number>;
   readonly maxSlowLatencyMs: fc.Arbitrary<number>;
 }
 
-/** Long enough for the heartbeat by which a node notices that a partition is over. */
+/** A calm period must include a heartbeat, because heartbeats tell a node that a partition has healed. */
 export const CALM_MS = 15_000;
 
 const MAX_FAST_LATENCY_MS = 5;
@@ -87,7 +87,10 @@ export function listNodeIds(count: number): string[] {
   return Array.from({ length: count }, (_, index) => `n${index}`);
 }
 
-/** Draws no link, all links to one address, all links from one, or any links. */
+/**
+ * Generates a fault that cuts nothing, all links to one address, all links from one address, or a random set
+ * of links.
+ */
 export function drawCut(addresses: readonly string[]): fc.Arbitrary<Fault> {
   const address = fc.constantFrom(...addresses);
   const listLinksTo = (dest: string): string[] => addresses.map((src) => `${src}->${dest}`);
@@ -121,8 +124,9 @@ interface LastCopyShape<Event> {
 }
 
 /**
- * Generates worst-case crash scenarios, which random events seldom produce. In each episode, all nodes that
- * hold a write restart, except for one survivor, which is unreachable while the others write again.
+ * Generates worst-case crash scenarios, which random events seldom produce. In each episode, a write reaches
+ * several nodes, and all but one of them restart. The survivor is then unreachable while the other nodes
+ * write again.
  */
 export function drawLastCopyScenario<Event>(shape: LastCopyShape<Event>): fc.Arbitrary<Scenario<Event>> {
   const { nodeIds } = shape;
@@ -161,7 +165,7 @@ function drawLastCopyEpisode<Event>(shape: LastCopyShape<Event>): fc.Arbitrary<S
   addStep(fc.constant(separate([victims, survivor, bystanders])));
   addStep(drawWriteOn(victims), [0, 1, 20, 500]);
   for (const nodeId of victims) addStep(fc.constant({ kind: "restart", nodeId }), [0, 0, 20]);
-  // The longest pause outlasts every timeout, in case a victim gives up on the survivor.
+  // The longest pause exceeds every timeout. This catches a victim that stops waiting for the survivor.
   addStep(fc.constant(separate([[...victims, ...bystanders], survivor])), [100, 2_000, 2_000, 12_000]);
   addStep(drawWriteOn(victims), [0, 500]);
   addStep(drawWriteOn(nodeIds), [0, 500]);

@@ -52,7 +52,8 @@ await build({
 });
 
 for (const { folder, manifest, outputPath } of solutions) {
-  // A bin shares no chunk, because its check for an old Node must run before anything else is loaded.
+  // Copy `bin.js` instead of bundling it with shared chunks. Its Node version check must run before anything
+  // else loads.
   cpSync(join(folder, "dist/bin.js"), `dist/${outputPath}/dist/bin.js`);
   const { name, version, type, bin } = manifest;
   const main = "./dist/index.js";

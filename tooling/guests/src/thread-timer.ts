@@ -1,10 +1,10 @@
 /**
- * Measures the time that another thread of this process uses, for a watchdog. Time in which the thread waits
- * for a CPU does not count, or a busy machine would make a correct node look stuck. Time in which it is
- * blocked does, because it may be blocked forever.
+ * Measures how much time another thread of this process uses, for a watchdog. Waiting for a CPU does not
+ * count, because a busy machine would make a correct node look stuck. Being blocked counts, because the
+ * thread may be blocked forever.
  *
- * Only Linux shows this, in /proc. Elsewhere, every sample counts as one interval. That still ignores a
- * suspended process or a sleeping laptop.
+ * Only Linux exposes thread states, in /proc. Elsewhere, each sample counts as `SAMPLE_INTERVAL_MS`. Even
+ * this fallback excludes time when the process is suspended or the laptop is asleep.
  */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
@@ -46,8 +46,9 @@ export class ThreadTimer {
   }
 
   /**
-   * Returns the milliseconds that the thread has used since the previous call, which was one interval ago.
-   * @param awaitedPid - the process that works for the thread, whose time counts instead; 0 if there is none
+   * Returns the milliseconds that the thread has used since the previous call. Call this once per sample
+   * interval.
+   * @param awaitedPid - a process that the thread is waiting for, or 0. We then measure that process instead.
    */
   measure(threadId: number, awaitedPid = 0): number {
     const usedMs = this.#measureThread(threadId);
@@ -72,8 +73,8 @@ export class ThreadTimer {
     this.#processCpuMs = processCpuMs;
 
     if (!thread.isAsleep) return usedByThreadMs;
-    // The thread may be waiting for the garbage collector or a JavaScript node's thread, so count their CPU
-    // time if any is awake.
+    // The thread may be waiting for the garbage collector or a JavaScript node's thread. So if another thread
+    // is awake, count the whole process's CPU time.
     return this.#isAnotherThreadAwake() ? Math.min(usedByProcessMs, SAMPLE_INTERVAL_MS) : SAMPLE_INTERVAL_MS;
   }
 

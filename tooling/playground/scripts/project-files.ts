@@ -43,7 +43,8 @@ async function packPackage(folderName: string, entryPoints: readonly string[]): 
     bundle: true,
     // kv-client must share the project's protocol, and not have a copy of its own.
     packages: "external",
-    // tsup leaves bare imports of shared chunks in our packages, which have no side effects.
+    // tsup leaves bare imports of shared chunks in our packages. The packages have no side effects, so
+    // esbuild can safely drop those imports.
     logOverride: { "ignored-bare-import": "silent" },
     minify: true,
     splitting: true,
@@ -60,8 +61,8 @@ async function packPackage(folderName: string, entryPoints: readonly string[]): 
     targets.map(({ types }) => types),
   );
   for (const { path, text } of outputFiles) files[relative(directory, path)] = text;
-  // Omit dependencies, because npm would look for them in the registry. The project itself lists both
-  // packages.
+  // Omit `dependencies`, because npm would look for them in the registry. The downloaded project already
+  // depends on both protocol and kv-client.
   const manifest = { name, version, type, license, exports: keptExports };
   files["package.json"] = `${JSON.stringify(manifest, null, 2)}\n`;
   return files;

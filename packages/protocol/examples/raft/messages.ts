@@ -39,5 +39,5 @@ export type AppendReply =
 export const requestVote = message<VoteRequest, VoteReply>("request_vote");
 export const appendEntries = message<AppendRequest, AppendReply>("append_entries");
 
-/** The paper redirects a client to the leader. Maelstrom's clients stay with one node, which forwards. */
+/** Forwards a command to the leader. The paper redirects clients, but Maelstrom's never switch nodes. */
 export const forward = message<{ readonly command: Command }>("forward");

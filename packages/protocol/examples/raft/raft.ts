@@ -20,16 +20,16 @@ import { addToBatch } from "./leader.ts";
 import { appendEntries, type Command, forward, requestVote } from "./messages.ts";
 import { State, type Storage } from "./state.ts";
 
-/** It must exceed a round trip. Each timeout is random, up to twice this, so that votes seldom split (§5.2). */
+/** Must exceed a round trip. Timeouts vary randomly up to twice this value, to avoid split votes (§5.2). */
 const MIN_ELECTION_TIMEOUT_MS = 300;
 
 export interface Raft {
   /**
-   * Returns false if no leader is known, and the command has gone nowhere. Otherwise it may be committed once,
-   * never, or several times, as the network loses or repeats it. It is never applied during this call.
+   * Drops the command and returns false if no leader is known. Otherwise the command commits zero or more
+   * times, because the network may lose or duplicate it. It is never applied during this call.
    */
   propose(command: Command): boolean;
-  /** Whether this node has applied an entry of its current term, and so all that earlier terms have committed. */
+  /** Whether this node has applied a current-term entry. If so, it has applied all earlier commits too. */
   hasCommittedInTerm(): boolean;
 }
 
@@ -62,7 +62,7 @@ export function startRaft(node: Node, storage: Storage, apply: (command: Command
 
   node.on(requestVote, (request, { src }) => {
     const reply = handleRequestVote(state, request, src);
-    // A candidate that cannot win must not keep the others from trying.
+    // Reset only after granting a vote. Otherwise a candidate that cannot win could block other elections.
     if (reply.voteGranted) resetElectionTimer();
     return reply;
   });

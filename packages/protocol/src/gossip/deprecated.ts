@@ -68,15 +68,15 @@ export class ReplicatedLog<T extends Json> {
 const RECOVERY_TIME_LIMIT_MS = 1_000;
 
 /**
- * A longer limit for `fullMesh`. Its callers wait for `countAcks`, which ignores entries appended before
- * recovery, so giving up early gains nothing.
+ * The recovery time limit is longer with `fullMesh`, because giving up early gains nothing. In that mode,
+ * callers wait for `countAcks`, and `countAcks` ignores entries appended before recovery.
  */
 const FULL_MESH_RECOVERY_TIME_LIMIT_MS = 3_000;
 
 /** `useOffsets` without `isFirstStart`: recovery has a time limit, and an append is never refused. */
 class ImpatientLog<T extends Json> extends OffsetLog<T> {
   readonly #timeLimitMs: number;
-  /** Our own version when the last peer had reported, or Infinity until then. */
+  /** This node's version at the moment when all peers had reported. Infinity until then. */
   #recoveredUpTo = Number.POSITIVE_INFINITY;
 
   constructor(node: Node, options: OffsetLogOptions, stateMachine: StateMachine<T>) {
@@ -84,7 +84,9 @@ class ImpatientLog<T extends Json> extends OffsetLog<T> {
     this.#timeLimitMs = options.fullMesh ? FULL_MESH_RECOVERY_TIME_LIMIT_MS : RECOVERY_TIME_LIMIT_MS;
   }
 
-  /** An offset from before all peers had reported may be a reused one, so it never counts as replicated. */
+  /**
+   * Returns 0 for an offset assigned before all peers had reported, because the offset may be a duplicate.
+   */
   override countAcks(timestamp: number): number {
     return timestamp <= this.#recoveredUpTo ? 0 : super.countAcks(timestamp);
   }

@@ -1,8 +1,9 @@
 /**
  * The timeouts of Maelstrom's clients.
  *
- * Maelstrom removes a client that has timed out, and permanently stops reading from a node that then replies
- * to it (MAELSTROM.md 4.2). One late reply would lose all later ones, while dropping it loses nothing.
+ * Maelstrom removes a client that has timed out. If a node then replies to that client, Maelstrom permanently
+ * stops reading the node's output (MAELSTROM.md 4.2). Sending a late reply would therefore lose all later
+ * replies. Dropping it costs nothing.
  */
 
 /** How long a client waits for a reply (MAELSTROM.md 7.1). */

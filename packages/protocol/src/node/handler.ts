@@ -18,9 +18,8 @@ export interface RequestContext {
 }
 
 /**
- * The accidental results of a one-line handler: `set.add(x)`, `map.set(k, v)`, `list.push(x)` or
- * `set.delete(x)`. Other objects are left out, so that a field which the reply must not have is still a
- * compile error.
+ * The values that a one-line handler returns by accident, from `set.add(x)`, `map.set(k, v)`, `list.push(x)`
+ * or `set.delete(x)`. Other objects are excluded, so that an unexpected reply field is still a compile error.
  */
 export type IncidentalResult = ReadonlySet<unknown> | ReadonlyMap<unknown, unknown> | number | boolean;
 
@@ -44,9 +43,9 @@ type ReplyWithType<Reply> = TypeField & {
 export type ReplyTypeOf<D> = D extends MaelstromDefinition<object, object, infer Type> ? Type : string;
 
 /**
- * A handler may return the reply with its `type`, as Maelstrom's documentation writes it. Any string fits, so
- * that one handler can serve all messages with the same payloads. The pattern keeps a returned literal from
- * widening to `string`, so `compile-errors.ts` can check it.
+ * Lets a handler include `type` in its reply, like the examples in Maelstrom's documentation. Any string is
+ * allowed, so that one handler can serve all messages with the same payloads. The `_ok` pattern stops
+ * TypeScript from widening a returned literal to `string`. `compile-errors.ts` can then check the literal.
  */
 interface TypeField {
   readonly type: `${string}_ok` | (string & {});
@@ -58,9 +57,9 @@ interface TypeField {
  * The node replies only if the request has a `msg_id`, so the same handler serves `rpc` and `send`.
  * A thrown `RpcError` becomes the reply. Any other exception is logged, and the reply is error 13.
  *
- * That includes an uncaught `RpcError` from `rpc` or a key-value client. A definite one tells the client that
- * its request had no effect, even if an earlier write of the handler succeeded. So after a write, catch it and
- * throw `RpcError.crash`.
+ * An uncaught `RpcError` from `rpc` or a key-value client also becomes the reply. A definite error tells the
+ * client that its request had no effect, even if the handler has already written something. So after a write,
+ * catch the error and throw `RpcError.crash`.
  * @category Handling requests
  */
 export type Handler<D> =
@@ -70,7 +69,10 @@ export type Handler<D> =
       ? HandlerFunction<Request, string extends ReplyTypeOf<D> ? Reply : Reply & Partial<TypeField>>
       : never;
 
-/** A handler whose reply is readonly. `Handler` cannot allow that, because its callers may change the result. */
+/**
+ * A handler that returns a readonly reply. This is a separate type because callers of a `Handler` may mutate
+ * its result.
+ */
 export type ReadonlyHandler<D> =
   D extends SchemaDefinition<infer _RequestInput, infer Request, infer Reply, infer _ReplyOutput>
     ? HandlerFunction<Request, DeepReadonly<Reply>>

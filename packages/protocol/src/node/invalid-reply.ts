@@ -1,6 +1,7 @@
 /**
- * Validates a reply as its receiver will parse it. For example, an `undefined` field is allowed, because JSON
- * drops it. Nearly all replies are valid as they are, and skip the serialization.
+ * Validates a reply in the form that its receiver will see, after a JSON round trip. For example, an
+ * `undefined` field is allowed, because JSON drops it. Nearly all replies pass a direct check, and skip the
+ * round trip.
  */
 import { type Definition, findReplyViolation, formatViolation } from "../definition.ts";
 import type { InvalidReply } from "../exception.ts";
@@ -10,7 +11,8 @@ import { serializeAndReportLosses } from "../serialize-message.ts";
 import type { Violation } from "../violation.ts";
 
 /**
- * Limits the value quoted in an error, which is sent and logged per request. It may be a node's whole state.
+ * The maximum length of a value quoted in an error. The value may be a node's whole state, and the error is
+ * sent and logged for every request.
  */
 const MAX_QUOTED_CHARS = 100;
 

@@ -13,7 +13,9 @@ export interface ProgramInfo {
   readonly usage?: string;
 }
 
-/** A narrower description column would be harder to read than lines that the terminal wraps. */
+/**
+ * Below this width, descriptions are so hard to read that it is better to let the terminal wrap the lines.
+ */
 const MIN_DESCRIPTION_COLUMNS = 30;
 
 const GUTTER = "  ";

@@ -8,8 +8,8 @@ import { type Lag, lagRecord } from "./realtime-lag.ts";
 import { type Unseen, unseenRecord } from "./unseen.ts";
 
 /**
- * The maximum number of cases to list for these anomaly types. Skips list their largest cases, and the rest
- * their smallest. Types not named here are listed in full, as in Jepsen.
+ * The maximum number of cases to list for these anomaly types. We keep the largest cases of a `-skip`
+ * anomaly, and the smallest cases of the others. Types not named here are listed in full, as in Jepsen.
  */
 const MAX_LISTED_CASES: readonly (readonly [type: RegExp, limit: number])[] = [
   [/^(duplicate|inconsistent-offsets)$/, 32],

@@ -37,8 +37,8 @@ function g1aCase(key: Identity, value: Identity, writer: Operation, reader: Oper
 }
 
 /**
- * `precommitted-read`: a transaction polled a message that it had sent itself. Kafka shows a message to no
- * consumer before its transaction commits. As in Jepsen, a transaction has at most one case.
+ * `precommitted-read`: a transaction polled a message that it had sent itself. Kafka hides a message from all
+ * consumers until its transaction commits. Like Jepsen, we report at most one case per transaction.
  */
 export function precommittedReadCases({ completed }: LogAnalysis): LogCase[] {
   const cases: LogCase[] = [];
@@ -64,9 +64,9 @@ export function lostWriteCases(analysis: LogAnalysis): LogCase[] {
 }
 
 /**
- * Finds the lost writes of one key. In a faulty log, a message may have several offsets, and an offset
- * several messages. To avoid false positives, measure how far polls got by each polled message's *first*
- * index, and report a message only if they reached its *last* index.
+ * Finds the lost writes of one key. In a faulty log, a message may have several offsets, and several messages
+ * may share an offset. Two rules avoid false positives. A polled message proves only that polls reached its
+ * *first* index. An unpolled message counts as lost only if polls reached its *last* index.
  */
 function lostWritesOfKey(analysis: LogAnalysis, key: Identity, readValues: ReadonlySet<Identity>): LogCase[] {
   const { orders, writerOf, readersOf, mustHaveCommitted } = analysis;

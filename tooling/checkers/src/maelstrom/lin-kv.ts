@@ -2,8 +2,8 @@
  * The two verdicts on lin-kv, and their results in the format of Knossos (MAELSTROM.md 10.6 and 13).
  *
  * Knossos removes all failed operations and accepts a read of nil in any state. It therefore misses a lost
- * key and a wrongly rejected cas. Its verdict is that of the same check on the history without these
- * observations, so it can only be more lenient.
+ * key and a wrongly rejected cas. To get Knossos's verdict, we run our own check without these observations.
+ * That verdict is never stricter than ours.
  */
 import { type Datum, type DatumRecord, isVector, keyword, lazily, type Run } from "@gossip-glomers/history";
 import { formatValue } from "../datum/format.ts";
@@ -34,7 +34,7 @@ export interface LinearizabilityAnalysis {
   readonly registers: readonly RegisterResult[];
   /** The results of the same keys under Maelstrom's verdict. */
   readonly maelstromRegisters: readonly RegisterResult[];
-  /** Whether error replies and reads of nil were checked. They are not under Maelstrom's verdict. */
+  /** Whether error replies and reads of nil were checked. Maelstrom's verdict ignores both. */
   readonly areObservationsChecked: boolean;
 }
 

@@ -57,8 +57,8 @@ export function findSuspectFailures(
       const others = relevant.filter((entry) => entry.call !== call);
       const relaxed = [...others, candidate].sort((a, b) => a.invokedAt - b.invokedAt);
       if (runTrial(relaxed) !== "reached-goal") continue;
-      // The trial also dropped what the call's error revealed about the state. Skip the call if that alone
-      // makes the history linearizable, since nothing then suggests that it took effect.
+      // An error reply can constrain the state, and the trial also removed that constraint. If the history is
+      // linearizable without the call at all, skip the call: nothing suggests that it took effect.
       const wasObservation = others.length < relevant.length;
       if (wasObservation && runTrial(others) !== "exhausted") continue;
       suspects.push(describeCall(call, candidate.op));

@@ -1,6 +1,6 @@
 /**
- * Finds replies that may have been late only because the machine was overloaded. If the workbench's own
- * timers were delayed, it may have read a punctual reply with the same delay.
+ * Finds replies that may have been late only because the machine was overloaded. If the workbench's timers
+ * fired 200 ms late, the workbench may also have read an on-time reply 200 ms late.
  */
 import type { Nanoseconds, NodeFaultEvent, Run } from "@gossip-glomers/history";
 import { findLateRequest } from "./late-reply.ts";

@@ -128,7 +128,8 @@ function prefersMaelstrom(task: Task, decision: Decision, { analysis }: Transact
   if (![...analysis.reported.keys()].some((kind) => task.prohibited.has(kind))) return false;
   if (decision.valid === true && !hasAlteredReply) return false;
   if (decision.valid === false && !hasWitness(analysis)) return false;
-  // If Elle's anomaly is real, it confirms our violation or settles an undecided check.
+  // Use Elle's anomaly only if Elle is sound on this history. The anomaly then confirms our violation or
+  // settles an undecided check.
   return isElleSound(task.transactions);
 }
 

@@ -7,7 +7,7 @@ import { onTestFinished } from "vitest";
 /** The text of each file, by its relative path. */
 export type Files = Readonly<Record<string, string>>;
 
-/** Also allows bytes, and other objects, which are written as JSON. */
+/** Like `Files`, but a file's content may also be bytes or an object. Objects are written as JSON. */
 export type ProjectFiles = Readonly<Record<string, string | object>>;
 
 /** Returns a temporary folder that lasts as long as the test. */

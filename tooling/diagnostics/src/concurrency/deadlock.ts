@@ -23,7 +23,7 @@ const MAX_LISTED_REQUESTS = 5;
 
 type Description = Pick<CaseDraft, "headline" | "facts" | "advice">;
 
-/** @param at - when the hooks found the deadlock. The age of each call counts back from then. */
+/** @param at - when the hooks found the deadlock. Each lock call happened at `at - age`. */
 export function explainDeadlock(run: Run, node: string, at: Nanoseconds, deadlock: Deadlock): FindingCase {
   const calls = deadlock.waits.flatMap(({ waiter, blocker }) => [blocker, waiter]);
   const oldestFirst = calls.toSorted((a, b) => b.age - a.age);

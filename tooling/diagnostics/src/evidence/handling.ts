@@ -55,8 +55,8 @@ export function nameHandler(run: Run, operation: Operation): string {
 }
 
 /**
- * Whether another node may have sent the reply with the handler as its `src`. Maelstrom does not record the
- * real sender, so this checks whether a message told another node who the client is.
+ * Whether another node may have replied in the handler's name. Maelstrom records only a message's `src`, not
+ * its real sender. We therefore check whether any message revealed the client's address to another node.
  */
 export function mayHaveUnknownReplier(
   run: Run,

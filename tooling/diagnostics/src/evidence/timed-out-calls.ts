@@ -15,14 +15,17 @@ import {
 } from "@gossip-glomers/history";
 
 /**
- * Returns the first RPC that a logged timeout may refer to, provided that all candidates were sent from the
- * same source line.
+ * Returns the first RPC that could have caused a logged timeout. Returns undefined if the candidates do not
+ * share one source line.
  */
 export function findUnreturnedCall(run: Run, log: LogEvent): SendEvent | undefined {
   return pickFromOneLine(listUnreturnedCalls(run, log));
 }
 
-/** Whether a fault lost or delayed the call or its reply, and no receiver ignored a call of that type. */
+/**
+ * Whether a fault explains a logged timeout, by dropping or delaying the call or its reply. Returns false if
+ * any receiver ignored a call of the same type.
+ */
 export function isTimeoutUnderFault(run: Run, log: LogEvent): boolean {
   const journal = Journal.of(run);
   const isHindered = (message: SendEvent | undefined): boolean => {

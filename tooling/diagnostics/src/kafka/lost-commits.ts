@@ -4,9 +4,9 @@
  *     c1 -> n0   commit_offsets {"7":4}        n0 -> c1   commit_offsets_ok
  *     c2 -> n0   list_committed_offsets ["7"]  n0 -> c2   {"offsets":{}}, or an offset below 4
  *
- * Two consumers of a key can commit in any order, and on any node, so a listed offset may decrease. It is wrong
- * only if it is below every commit that was requested before. No deadline is set for replicating a commit,
- * so another node's is expected only in the final phase, and only if it is old.
+ * Two consumers of a key can commit in any order, and on any node, so a listed offset may decrease. The
+ * offset is wrong only if it is below every previously requested commit. Replication has no deadline, so we
+ * expect a node to list another node's commit only in the final phase, and only if the commit is old.
  */
 
 import type { Nanoseconds, Run } from "@gossip-glomers/history";
@@ -23,7 +23,10 @@ import { focusStep } from "../steps/focus.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 
-/** Gives nodes that share commits periodically time to do so, since the final phase may begin immediately. */
+/**
+ * A node need not list another node's commit until it is this old. Nodes may replicate commits periodically,
+ * and the final phase may begin immediately.
+ */
 const MIN_FOREIGN_COMMIT_AGE_NS: Nanoseconds = 10e9;
 
 interface LostCommit {
@@ -71,7 +74,8 @@ function findLostCommits(run: Run, key: string, isDue: IsDue): readonly LostComm
       ?.filter(({ type }) => type === "commit_offsets") ?? [];
   const lost: LostCommit[] = [];
   for (const listing of listAcknowledged(run, "list_committed_offsets", key)) {
-    // The first commit usually justifies a correct listing, so this check comes before the longer search.
+    // Do this check before the slower search below. For a correct listing, it usually stops at the first
+    // commit.
     const isJustified = commits.some(
       (commit) => commit.request.id < listing.reply.id && !listsLessThan(listing, commit),
     );

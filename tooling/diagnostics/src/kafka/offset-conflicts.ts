@@ -69,8 +69,8 @@ function explainAnyMovedRecord(
   records: readonly SentRecord[],
   sharedOffset: number,
 ): FindingCase | undefined {
-  // A record whose send returned another offset has moved into the shared one, so it explains the conflict
-  // best.
+  // Prefer records that were acknowledged at a different offset. They moved into the shared offset, so they
+  // explain the conflict best.
   const intruders = records.filter((record) => record.offset !== sharedOffset);
   for (const record of [...intruders, ...records]) {
     const elsewhere = listObservations(analysis, record).filter(({ offset }) => offset !== record.offset);
@@ -89,7 +89,7 @@ export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): Findi
   const sent = findSentRecord(analysis, record);
   const observations = listObservations(analysis, record);
   const [first] = observations;
-  // A record that polls never show at the offset that its send returned was not stored twice. It has moved.
+  // If no poll shows the record at its acknowledged offset, the record was moved rather than stored twice.
   const hasMoved = sent !== undefined && observations.every(({ offset }) => offset !== sent.offset);
   if (hasMoved && first !== undefined) {
     const moved = explainMovedRecord(analysis, sent, first);
@@ -128,7 +128,7 @@ function explainMovedRecord(
 }
 
 function explainReusedOffset(run: Run, key: Identity, records: readonly SentRecord[]): Cause | undefined {
-  // The later send is the one that reused the offset, so its mistake is the more likely.
+  // Examine the latest send first. It reused the offset, so it is more likely to be at fault.
   const sends = records.map(({ send }) => send).sort((a, b) => b.time - a.time);
   const [node, otherNode] = new Set(sends.flatMap((send) => findHandling(run, send)?.node ?? []));
   const lostUpdate = explainLostUpdate(run, sends, String(key));

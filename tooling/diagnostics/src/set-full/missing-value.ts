@@ -23,10 +23,10 @@ export interface TracedRead extends SetRead {
   readonly replyPosition: TracePosition;
 }
 
-/** The evidence that all missing values of a run share. */
+/** Run-wide evidence, shared by all missing values. */
 export interface SetTrace {
   readonly flow: ValueFlow;
-  /** The spreads of all missing values that are explained. */
+  /** How each missing value spread between nodes. Covers only the values that we explain. */
   readonly missingSpreads: readonly Spread[];
   /** In the order of completion. */
   readsAt(node: string): readonly TracedRead[];
@@ -36,7 +36,7 @@ export interface SetTrace {
 export interface MissingValue extends SetTrace {
   /** The value, and the messages between nodes that carried it. */
   readonly spread: Spread;
-  /** The number that the client sent. `ValueFlow` knows it as the object `spread.writtenValue`. */
+  /** The number that the client sent. `ValueFlow` methods take `spread.writtenValue` instead. */
   readonly value: number;
   /** The node that received the value from a client. */
   readonly origin: string;
@@ -44,9 +44,12 @@ export interface MissingValue extends SetTrace {
   readonly request: SendEvent | undefined;
   /** The nodes whose last read lacks the value. There is at least one. */
   readonly lackingNodes: readonly [string, ...string[]];
-  /** For each other node that received the value before the last reads, the first message with it. */
+  /**
+   * The first message that delivered the value to each node. Excludes the origin, and deliveries after the
+   * last reads.
+   */
   readonly arrivals: ReadonlyMap<string, SendEvent>;
-  /** Where the value was lost on its way to each lacking node, as far as the trace shows that. */
+  /** Where the value was lost on its way to each of `lackingNodes`, if the trace shows the loss. */
   readonly losses: readonly LostWrite[];
 }
 
@@ -124,7 +127,7 @@ function locateLossAt(missing: Omit<MissingValue, "losses">, node: string): Lost
   });
 }
 
-/** Maps each node but the origin to the first message that brought it the value before `until`. */
+/** Finds the first message that delivered the value to each node before `until`. Skips the origin. */
 function findFirstArrivals(
   journal: Journal,
   { messages }: Spread,
@@ -154,8 +157,8 @@ export function findLastReadWith({ readsAt, value }: MissingValue, node: string)
 }
 
 /**
- * The position by which a node had processed the message that brought it the value. What the node sent before
- * then may rightly lack the value.
+ * Returns the trace position by which a node had received and processed the value. The node's earlier
+ * messages may legitimately lack the value.
  */
 export function findProcessedPosition(missing: MissingValue, node: string): TracePosition {
   const { flow, spread, arrivals, request } = missing;

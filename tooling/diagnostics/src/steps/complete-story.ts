@@ -1,5 +1,6 @@
 /**
- * Completes the steps of every story, whichever explanation chose them and whether or not it found a cause.
+ * Adds context to the steps that an explanation chose. This applies to every story, with or without a known
+ * cause.
  *
  * A story has room for only a few steps. In order of priority, it shows:
  *
@@ -117,13 +118,13 @@ function quoteCausalPast(
   // Add nothing if goroutine steps or a guilty step already show the cause.
   if (ownSteps.some(({ isGuilty, isWrong, visit }) => (isGuilty && !isWrong) || visit !== undefined))
     return [];
-  // Add nothing for a late reply. Its content is correct, and the node's inputs meanwhile belong to other
-  // requests.
+  // Add nothing for a late reply. Its content is correct, and whatever the node received during the delay
+  // belongs to other requests.
   if (wrong?.role === "answer" && subject.waiting !== undefined) return [];
   const drawn = [...ownSteps, ...handlerSteps];
   if (hasCause && (wrong === undefined || drawn.some(({ to }) => to === wrong.node))) return [];
-  // Add nothing for a forgotten value. Any input since it was last read may have erased it, not just the
-  // latest.
+  // Add nothing if the node forgot a value. Any input since the value was last read may have erased it, so
+  // showing the latest input is not enough.
   if (subject.wasRead === true) return [];
   const limit = hasCause ? MAX_PAST_STEPS.withCause : MAX_PAST_STEPS.withoutCause;
   const past: Step[] = [];
@@ -142,8 +143,8 @@ function markRootCause(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * Warns if a call added to the story may belong to another client's concurrent request at the same node.
- * Skips calls that can be traced to one of the story's requests.
+ * Warns if we added a call to the story while unsure which request triggered it. This happens when the node
+ * was serving several clients at once. Skips calls that can be traced to one of the story's requests.
  */
 function warnOfOtherRequests(run: Run, steps: readonly Step[], ownSteps: readonly Step[]): readonly Phrase[] {
   const journal = Journal.of(run);

@@ -1,10 +1,10 @@
 /**
  * Folds the repeats among the events of a run, so that a timer's hundred messages take one step.
  *
- * An event that equals the previous one of its series is always folded into that. Gossip with a round number or a clock
- * never repeats itself: such a field *drifts*, and has a new value in every message. If room is short, messages that
- * differ only in drifting fields are folded too. A message in which any other field changes keeps its step, unless the
- * run could not be shown otherwise.
+ * Consecutive equal events of a series are always folded together. Gossip with a round number or a clock
+ * never repeats exactly, because that field *drifts*: it has a new value in every message. If there are too
+ * many steps, we also fold messages that differ only in drifting fields. We fold messages with other
+ * differences only if the run still does not fit.
  *
  * Invariant: each event is either drawn or counted, by exactly one step of its series.
  */
@@ -20,9 +20,12 @@ export interface Foldable {
   readonly content: string;
   /** The messages whose fields make up the content. */
   readonly messages?: readonly Pick<SendEvent, "body">[];
-  /** The client that sent or received it. A series may span several. */
+  /** The client that sent or received the message. One series may involve several clients. */
   readonly client?: string | undefined;
-  /** Whether it comes from outside the nodes, as an operation or a fault does. Its content is never left out. */
+  /**
+   * Whether the event comes from outside the nodes, such as an operation or a fault. Folding never hides an
+   * input's content.
+   */
   readonly isInput: boolean;
   /** Marks an input that changes no data, so that the messages before and after it may be folded together. */
   readonly isRead?: boolean;
@@ -35,8 +38,8 @@ export interface Fold {
   readonly first: Foldable;
   readonly repeats: readonly Foldable[];
   /**
-   * The number of non-read inputs drawn up to this point. Messages with different content fold only within
-   * one epoch.
+   * A counter that increases with each drawn input, except reads. Messages with different content can fold
+   * together only if their epochs are equal.
    */
   readonly epoch: number;
 }
@@ -51,7 +54,7 @@ interface Stretch {
   readonly isSteady: boolean;
 }
 
-/** Candidates for the maximum number of steps per stretch, tried in order until the run fits. */
+/** Limits on the steps per `Stretch`. We try each limit in order until the run fits. */
 const STEP_LIMITS = [Number.POSITIVE_INFINITY, 3, 2, 1];
 
 /**
@@ -92,7 +95,9 @@ function foldEqualEvents(events: readonly Foldable[]): readonly Fold[] {
   return folds;
 }
 
-/** Starts a new stretch wherever a non-drifting field changes. */
+/**
+ * Splits a series of messages wherever the payload changes. Ignores drifting fields, such as a round number.
+ */
 function splitAtChanges(folds: readonly Fold[]): readonly Stretch[] {
   // Detecting drift requires at least three messages, none of them repeated.
   if (folds.length <= 2 || folds.some(({ repeats }) => repeats.length > 0)) return [];
@@ -118,8 +123,8 @@ function foldStretches(
 ): readonly Fold[] {
   const replacements = new Map<Fold, Fold | null>();
   for (const { folds: stretch, isSteady } of stretches) {
-    // Fold a steady stretch into one step. Otherwise keep the last message as its own step, and count the
-    // hidden messages in the step before it.
+    // If `isSteady`, fold all the messages into one step. Otherwise the last message keeps a separate step,
+    // and the preceding step counts the hidden messages.
     const [kept, ...hidden] =
       Number.isFinite(limit) && isSteady ? stretch : stretch.slice(Math.max(limit - 2, 0), -1);
     if (kept === undefined) continue;

@@ -1,6 +1,6 @@
 /**
- * Reports a `msg_id` that a node reused for different requests. Steps omit that field, but replies are
- * matched by it.
+ * Reports a `msg_id` that a node reused for different requests. Reuse matters because replies are matched by
+ * `msg_id`, but a story's steps do not show that field.
  */
 import {
   bodyField,
@@ -17,7 +17,7 @@ import type { StepFields } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { listStepMessages } from "./arrange.ts";
 
-/** Returns a note about the first request whose sender may have mistaken another reply for its own. */
+/** Returns a note about the first request that may have been matched with another request's reply. */
 export function describeReusedId(run: Run, steps: readonly StepFields[]): readonly Phrase[] {
   const messages = listStepMessages(run, steps);
   const request = messages.find((message) => findMistakableReply(run, message) !== undefined);
@@ -27,7 +27,10 @@ export function describeReusedId(run: Run, steps: readonly StepFields[]): readon
   return [phrase("detail-msg-id-reused", { node: senderOf(request), msgId, count, messageId: request.id })];
 }
 
-/** Finds a reply to a concurrent request with the same `msg_id`, if it differs from this request's reply. */
+/**
+ * Finds a reply that the sender could mistake for the reply to `request`. Such a reply answers a concurrent
+ * request with the same `msg_id`, and differs from the real reply.
+ */
 export function findMistakableReply(run: Run, request: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
   if (!journal.isRequest(request) || isClient(request.src)) return undefined;

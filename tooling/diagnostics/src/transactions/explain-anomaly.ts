@@ -40,7 +40,8 @@ export function explainWitness(context: TransactionContext, witness: Witness): E
 }
 
 /**
- * Finds a simpler mistake in the witness's own replies, of which the checker's anomaly is only an artefact.
+ * Looks for a simpler mistake in the witness's replies. The checker's anomaly may be just a side effect of
+ * one of these mistakes:
  *
  * - An *altered reply* changes a write or leaves out a step. Asked to append 5, a node replies that it
  *   appended 6. The checker believes the reply, and blames whichever transaction then reads the 5.

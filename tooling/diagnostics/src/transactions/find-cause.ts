@@ -1,6 +1,7 @@
 /**
- * Tries the shared recognisers (../causes) on an anomaly. Almost every anomaly contains a *miss*: a read that
- * did not see some write. Many need no cause, because the story shows their transactions' messages and calls.
+ * Looks for an anomaly's cause with the shared recognisers in ../causes. Almost every anomaly contains a
+ * *miss*: a read that did not see some write. Many anomalies are clear without a cause, because the story
+ * shows the transactions' messages and calls.
  */
 import { isFromPeer, type SendEvent } from "@gossip-glomers/history";
 import { explainMissedWrite } from "../causes/missed-write.ts";
@@ -24,14 +25,15 @@ function explainMiss(context: TransactionContext, anomaly: Anomaly, miss: Miss):
   const key = String(step.key);
   const missed = { write: writer.completion, read: reader.completion, key, value: step.value };
   const cause = explainMissedWrite(run, missed);
-  // An overwrite can hide a write, but does not explain why an intermediate value was visible.
+  // Do not blame an intermediate read on a lost update. An overwrite can hide a write, but cannot expose an
+  // intermediate value.
   if (cause !== undefined || anomaly.phenomenon === "intermediate-read") return cause;
   return explainLostUpdate(run, [missed.read, missed.write], key);
 }
 
 /**
- * If the reader saw only some of a transaction's writes, finds the peer message that delivered the seen write
- * without the missed one.
+ * Finds a peer message that replicated only part of a transaction. The message contains the write that the
+ * reader saw, but lacks the write that the reader missed.
  */
 export function findCarrierOfPart(context: TransactionContext, anomaly: Anomaly): SendEvent | undefined {
   const [miss] = anomaly.missedWrites ?? [];

@@ -1,9 +1,9 @@
 /**
  * Recognises nodes that forward every value which they receive, however slowly. storm.ts reports that.
  *
- * endless-exchange.ts recognises a reaction by how soon it follows a receipt. But in a slow node, a copy can
- * wait in the queue as long as it would for a timer. So this file uses counts instead of times. On every link
- * a → b:
+ * endless-exchange.ts assumes that a node forwards a value soon after receiving it. But a slow node may queue
+ * the value for so long that the forward looks timer-driven. So this file uses counts instead of times. It
+ * calls each forwarded message a *copy*, and checks two rules on every link a → b:
  *
  * 1. Each copy has a cause of its own: a has received the value, from a client or from a node other than b. Periodic
  *    gossip breaks this rule, because it sends a value again without having received it again.
@@ -30,7 +30,7 @@ import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
 import { maxBy } from "../performance/max-by.ts";
 import { MIN_REACTION_SHARE, MIN_REPEATS } from "./endless-exchange.ts";
 
-/** Returns the client's value that a message carries, or undefined if it carries none, or anything else. */
+/** Returns a message's payload if it is exactly one value from a client, and undefined otherwise. */
 type ValueReader = (message: SendEvent) => number | undefined;
 
 interface Cause {
@@ -68,7 +68,10 @@ export function findEndlessForwarding(run: Run, sample: readonly SendEvent[]): S
   return maxBy(circling, (copy) => causes.get(copy)?.earlierCopies ?? 0) ?? null;
 }
 
-/** Pairs the copies on one link with the receipts that caused them. Returns null if they break a rule. */
+/**
+ * Pairs each copy on one link with the incoming message that caused it. Returns null if the link breaks
+ * either rule in the file header.
+ */
 function matchCauses(
   run: Run,
   copies: readonly SendEvent[],
@@ -94,7 +97,10 @@ function matchCauses(
   return forwardsInTurn(journal, received, copies) ? causes : null;
 }
 
-/** Checks rule 2. Concurrent handlers overtake each other at times, so it need not hold at every acknowledgement. */
+/**
+ * Checks rule 2 in the file header. Tolerates some violations, because concurrent handlers sometimes overtake
+ * each other.
+ */
 function forwardsInTurn(
   journal: Journal,
   received: readonly SendEvent[],

@@ -36,7 +36,7 @@ export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "trait
   readonly replacesPattern?: HeadlinePhrase;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
-  /** The message that the node was handling when it raised an error, if that was before the request. */
+  /** The message whose handler raised the error. Set only if the error came before the unanswered request. */
   readonly fatalMessage?: SendEvent | undefined;
 }
 
@@ -66,7 +66,8 @@ export function findError(
   const text = abbreviateError(error);
   const thrown = describeThrownError(node, error);
   const isEarlier = entry.at < request.at;
-  // Blame only an input from the same instant, because a timer can also raise an error.
+  // Blame a message only if it arrived at the instant of the error. Otherwise, a timer may have raised the
+  // error.
   const journal = Journal.of(run);
   const input = journal.deliveriesBetween(node, journal.positionAt(entry.at), entry.position).at(-1);
   return {

@@ -43,16 +43,16 @@ function findCause(
 ): CauseWithFaults | undefined {
   if (first === undefined || second === undefined) return undefined;
   const [node, otherNode] = listIssuers(run, [first, second]);
-  // Give no cause if two different nodes issued the id. If ids do not identify their node, they can collide
-  // without any rounding.
+  // Give no cause if two different nodes issued the id. The ids may simply lack the node's name, and would
+  // then collide even without rounding.
   if (node === undefined || otherNode !== undefined) return undefined;
   if (mayBeRounded) return { facts: [phrase("ids-are-large-floats")] };
   return explainRestart(run, node, first.time, second.time);
 }
 
 /**
- * Whether the id is an integer (or digit string) above 2^53 that a 64-bit float can represent. Few integers
- * that large can be, so this suggests rounding.
+ * Whether the id is an integer (or digit string) above 2^53 that fits a 64-bit float exactly. Few such large
+ * integers fit, so the id was probably rounded.
  */
 function isLargeFloat(id: Datum): boolean {
   const digits = typeof id === "bigint" || typeof id === "number" || typeof id === "string" ? String(id) : "";

@@ -35,7 +35,7 @@ export function firstWords(text: string, maxWords = 5): string {
   return words.length <= maxWords ? kept : `${kept}…`;
 }
 
-/** Like `firstWords`, but a long error first loses its prefix: `invalid read_ok: /value must be present`. */
+/** Like `firstWords`, but if the error is too long, first drops a prefix such as `invalid read_ok: `. */
 export function abbreviateError(text: string, maxWords?: number): string {
   const excerpt = firstWords(text, maxWords);
   const wasCut = excerpt.endsWith("…");

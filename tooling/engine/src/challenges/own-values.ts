@@ -1,9 +1,9 @@
 /**
  * Detects broadcast nodes that keep their values in a service, which no partition cuts off.
  *
- * The proof does not depend on how the nodes encode values. Vector clocks (Fidge 1988, Mattern 1989) over the
- * messages between nodes tell which broadcasts can have reached a node that way. If it returns any other, and
- * has heard from a service, the value came through the service.
+ * The proof does not depend on how the nodes encode values. We use vector clocks (Fidge 1988, Mattern 1989)
+ * to track which broadcasts could have reached each node through node-to-node messages. If a node returns any
+ * other value after receiving a service's reply, the value came through the service.
  */
 import {
   bodyField,
@@ -16,17 +16,23 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 
-/** A read that returned a value which no chain of messages between nodes had brought to its node. */
+/** A node returned this value to a client, but could not have learned it from other nodes. */
 export interface ValueFromService {
   readonly value: number;
-  /** The requests with which clients wrote and read it. The read is unknown if the reply does not name it. */
+  /**
+   * The client requests that wrote and read the value. `read` is undefined if the reply cannot be matched to
+   * a request.
+   */
   readonly broadcast: SendEvent;
   readonly read: SendEvent | undefined;
-  /** The last service reply to the reader that contains the value, or else its last service reply. */
+  /**
+   * The last service reply that delivered the value to the reading node. Falls back to the last service reply
+   * that the node received.
+   */
   readonly serviceReply: SendEvent;
 }
 
-/** For each node, the number of its broadcasts that can have reached the clock's owner. Never mutated. */
+/** Counts the broadcasts that could have reached the clock's owner, by originating node. Never mutated. */
 type VectorClock = ReadonlyMap<string, number>;
 
 /** The `ordinal`-th broadcast that a node received, counted from 1. */

@@ -35,7 +35,7 @@ export function listThirds(nodes: readonly string[]): readonly Cut[] {
 export function listHalves(nodes: readonly string[]): readonly Cut[] {
   if (!isSmallCluster(nodes)) return [nodes.filter((_, index) => index % 2 === 1)];
   const pairs: Cut[] = [];
-  // In this order, each link heals soon after it has dropped a message.
+  // Order the pairs so that a cut link heals soon after dropping a message.
   for (const distance of [1, 2]) {
     for (const first of nodes.keys()) {
       const second = (first + distance) % nodes.length;
@@ -45,7 +45,10 @@ export function listHalves(nodes: readonly string[]): readonly Cut[] {
   return pairs;
 }
 
-/** Returns partitions of the kind `majorities-ring`. The two rings of a small cluster together cut every link. */
+/**
+ * Returns `majorities-ring` partitions. A small cluster gets two different rings, so that every link is cut
+ * at least once.
+ */
 export function listRings(nodes: readonly string[]): readonly Cut[] {
   if (!isSmallCluster(nodes)) return [cutToRing(nodes)];
   const evenNodes = nodes.filter((_, index) => index % 2 === 0);

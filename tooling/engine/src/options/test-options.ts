@@ -62,7 +62,7 @@ const nodeName: Parse<string> = (text) => {
  */
 export const DEFAULT_HOP_MS = 1;
 
-/** Above this rate, the default hop is shorter. */
+/** Above this many operations per second, the default latency drops below `DEFAULT_HOP_MS`. */
 const MAX_RATE_OF_DEFAULT_HOP = 200;
 
 /**
@@ -76,7 +76,7 @@ export function computeDefaultHopMs(rate: number): number {
 
 /** Short enough not to trip a program's own timeouts, which are seldom below 100 ms. */
 export const DEFAULT_PREEMPT_MS = 20;
-/** A longer preemption could make a client time out by itself. */
+/** A longer preemption could be enough to cause a client timeout. */
 const MAX_PREEMPT_MS = 1_000;
 
 const OWN_GROUP = { group: "Options added by glomers:" };

@@ -85,8 +85,8 @@ export async function streamRun(
     latencyMs,
     isRealTime: subject.kind === "bin",
   });
-  // Combine these only if a limit is set. The playground sets none, so it also works in browsers without
-  // `AbortSignal.any`.
+  // These signals are combined only if a limit is set. The playground sets no limit, so it still works in
+  // browsers without `AbortSignal.any`.
   const signals = [stormLimit.signal, config.signal].filter((each) => each !== undefined);
   const { limitsStorms = false, maxMessages, maxEvents, budget, countSteps } = config;
   const counter = new MessageCounter();
@@ -105,8 +105,8 @@ export async function streamRun(
       if (counter.messages > maxMessages) stormLimit.stop(`stopped at ${maxMessages} messages`);
     }
     const excess = meter?.record(event) ?? null;
-    // Stay in virtual time during a storm, which is the nodes' bug, and is found sooner and explained better
-    // there.
+    // Stay in virtual time if a message storm exceeds the budget. A storm is a bug in the nodes, and virtual
+    // time finds it sooner and explains it better.
     if (excess !== null && !stormLimit.isStormRising && limited.signal?.aborted !== true) {
       overBudget = { reason: excess, ...blameVirtualTime({ cause: "budget", reason: excess }) };
       stormLimit.stop(excess);

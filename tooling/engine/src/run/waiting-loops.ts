@@ -17,7 +17,10 @@ interface Sender {
   readonly loopsByErrorTime: Map<Nanoseconds, Set<RetryLoop>>;
   /** How long the node waited before its latest delayed retry. */
   latestPause: Nanoseconds;
-  /** The latest pause that occurred twice in a row. A single one may come from a wrong match. */
+  /**
+   * The latest pause length that occurred twice in a row. A length seen only once may come from matching a
+   * retry with the wrong error.
+   */
   usualPause: Nanoseconds;
 }
 
@@ -60,14 +63,14 @@ export class WaitingLoops {
 }
 
 /**
- * Finds the loop that a request retries. Prefers a loop whose retry is due now, either immediately after its
- * error or after the node's usual pause. The content then need not match, because a node may send its current
- * state each time, or try the next peer.
+ * Finds the retry loop that a request belongs to. Prefers to match by timing: a retry follows its error
+ * either immediately or after the node's usual pause. If the timing matches, the content may differ, because
+ * a node may send its current state each time, or try the next peer.
  */
 function findLoop(sender: Sender, request: SendEvent, isForClient: boolean): RetryLoop | undefined {
   const sameContent = sender.loopsByContent.get(printContent(request));
-  // A client's request may arrive together with an error. If the node usually pauses before retrying, an
-  // immediate send is for that client.
+  // A client's request may arrive together with an error. If the node usually pauses before retrying, treat
+  // an immediate send as work for that client rather than as a retry.
   const pauses = isForClient ? [sender.usualPause] : [sender.usualPause, 0];
   for (const pause of pauses) {
     const due = [...(sender.loopsByErrorTime.get(request.at - pause) ?? [])];

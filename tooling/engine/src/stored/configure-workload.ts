@@ -63,7 +63,7 @@ function configureQueue({ trace, history }: StoredRun, models: readonly string[]
   if (models !== null) return { workload: buildQueue(models), assumed: [] };
   if (trace !== null) return { workload: queue, assumed: [] };
   if (!history.some(({ f }) => f === "drain")) return { workload: buildQueue(["linearizable"]), assumed: [] };
-  // A drain implies Jepsen's `total-queue` checker, the only one that supports it.
+  // Assume Jepsen's `total-queue` checker, because no other checker supports `drain` operations.
   const assumption = {
     headline: phrase("assumed-total-queue"),
     because: [phrase("advice-forbid-duplicates")],
@@ -101,7 +101,8 @@ function adaptToJepsen(checkModel: Checker): Checker {
 }
 
 /**
- * Warns that the default model was assumed, if the verdict depends on it and Jepsen tests often use another.
+ * Warns that we assumed the default consistency model. Warns only if the model affects the verdict, and
+ * Jepsen tests often use a different model.
  */
 export function noteDefaultModel(
   workload: Workload,

@@ -40,14 +40,14 @@ export type TestCase = Pick<RunConfig, "options" | "seed">;
 
 export type Request<Job = TestCase> =
   /**
-   * For a server, the worker reports a result or a failure, as for a job. The path of a workload file is relative to
-   * the directory.
+   * Loads a program. If the program is a server, the worker replies with `result` or `failed`. Workload file
+   * paths are relative to `directory`.
    */
   | { readonly kind: "load"; readonly program: GuestProgram; readonly directory: string }
   | { readonly kind: "job"; readonly job: Job }
   | { readonly kind: "abort"; readonly reason: string };
 
-/** The end of a run whose events the worker has sent. */
+/** A finished run, without its events. The worker has already sent those. */
 export interface RunEnd extends TestCase, Omit<Recording, "events"> {
   readonly files: readonly SavedFile[];
   /** Absent if the run was ended from outside. */

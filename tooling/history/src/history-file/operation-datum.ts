@@ -51,7 +51,8 @@ function exceptionDatum(exception: OperationException): Datum {
 export type MutableOperation = { -readonly [Field in keyof Operation]: Operation[Field] };
 
 /**
- * Builds an operation from its fields. A field that is nil counts as absent, because Knossos writes them all.
+ * Builds an operation from its fields. A nil field counts as absent, because Knossos writes unused fields as
+ * nil.
  *
  * @param position - the default for the index and the time
  * @throws {OperationFieldError} if a field is missing or malformed
@@ -100,7 +101,7 @@ function parseFunction(datum: Datum | undefined, value: Datum, process: Process)
   if (name !== null) return name;
   // Composed nemeses have functions such as `[:clock :bump]`. No verdict depends on them.
   if (process === "nemesis" && !isAbsent(datum)) return printEdn(datum);
-  // Elle needs no function, because all of its operations are transactions.
+  // Elle's histories may omit `:f`, because all of their operations are transactions.
   if (isAbsent(datum) && (value === null || isTransaction(value))) return "txn";
   return rejectField("f", "a keyword, such as :read", datum);
 }

@@ -34,7 +34,7 @@ const ENVELOPE_FIELDS: ReadonlySet<string> = new Set(["type", "msg_id", "in_repl
 /** A single id may match by chance. */
 const MIN_DISTINCT_IDS = 2;
 
-/** An id may be a string or a tuple that includes the sender's name. */
+/** These limits leave room for string or tuple ids that include the sender's name. */
 const MAX_ID_CHARS = 40;
 const MAX_ID_TUPLE_LENGTH = 4;
 
@@ -79,7 +79,7 @@ export function matchRepliesByCorrelationId(
     }
   }
 
-  // Only the end of the trace shows which fields always matched.
+  // Filter the matches in a second pass, because only now do we know which fields always matched.
   const requestByReply = new Map<SendEvent, SendEvent>();
   for (const { request, reply, evidence } of matches) {
     const isCorrelationId = evidence.alwaysMatches && evidence.matchedIds.size >= MIN_DISTINCT_IDS;

@@ -27,7 +27,7 @@ export interface Installation {
 export interface NotFound {
   /** `misnamed`: the environment variable does not name an installation. `absent`: the cache has none. */
   readonly reason: "misnamed" | "absent";
-  /** The problem alone. */
+  /** The problem, without advice. */
   readonly what: string;
   /** The problem, followed by advice. */
   readonly message: string;
@@ -141,8 +141,8 @@ function locateNamed(named: string, directory: string): Location {
 }
 
 /**
- * Describes the installation that a launcher belongs to. If its real path has a jar nearby, that path is
- * used, because the launcher of 0.2.3 looks for the jar next to the name it was called by.
+ * Describes the installation that a launcher belongs to. If the launcher is a symlink and its target has a
+ * jar nearby, we run the target. The 0.2.3 launcher would otherwise look for the jar next to the symlink.
  */
 function resolveLauncher(path: string): Installation {
   const launcher = realpathSync(path);

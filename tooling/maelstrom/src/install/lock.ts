@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { lock } from "proper-lockfile";
 import { errorCode, InstallError } from "./install-error.ts";
 
-/** Far above the half second for which decoding one bzip2 block can delay the heartbeat. */
+/** Decoding one bzip2 block can delay the heartbeat by half a second. This timeout is far longer. */
 export const STALE_LOCK_MS = 20_000;
 const HEARTBEAT_INTERVAL_MS = 4_000;
 const POLL_INTERVAL_MS = 250;

@@ -4,14 +4,18 @@ import { type Files, isAbortedRun, isRun, SNIFF_BYTES, startsLikeHistory } from 
 /** File contents by path, such as `store/latest/history.edn`. "Uploaded" files never leave the browser. */
 export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
 
-/** Lists the folders that hold a run, oldest first. If none has a history, also lists the files that may be one. */
+/**
+ * Lists the run folders, oldest first. If no run folder contains a history, also lists loose files that may
+ * be histories.
+ */
 export function listRuns(files: UploadedFiles): readonly string[] {
   const fileSystem = createFileSystem(files);
   const paths = [...files.keys()];
   const runFolders = [...new Set(paths.map(getDirName))].filter((folder) => isRun(folder, fileSystem));
   const abortedFolders = runFolders.filter((folder) => isAbortedRun(folder, fileSystem));
   const historyFiles = abortedFolders.length < runFolders.length ? [] : paths.filter(mayBeHistory);
-  // Without a run, every file is offered, so that the user is told what is wrong with it.
+  // If there is no run folder, offer even the files without operations, so that the user learns what is wrong
+  // with them.
   const found = [
     ...runFolders,
     ...historyFiles.filter((path) => runFolders.length === 0 || hasOperations(path, files)),

@@ -1,4 +1,7 @@
-/** The result of `randomBytes`. A browser has no `Buffer`, so this has the methods with which a node makes an id. */
+/**
+ * A stand-in for the `Buffer` that `randomBytes` returns, since browsers have none. It supports the methods
+ * that nodes use to generate ids.
+ */
 import type { Refuse } from "./missing-features.ts";
 
 export function createBytes(size: number, refuse: Refuse): Uint8Array {

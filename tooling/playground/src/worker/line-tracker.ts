@@ -19,7 +19,10 @@ interface Position {
 
 export class LineTracker {
   readonly #sourceLines: readonly string[];
-  /** For each source line, a pattern that matches a call of the last function declared at or above it. */
+  /**
+   * For each source line, a pattern that matches calls to its enclosing function. We take that to be the
+   * nearest function declared at or above the line.
+   */
   readonly #enclosingFunctionCalls: readonly (RegExp | undefined)[];
 
   readonly #positionByNode = new Map<string, Position>();
@@ -27,7 +30,10 @@ export class LineTracker {
   readonly #lineByMessageId: (number | undefined)[] = [];
   /** The line that ran just before the one that sent the message. */
   readonly #previousLineByMessageId: (number | undefined)[] = [];
-  /** Only requests whose receiver has reported no line, by sender and `msg_id`. */
+  /**
+   * The line that sent each request, by sender and `msg_id`. Covers only receivers that have reported no
+   * line, such as services.
+   */
   readonly #lineByRequest = new Map<string, number>();
 
   constructor(code: string) {
@@ -65,7 +71,10 @@ export class LineTracker {
     return this.#lineByMessageId[messageId] ?? null;
   }
 
-  /** Returns the line that decided to send a message. If a helper function sent it, that is the call. */
+  /**
+   * Returns the line responsible for a message. If a helper function sent the message, returns the line that
+   * called the helper.
+   */
   getCallingLine(messageId: number): number | null {
     const sendingLine = this.getSendingLine(messageId);
     if (sendingLine === null) return null;

@@ -1,6 +1,7 @@
 /**
- * Follows a value forwards, from where it was last known to be intact towards the node that sent the wrong reply. It
- * travels in messages, and through the state that a timer reads. A timer that sent nothing is on the path too.
+ * Follows a value from the last place where it was known to be intact, towards the node that sent the wrong
+ * reply. The value travels in messages, and through state that a timer reads. The path includes such a timer
+ * even if it sent nothing.
  */
 import { isReadOnly, type StoryStep } from "@gossip-glomers/diagnostics";
 import { type Execution, isClient, type Run } from "@gossip-glomers/history";
@@ -13,15 +14,18 @@ import type { Links } from "./links.ts";
 export interface ValuePath {
   /** The executions that the value passed through, or should have. Those nearest to the failure come first. */
   readonly carriers: readonly Execution[];
-  /** The executions that produced the wrong reply, unless the value is known to have gone wrong before. */
+  /** The executions that produced the wrong reply. Empty if we know that the mistake happened earlier. */
   readonly repliers: readonly Execution[];
   /** The execution in which the replying node received the value. */
   readonly receiver?: Execution | undefined;
-  /** Whether the value is known to have reached the replying node, which rules out the senders. */
+  /** Whether we know that the value reached the replying node. If so, the senders are not to blame. */
   readonly hasArrived: boolean;
 }
 
-/** Starts at the strongest evidence: an erasure, a proven cause, the value's arrival, or else the client's write. */
+/**
+ * Starts the path at the strongest evidence. In order, we look for code that erased the value, a proven
+ * cause, the value's arrival at the replying node, and the client's write.
+ */
 export function followValue(
   failure: Failure,
   executions: readonly Execution[],
@@ -66,7 +70,8 @@ function followFromCause(
   witnesses: readonly Execution[],
   search: Search,
 ): ValuePath {
-  // If a lost message contained the value, its sender received the value correctly, so skip that part.
+  // If a lost message contained the value, the sender must have received the value correctly. So omit the
+  // executions that received it.
   const receivers = witnesses.filter(({ node }) => node === cause.node && cause.role !== "lost");
   const others = extendPath([...blamed, ...receivers], search, cause.to !== search.goal);
   return { carriers: [...new Set([...blamed, ...others])], repliers: [], hasArrived: false };

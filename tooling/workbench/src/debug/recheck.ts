@@ -1,10 +1,10 @@
 /**
  * Decides whether a replayed node made its mistake again.
  *
- * Comparing outputs is not enough. A node that forgot to forward a value writes the same lines up to that
- * point once it is fixed. Conversely, different lines can be just as wrong: an id made from the clock is a
- * duplicate again, with another value. So the new outputs are spliced into the recorded run, which is then
- * checked again.
+ * Comparing outputs is not enough. Identical output can be correct: if a node forgot to forward a value, the
+ * fixed node writes the same lines up to that point. Different output can still be wrong: a clock-based id
+ * changes, but is again a duplicate. So we splice the new outputs into the recorded run, and check the run
+ * again.
  *
  *     the recorded run          the spliced run           the node's outputs   result
  *     has no usable finding     is not built              repeat the mistake   the recorded mistake
@@ -52,8 +52,8 @@ export async function recheckReplay(
 
   if (isBlamedByInvariant(node, checked)) return exactRepeat;
 
-  // Fall back to comparing outputs unless a finding blames this node and can be derived from the trace alone.
-  // Some findings come only from Maelstrom's log.
+  // Rechecking needs a finding that blames this node and follows from the trace alone. (Some findings come
+  // only from Maelstrom's log.) Without such a finding, just compare the outputs.
   const kind = findFindingFor(node, checked.findings, nodes)?.kind;
   if (kind === undefined || findingsOfKind(kind, checked.run, checked).length === 0) return exactRepeat;
 

@@ -6,8 +6,9 @@ import { withScript } from "../shrink/changes.ts";
 import { extractMessageFaults, extractScript } from "../shrink/extract-script.ts";
 
 /**
- * Reruns a failing schedule as a script, which `glomers test` can replay and the shrinker can reduce. Returns
- * null if the script does not fail: it cannot distinguish two messages sent on one link at the same instant.
+ * Reruns a failing schedule as a script, so that `glomers test` can replay it and the shrinker can reduce it.
+ * Returns null if the failure disappears. That can happen because scripts cannot distinguish two messages
+ * sent on one link at the same instant.
  */
 export async function replayAsScript(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
   const { options, outcome } = found;

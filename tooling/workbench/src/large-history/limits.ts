@@ -17,7 +17,10 @@ export interface MemoryLimits {
   readonly process: MemoryLimit;
 }
 
-/** The names of a resource in Linux's `/proc/self/limits` and `/proc/self/status`. macOS enforces neither. */
+/**
+ * Patterns that read each ulimit from Linux's `/proc/self/limits`, and its usage from `/proc/self/status`.
+ * macOS does not enforce these ulimits.
+ */
 const ULIMITS = [
   { source: "ulimit -d", limit: /^Max data size +(\d+)/m, usage: /^VmData:\s+(\d+) kB/m },
   { source: "ulimit -v", limit: /^Max address space +(\d+)/m, usage: /^VmSize:\s+(\d+) kB/m },

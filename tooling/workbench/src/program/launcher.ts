@@ -4,7 +4,8 @@
  *     node launcher.js FILE [ARGUMENTS]                               a program in TypeScript
  *     node launcher.js --server [--env=NAME ...] FILE [ARGUMENTS]     a module that exports `server`
  *
- * As in virtual time, a server takes its options only from the variables that are named.
+ * A server reads its options only from the environment variables listed with `--env`. This matches virtual
+ * time.
  *
  * Virtual time runs this file too, with `--virtual`, for a server whose nodes must not share a realm.
  */

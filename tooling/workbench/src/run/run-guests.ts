@@ -29,7 +29,10 @@ export async function runGuests(guest: ResolvedGuest, config: GuestRunConfig): P
   return run;
 }
 
-/** Like `runGuests`, but the worker judges first. Most runs of a sweep pass, and then cost this thread nothing. */
+/**
+ * Like `runGuests`, but the worker judges the run first. A passing run then costs this thread nothing, and
+ * most runs of a sweep pass.
+ */
 export async function screenGuests(
   guest: ResolvedGuest,
   config: GuestRunConfig,

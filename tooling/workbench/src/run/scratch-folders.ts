@@ -62,8 +62,8 @@ function linkCompilerCache(root: string): void {
 }
 
 /**
- * Uses hard links, so that a read updates the access time of the placeholder, which outlives the scratch
- * folder.
+ * Hard-links the placeholder files into the scratch folder. A read then updates the original placeholder's
+ * access time, and that time survives the folder's deletion.
  */
 function linkPlaceholders({ placeholders }: FileCopy, root: string): void {
   for (const [file, placeholder] of placeholders ?? []) {

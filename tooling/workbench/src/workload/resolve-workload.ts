@@ -2,7 +2,7 @@
 import { isWorkloadFile, selectWorkload, type Workload } from "@gossip-glomers/engine/data";
 import type { EndlessLoopHandler } from "../process/watchdog.ts";
 
-/** Null outside the CLI's main thread, where we must not exit the process. */
+/** Set only in the CLI's main thread. Anywhere else, we must not exit the process. */
 let endlessLoopHandler: EndlessLoopHandler | null = null;
 
 /** Makes `resolveWorkload` and `loadInvariants` watch the files that they load for endless loops. */

@@ -11,8 +11,9 @@
  *     n1 restarts and asks n0, which has no 7, so n1 uses 7 again    │
  *     n0 receives the old entry 7 ◀──────────────────────────────────╯
  *
- * Every incarnation is a writer of its own, so the writers in a version vector are the incarnations that its
- * replica has heard of: its crash vector. No incarnation can have heard of its successor. Hence two rules:
+ * Each incarnation of a node counts as a separate writer. A replica's version vector therefore lists the
+ * incarnations that the replica has heard of. This list is the crash vector. An incarnation never hears of
+ * its successor. That leads to two rules:
  *
  * 1. Fencing: a node rejects a delta whose sender has not heard of every incarnation that it has. A sender
  *    that is alive learns of them from the acknowledgement, and sends the entries again.
@@ -63,22 +64,28 @@ export class Recovery<T extends Json> {
     this.advance();
   }
 
-  /** Applies rule 1 to the sender of a delta. */
+  /** Whether to reject a delta because its sender is unaware of an incarnation that we know (rule 1). */
   isFenced(senderVersion: VersionVector): boolean {
     return !hasAllWriters(senderVersion, this.#replica.version);
   }
 
-  /** Whether rule 2 still needs a report from this peer. */
+  /** Whether recovery is still waiting for a report from this peer (rule 2). */
   isWaitingFor(peer: Peer): boolean {
     return !this.#isComplete && !this.hasReportFrom(peer);
   }
 
-  /** Whether this peer's latest report satisfies rule 2. */
+  /**
+   * Checks rule 2 for one peer. Its latest report must list the same incarnations as our vector, and we must
+   * have everything that the report covers.
+   */
   hasReportFrom({ reportedVersion }: Peer): boolean {
     return !this.isFenced(reportedVersion) && !isBehind(this.#replica.version, reportedVersion);
   }
 
-  /** Applies rule 2 and, once it holds, promises not to write at or below any timestamp seen so far. */
+  /**
+   * Completes recovery once rule 2 holds. The node then promises to write only above the timestamps that it
+   * has seen so far.
+   */
   advance(): void {
     if (this.#isFirstStart === undefined) return;
     const mustWait = !this.#isFirstStart && this.#peers.some((peer) => this.isWaitingFor(peer));

@@ -15,7 +15,9 @@ import { type Graph, relationsBetween, relationsOf, subgraph, targetOf } from ".
 import { DATA, PROCESS, type Precedence, preferredRelation, REALTIME, RW, WW } from "./graph/relation.ts";
 import { type CycleEdge, cycleWitness, type Witness, type WitnessGroup } from "./witness.ts";
 
-/** The anomaly that Elle reports for a ww cycle if it labels the edges with another relation, such as wr. */
+/**
+ * Elle reports a ww cycle under this name when it labels the cycle's edges with another relation, such as wr.
+ */
 const HIDDEN_WRITE_CYCLE = "PL-1-cycle-exists";
 
 /** A history can have a million such cycles. Only the earliest get witnesses. */

@@ -49,12 +49,9 @@ export class Key {
   readonly initial: InitialVersion = { kind: "initial", key: this, readers: null, successor: null };
   /** All writes, committed or not, in the order of their ids. */
   readonly writes: Write[] = [];
-  /** For each value, the first write that a read may legally return, or an aborted write if there is none. */
+  /** Maps each value to its first legally readable write. Falls back to an aborted write. */
   readonly writeByValue: Map<Identity, Write> = new Map();
-  /**
-   * For each value that a read could get from several writes, all those writes. Null if there is no such
-   * value.
-   */
+  /** Maps each value with several readable writes to those writes. Null if no value has several. */
   repeatedWrites: Map<Identity, Write[]> | null = null;
   /** For a list, the committed appends that reads returned, in their order. */
   readonly observedAppends: Write[] = [];
@@ -137,9 +134,9 @@ function addWrite(key: Key, write: Write, areAbortedWritesReadable: boolean): vo
 }
 
 /**
- * Combines the requested steps with the reply's results. They conflict only if a node misreports the
- * transaction. Writes then come from the request, since the client knows what it asked for. A read is dropped
- * unless the reply has it at the same position.
+ * Combines the requested steps with the reply's results. The request and reply conflict only if a node
+ * misreports the transaction. In that case, we take the writes from the request, since the client knows what
+ * it asked for. We keep a read only if the reply contains it at the same position.
  */
 function executedSteps({ steps, requestedSteps }: Transaction): readonly MicroOperation[] {
   if (requestedSteps === steps) return steps;

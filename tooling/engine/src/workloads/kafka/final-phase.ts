@@ -1,7 +1,7 @@
 /**
- * The final phase of kafka. Each node lists the commits that it has acknowledged, answers a poll, and is asked for
- * some commits of other nodes. Then come Maelstrom's final polls, which read and commit every log, and each node
- * lists its commits again.
+ * The final phase of kafka has three stages. First, we ask each node to list the commits that it
+ * acknowledged, answer a poll, and list some other nodes' commits. Second, Maelstrom's final polls read and
+ * commit every log. Third, each node lists its commits again.
  *
  * The final polls are not used to test whether a node still responds, because polling all logs may take a
  * correct node too long.
@@ -29,7 +29,8 @@ import { generateFinalPhase, poll } from "./operations.ts";
 
 const RULES: FinalPhaseRules = {
   inspectAnswers: () => findUnlistedCommit,
-  // Tolerate a failed assign. It asks for other nodes' commits, which the challenge lets a node omit.
+  // Tolerate a failed `assign`. It asks for other nodes' commits, and the challenge does not require a node
+  // to list those.
   isRegularFailure: ({ f }) => f === "assign",
   // A node may refuse a commit that does not advance its offset.
   expectedErrors: { commit_offsets: ["key-does-not-exist", "precondition-failed"] },
@@ -66,8 +67,8 @@ export const KAFKA_RENEWALS: Renewals = {
   send: { renew: (_, newValue) => ({ msg: newValue }) },
   poll: {
     renew: ({ offsets }, _, history) => ({ offsets: rewindToNewestMessages(offsets, history) }),
-    // Later poll replies do not show that the node has recovered. After a timeout, the new client polls no
-    // keys, which a node can answer without reading its logs.
+    // Later poll replies do not prove that the node has recovered. A client is replaced after a timeout, and
+    // the new client sends empty polls. A node can answer those without reading its logs.
     ignoresLaterReplies: true,
     hasSucceededEarlier: true,
   },
@@ -112,8 +113,8 @@ function listCommitListings(keys: ReadonlySet<string>): readonly OpSpec[] {
 }
 
 /**
- * Requests other nodes' commits with an assign, whose answer no checker reads. Picks the oldest commits,
- * which have had the most time to replicate.
+ * Asks a node for other nodes' commits. Uses an `assign` operation, so no checker reads the reply. Picks the
+ * oldest commits, because they have had the most time to replicate.
  */
 function askForForeignCommits(own: ReadonlySet<string>, others: ReadonlySet<string>): readonly OpSpec[] {
   const keys = [...others].filter((key) => !own.has(key));

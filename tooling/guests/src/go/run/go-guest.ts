@@ -66,7 +66,7 @@ export interface Instrumentation {
   /** Called when a message is put on stdin, and before each read of stdin, respectively. */
   afterInput?(message: number): void;
   beforeRead?(): void;
-  /** Called when all goroutines are blocked, but none on stdin. */
+  /** Called when all goroutines are blocked and no goroutine is waiting for stdin. */
   whenNotReading?(): void;
   /** See `Guest.inspect`. */
   inspect?(): void;
@@ -285,8 +285,8 @@ class GoGuest implements Guest, GoProcess {
           system.abortRun(`needs more than ${MAX_MEMORY_MIB} MiB of memory, the limit in virtual time.`);
         }
       },
-      // Do not advance the clock here; only `time.Now` does. The runtime also reads this clock for memory
-      // management, which happens at different moments in a recorded run.
+      // Only `time.Now` may advance the clock. Go's memory management also calls this function, and those
+      // calls happen at different moments when a run is being recorded.
       "runtime.nanotime1": (sp) => {
         const reading = Math.max(this.#lastReading, Math.ceil(system.now()));
         memory.writeInt64(wordAt(sp, 0), UPTIME_AT_START_NS + reading);
@@ -327,8 +327,8 @@ class GoGuest implements Guest, GoProcess {
       case HOST_CALLS.readStdin: {
         this.#instrumentation?.beforeRead?.();
         const count = this.#stdin.read(buffer);
-        // Note only reads that block. They are retried with the same buffer, so the retry cannot reveal a new
-        // reader.
+        // Record only the reads that block. Go retries a blocked read with the same buffer, so the retry
+        // tells us nothing new about the reader.
         if (count === 0) this.#readerStyle.noteRead(buffer, () => this.#walkStack());
         this.#isWaitingForInput = count === 0;
         return count;

@@ -121,7 +121,8 @@ class HooksHost implements Instrumentation {
         break;
       case CALLS.findCaller: {
         const frames = this.#process.listOwnFrames();
-        // Fall back to a function that only forwards messages, as after `go s.send(peer)`.
+        // The stack may contain only helpers that forward messages, for example after `go s.send(peer)`. Use
+        // the outermost helper in that case.
         const caller = findAuthorFrame(frames) ?? frames.at(-1);
         encoder.encodeInto(caller?.programPath ?? "", buffer);
         return caller?.location.line ?? 0;

@@ -27,7 +27,8 @@ export class PackageFiles {
    * If `path` is in a package, copies it and its parent folders. Folders are copied without their contents.
    */
   copy(path: string): void {
-    // In `__dirname + "/../x"`, the folder that `..` leaves must exist too.
+    // Also copy the folder before each `..`. For example, `__dirname + "/../x"` resolves only if `__dirname`
+    // exists.
     for (const { index } of path.matchAll(/(?<=.)\/\.\.(?=\/|$)/g)) {
       this.#copyResolved(this.#files.resolve(path.slice(0, index)));
     }
@@ -63,9 +64,9 @@ export class PackageFiles {
   }
 
   /**
-   * Runs `action`, which only reads `path`. Reading a package file does not widen the I/O reach, because a
-   * real process sees the same file. Other reads do: a real process might find a file there and then modify
-   * it.
+   * Runs `action`, which must only read `path`. Reading a package file does not count towards the run's
+   * `IoReach`, because a real process sees the same file. Reading any other path counts, because a real
+   * process might find a file there and then modify it.
    */
   read<T>(path: string, action: () => T): T {
     const isInPackage = this.#findRealPath(this.#files.resolve(path)) !== null;

@@ -32,8 +32,8 @@ import { Threads } from "./threads.ts";
 import { findBlockedThreads, type Waiter } from "./waits.ts";
 
 /**
- * A rough bound on preemption sites per turn: a hundred or more allocations, and as many atomic operations
- * with tokio.
+ * A rough upper bound on the preemption sites in one turn. A turn makes a hundred or more allocations, and
+ * tokio adds a similar number of atomic operations.
  */
 const SITE_COUNT = 300;
 
@@ -57,7 +57,10 @@ export class RustInstrumentation implements ProcessInstrumentation {
   #running = 0;
   /** Null until the run is over. */
   #waiters: Waiter[] | null = null;
-  /** Whether any thread has a deadline at the end, even one that waits within a runtime. */
+  /**
+   * Whether any thread is waiting with a timeout when the run ends. Includes threads that wait inside a
+   * runtime.
+   */
   #hasTimer = false;
 
   constructor(system: GuestSystem, options: InstrumentationOptions) {

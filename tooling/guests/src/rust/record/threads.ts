@@ -9,14 +9,23 @@ const MAX_OVERTAKERS = 16;
 const MAX_QUEUED_MESSAGES = 50;
 
 interface Thread {
-  /** Null if a timer has woken it since, or if several messages were read together. */
+  /**
+   * The message that the thread is handling. Null after a timer wakes the thread, or if several messages were
+   * read together.
+   */
   message: number | null;
   /** Whether the thread was spawned for that message, rather than being a worker woken for it. */
   isHandler: boolean;
   ranAt: Nanoseconds;
-  /** Whether the thread wrote to stdout at `ranAt`, or just before a pause that ended then. */
+  /**
+   * Whether the thread wrote to stdout when it last ran. If it was resuming from a pause, a write just before
+   * the pause also counts.
+   */
   hasSent: boolean;
-  /** The number of inputs that the thread ran for, and the total read when it last did. */
+  /**
+   * `servedCount` counts the inputs that this thread ran for. `servedUpTo` is the node's total input count as
+   * of the latest of them.
+   */
   servedCount: number;
   servedUpTo: number;
 }
@@ -29,7 +38,7 @@ export interface ThreadSummary {
   readonly isInCall: boolean;
   /** Whether it is the last to have read stdin. */
   readonly isReader: boolean;
-  /** The first few messages that came later, if it is the node's main loop. */
+  /** The first few messages waiting for this thread. Empty unless the thread is the node's main loop. */
   readonly queued: readonly number[];
 }
 
@@ -42,7 +51,7 @@ interface Read {
 
 interface Pause {
   readonly thread: Thread;
-  /** The number of inputs that had been read when it began. */
+  /** The number of inputs read before the pause began. */
   readonly start: number;
   readonly overtakers: Set<number>;
 }
@@ -78,8 +87,8 @@ export class Threads {
     thread.ranAt = this.#now;
     if (thread === this.#pause?.thread) this.#resumed = thread;
     else if (this.#read !== null) this.#serve(thread, this.#read);
-    // Clear the message unless a pause just ended. Threads that get a lock after a pause continue their own
-    // messages.
+    // Clear the thread's message, unless a pause just ended. After a pause, a thread may wake because it got
+    // a lock, and is then still handling the same message.
     else if (this.#resumed === null) thread.message = null;
     else if (known === undefined) thread.message = this.#resumed.message;
     if (known === undefined) thread.isHandler = thread.message !== null;
@@ -103,7 +112,7 @@ export class Threads {
     this.#pause = { thread: this.#running, start: this.#readCount, overtakers: new Set() };
   }
 
-  /** Returns the message of the paused thread, and those whose handlers began meanwhile. */
+  /** Returns the paused thread's message, and the messages whose handlers started during the pause. */
   endPause(): { readonly message: number | null; readonly overtakenBy: readonly number[] } {
     const overtakenBy = [...(this.#pause?.overtakers ?? [])].slice(0, MAX_OVERTAKERS);
     this.#pause = null;
@@ -130,11 +139,12 @@ export class Threads {
     if (thread.servedUpTo === end) return;
     const messages = this.#inputs.slice(start, end);
     const pause = this.#pause;
-    // Record overtaking messages, unless the reader is only queueing them for a paused main loop.
+    // Record the messages that overtake the paused thread. If the main loop is paused, the stdin reader only
+    // queues messages for it, so those do not count.
     if (pause !== null && start >= pause.start && !(thread === this.#reader && isMainLoop(pause.thread))) {
       for (const message of messages) pause.overtakers.add(message);
     }
-    // A handler that gets the reply to its own request still works for its message.
+    // A handler woken by an RPC reply is still handling its original message.
     if (thread.isHandler && hasReply && thread.message !== null) return;
     thread.message = messages.length === 1 ? (messages[0] ?? null) : null;
     thread.isHandler = false;
@@ -147,7 +157,7 @@ function createThread(): Thread {
   return { message: null, isHandler: false, ranAt: 0, hasSent: false, servedCount: 0, servedUpTo: 0 };
 }
 
-/** Whether the thread has run for most of the input, unlike a pool worker or a background thread. */
+/** The main loop runs for most incoming messages. A pool worker or a background thread does not. */
 function isMainLoop({ isHandler, servedCount, servedUpTo }: Thread): boolean {
   return !isHandler && 2 * servedCount > servedUpTo;
 }

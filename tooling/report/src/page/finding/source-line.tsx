@@ -9,7 +9,10 @@ import { IndentedLine } from "./indented-line.tsx";
 type TokenLines = readonly (readonly Token[])[];
 type Highlight = (source: SourceFile) => TokenLines;
 
-/** The parsers are large, so only the stand-alone page supplies them. The playground's runs have no source. */
+/**
+ * Only the stand-alone page provides a highlighter, because the parsers are large. The playground's runs have
+ * no source to highlight.
+ */
 export const Highlighter: Context<Highlight | null> = createContext<Highlight | null>(null);
 
 const tokensBySource = new WeakMap<SourceFile, TokenLines>();

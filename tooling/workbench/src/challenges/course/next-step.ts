@@ -31,8 +31,8 @@ export function findFirstPart(workload: string): Part | undefined {
 }
 
 /**
- * Returns the command that runs a part in a node's folder. It watches for changes in a terminal, but not in a
- * pipe, whose reader waits for the command to end.
+ * Returns the command that runs a part in a node's folder. Adds `--watch` only if the output is a terminal,
+ * because a pipe's reader waits for the command to end.
  *
  * @param folder - as the user would type it
  */
@@ -136,9 +136,8 @@ export function planStep(
 }
 
 /**
- * Advances from `part` through the following parts of its workload, as long as these metrics miss their
- * limits too, and returns the last one. For example, a node that misses the limits of 3d may also miss those
- * of 3e.
+ * Returns the last of the consecutive parts whose limits `metrics` misses, starting at `part` and staying
+ * within its workload. For example, given 3d, returns 3e if the node misses the limits of 3e too.
  */
 export function findLastMissedPart(part: Part, metrics: Metrics): Part {
   const next = findNextPart(part);
@@ -176,8 +175,8 @@ function listNextWords(
   const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
   const isSameWorkload = getWorkload(next) === getWorkload(passed);
   if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
-  // Omit the flags for a program that is already remembered. Passing them again would also remember it for
-  // the next part, and the undo command that we printed earlier would not cover that part.
+  // Omit the flags if glomers already remembers this program. With the flags, glomers would also save the
+  // program for the next part. The undo command that we printed earlier would not cover that part.
   const isRemembered = isSameProgram && own.origin === "remembered" && isDeepStrictEqual(own.entry, entry);
   const needsOptions = own === null || (origin === "named" && !isRemembered);
   const finalArgs = needsOptions ? entry.args : args;
@@ -189,8 +188,8 @@ function listNextWords(
 }
 
 /**
- * Returns the program that `glomers challenges` would run on a part in a folder, unless it is a guess without
- * any evidence.
+ * Returns the program that `glomers challenges` would run for this part in this folder. Returns null if the
+ * program was guessed without any evidence.
  */
 function findOwnProgram(
   part: Part,
@@ -209,9 +208,9 @@ export function locateNodeFolder(part: Part, oldProgram: string, { directory }: 
 }
 
 /**
- * Creates a part's node, or enters its folder if it has one.
+ * Plans how to start a part: enter the folder of its existing node, or create a node.
  *
- * @param program - the absolute path of another node, whose language the new one gets
+ * @param program - the absolute path of another node. A new node uses the same language.
  */
 export function planStart(part: Part, program: string, context: Surroundings): Step {
   const folder = locateNodeFolder(part, program, context);

@@ -179,7 +179,7 @@ export async function concludeFailure(
 }
 
 export function stateVerdict(id: string, run: DecidedPart["verdict"]["run"]): string {
-  // The smoke run adds no fault, so its name would not help to explain the failure.
+  // Do not mention the smoke run. It adds no fault, so naming it would not help to explain the failure.
   if (run === "official" || run === "smoke") return `Challenge ${id} failed.`;
   if (run === "process") return `Challenge ${id} failed when the program ran as a process, in real time.`;
   return `Challenge ${id} failed in the ${nameRun(run)}.`;

@@ -66,7 +66,7 @@ export async function printList(
     );
   } else {
     if (hasTable) paragraphs.push(renderTable(table, statuses));
-    // A whole repository gets only its table, which fits on one screen.
+    // When listing a whole repository, print only the table, so that the output fits on one screen.
     if (!hasTable || options.hasParts) paragraphs.push(renderParts(parts, output, statuses));
     const isNewChallenge = start?.part.id === first?.id;
     const advice = [
@@ -101,7 +101,10 @@ function withoutPrograms(table: ProgramTable, ids: readonly string[]): ProgramTa
   return new Map([...table].map(([part, choice]) => [part, ids.includes(part.id) ? none : choice]));
 }
 
-/** For a user of `glomers new`, plans how to begin the challenge after the last one that they started. */
+/**
+ * Plans how a `glomers new` user begins their next challenge. That challenge follows the last one that they
+ * started.
+ */
 function planNewChallenge(
   table: ProgramTable,
   elsewhere: readonly FolderResult[],

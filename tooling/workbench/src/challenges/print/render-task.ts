@@ -27,7 +27,7 @@ const REFERENCES: ReadonlyMap<string, Reference> = new Map(Object.entries(worklo
 const SERVICE_NOTE =
   "Keys and values may be any JSON. With `create_if_not_exists`, a `cas` of a missing key sets it to `to`, and does not fail.";
 
-/** The words before a limit's number. */
+/** The start of the sentence that describes each limit. */
 const LIMIT_SUBJECTS: { readonly [name in MetricName]?: string } = {
   "msgs/op": "Messages between nodes per operation (msgs/op) stay",
   "median latency": "The median latency stays",
@@ -59,7 +59,8 @@ export function buildHintCommand({ id }: Part, number = 1): string {
 /**
  * Renders everything that the user needs to solve an official part.
  *
- * @param startCommand - leads to a node for the part, if this folder has none
+ * @param startCommand - the command that creates or enters the part's node project, if this folder has no
+ * node
  */
 export function renderTask(
   part: Part,
@@ -164,7 +165,10 @@ export function renderHintText(part: Part, number: number, screen: Screen): read
   return [bold(title), "", ...(texts[number - 1] ?? [])];
 }
 
-/** Code keeps its backticks, and a term is bold. The lines after the first are indented as far as the prefix. */
+/**
+ * Wraps text, and prints each `*term*` in bold. Code keeps its backticks. The first line starts with
+ * `prefix`, and later lines are indented to match.
+ */
 export function renderProse(text: string, { columns, colours }: Screen, prefix = ""): readonly string[] {
   const { bold } = createStyle(colours).palette;
   const styled = text.replace(CODE_OR_TERM, (span, term?: string) =>

@@ -28,7 +28,9 @@ export interface CargoBinary {
   readonly isDefault: boolean;
 }
 
-/** @param sources - the absolute paths of the files among which Cargo's conventions may find binaries */
+/**
+ * @param sources - absolute paths to check against Cargo's conventions for binaries, such as `src/bin/x.rs`
+ */
 export function listBinaries(folder: string, sources: readonly string[]): readonly CargoBinary[] {
   const manifest = readManifest(folder);
   const { name: crate, "default-run": defaultName, workspace: namedRoot }: Table = Object(manifest.package);

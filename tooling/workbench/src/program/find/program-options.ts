@@ -17,7 +17,7 @@ import { Folder } from "./folder.ts";
 
 const { group: _group, ...ungroupedEnv } = clusterOptions.env;
 
-/** `--env`, for a command whose help has no section for the options that Maelstrom lacks. */
+/** `--env` without its help group, for commands that have no "Options added by glomers" section. */
 export const envOption: typeof clusterOptions.env = ungroupedEnv;
 
 /** @throws {OptionError} if both `--bin` and `--module` are given */

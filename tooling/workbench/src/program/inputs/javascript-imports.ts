@@ -14,7 +14,7 @@ const REQUIRE = /\brequire\s*\(\s*(?:["']([^"'\n]+)["']\s*\))?/g;
 /** With these modules, a program can run a file that it does not import. */
 const LOADERS = /^(node:)?(child_process|cluster|module|vm|worker_threads)$/;
 
-/** `glomers` supplies its libraries to a project that has not installed them. */
+/** These imports work even if the project has not installed the packages, because `glomers` supplies them. */
 const OUR_LIBRARIES = /^@gossip-glomers\//;
 
 const DECLARATIONS = /\.d\.[cm]?ts$/;
@@ -92,7 +92,10 @@ export function findModuleFiles(path: string, disk: DiskCache): readonly string[
   return names.map((name) => join(folder, name));
 }
 
-/** Returns the files for all conditions of an export, because runtimes differ in which they take. */
+/**
+ * Returns the files for all conditions of a package export, such as `import` and `require`. Different
+ * runtimes pick different conditions.
+ */
 function resolvePackage(folder: string, subpath: string, disk: DiskCache): readonly string[] | null {
   const { exports, main, module } = readManifest(folder, disk);
   if (exports === undefined && subpath !== ".") return resolvePath(join(folder, subpath), disk);

@@ -1,6 +1,6 @@
 /**
- * Checks whether a TypeScript program would start with the user's own tools. Virtual time and the process run
- * use our compiler, which may accept more.
+ * Checks whether a TypeScript program would start with the user's own tools. We use our compiler both in
+ * virtual time and for processes, and it may accept code that the user's tools reject.
  */
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import { findAliasedImport, findCompilerOutput, type JavaScriptProgram } from "@gossip-glomers/guests/node";

@@ -12,7 +12,9 @@ export interface ThreadTimes {
   readonly waitedMs: number;
 }
 
-/** A process with its descendants. All times count from the start of their thread or process. */
+/**
+ * The statistics of a process and its descendants. Each time is a total since the thread or process started.
+ */
 export interface TreeReading {
   /** The living threads, by id. */
   readonly threads: ReadonlyMap<string, ThreadTimes>;
@@ -33,7 +35,7 @@ export interface SchedulerReading {
   readonly throttledMs: number;
   /** The thread that delivers the messages. */
   readonly ownThread: ThreadTimes;
-  /** By the id of the tree's first process. */
+  /** The process trees, keyed by the PID of their root process. */
   readonly trees: ReadonlyMap<number, TreeReading>;
 }
 
@@ -88,7 +90,7 @@ export class Scheduler {
    * that left the session.
    */
   #findMembers(leaders: readonly number[]): ReadonlyMap<number, ReadonlyMap<number, ProcessStatus>> {
-    // Clear the cache for a new leader, whose processes may have been classified as unrelated.
+    // Clear `#strangers` when a leader is added, because the set may contain the new leader's processes.
     if (leaders.length !== this.#leaderCount) this.#strangers = new Set();
     this.#leaderCount = leaders.length;
     const pids = listFolder(this.#proc).map(Number).filter(Number.isInteger);
@@ -172,13 +174,13 @@ function parseAllowedProcessors(status: string): ReadonlySet<string> {
 }
 
 /**
- * Lists the `cpu.stat` files of our cgroup and its ancestors, any of which may have a quota. In a container,
- * the root's file may be the only one.
+ * Lists the `cpu.stat` files of our cgroup and its ancestors, because each level may have a quota. A
+ * container may expose only the root cgroup's file.
  */
 function listQuotaFiles(memberships: string, mount: string): readonly string[] {
   const files: string[] = [];
   for (const [, controllers = "", path = ""] of memberships.matchAll(/^\d+:([^:]*):(\/.*)$/gm)) {
-    // Version 2 has one hierarchy, and names no controller.
+    // In cgroups v2, there is a single hierarchy, and `controllers` is empty.
     if (controllers !== "" && !controllers.split(",").includes("cpu")) continue;
     const hierarchy = controllers === "" ? mount : join(mount, "cpu");
     for (let group = path; group !== "/"; group = dirname(group))
