@@ -5,7 +5,7 @@
  * here, carries the sends and commits of all keys. A send's timestamp there is its offset in its key's log.
  * Timestamps are unique across nodes, so a send needs no coordination.
  *
- * The price is that offsets increase only on each node: n1 may assign 3 after n0 has acknowledged 4.
+ * The price is that offsets are not globally increasing: n1 may assign 3 after n0 has acknowledged 4.
  *
  * So entries arrive out of order. If n1 assigns offset 3 after a consumer on n0 has read offset 4, that
  * consumer will never ask for 3. So polls stop at the watermark, below which no node can add an entry.
@@ -63,7 +63,7 @@ export class GossipLogs implements Logs {
         isFirstStart: () => registerStart(node),
         // A node can count only the acknowledgements that it receives directly.
         fullMesh: acks > 0,
-        // Without acks, no client waits for a peer, so writes stay in batches.
+        // Send eagerly only with `acks`. Otherwise no client waits for a peer, so batching is fine.
         eager: eager && acks > 0,
       },
       { apply: (command, timestamp, writer) => this.#apply(command, timestamp, writer) },
@@ -89,8 +89,8 @@ export class GossipLogs implements Logs {
   }
 
   async commitOffset(key: string, offset: number): Promise<void> {
-    // A commit that raises nothing needs no entry. With `acks` it does: the earlier commit that covers it may
-    // not have reached enough peers yet, and only a new entry gives us acknowledgements to wait for.
+    // Append only a commit that raises the offset. With `acks`, always append: the earlier commit may not
+    // have reached enough peers yet, and we need a new entry to wait for acknowledgements.
     if (this.#raisesCommittedOffset(key, offset) || this.#requiredAcks > 0) {
       await this.#replicate(["commit", key, offset]);
     }

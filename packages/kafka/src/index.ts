@@ -13,7 +13,7 @@ type Values = ValuesOf<typeof options>;
 
 type OptionalName = "part" | "eager";
 
-/** A value for each option, though `eager` may be left out. Without `part`, they describe the final solution. */
+/** The option values. `eager` and `part` are optional, and `part` defaults to the final solution. */
 export type KafkaOptions = Omit<Values, OptionalName> & Partial<Pick<Values, OptionalName>>;
 
 /**

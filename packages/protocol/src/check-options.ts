@@ -28,7 +28,10 @@ const RULES_BY_KIND: Readonly<Record<OptionKind, ValueRule>> = {
   unchecked: { expected: "any value", accepts: () => true },
 };
 
-/** `glomers` finds these warnings in a log by their prefix. Programs vendor this package, so it must not change. */
+/**
+ * `glomers` searches node logs for this prefix. Do not change the prefix, because programs vendor older
+ * copies of this package.
+ */
 const PREFIX = "Invalid option: ";
 
 const MAX_QUOTED_CHARS = 40;

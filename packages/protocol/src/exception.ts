@@ -1,11 +1,14 @@
-/** The exceptions that a node's code does not catch, as data for its `Runtime` and as text for its log. */
+/**
+ * Describes a node's uncaught exceptions. The `Runtime` receives them as data, and the log receives them as
+ * text.
+ */
 import { describeWithoutStack, toText } from "./log/describe-error.ts";
 import type { Json } from "./message.ts";
 import type { Incoming } from "./node/incoming.ts";
 
 /**
- * An uncaught exception in a node. An `RpcError` does not count: from a handler it is a reply, and from a
- * timer a failed call.
+ * An uncaught exception in a node. An `RpcError` does not count. When a handler throws an `RpcError`, the
+ * node sends an error reply. In a timer, it only means that a call failed.
  */
 export type NodeException =
   | {
@@ -17,7 +20,10 @@ export type NodeException =
       readonly invalidReply?: InvalidReply;
     }
   | {
-      /** A task of `after` or `every`; the function that registers the handlers; or any other callback. */
+      /**
+       * `timer` is a task passed to `after` or `every`. `setup` is the function that registers the handlers.
+       * `callback` is any other callback.
+       */
       readonly origin: "timer" | "setup" | "callback";
       readonly error: unknown;
     };

@@ -1,7 +1,7 @@
 /**
- * Whether someone else addressed a message to this node. A program may send messages with `console.log`, but
- * printing a received message is just logging. Sending that line would redeliver the message in an endless
- * loop.
+ * Whether a printed message was sent to this node by someone else. Programs use `console.log` both to send
+ * messages and to log the messages they receive. A logged message must not be sent, or the node would receive
+ * it again in an endless loop.
  *
  * @param nodeId Undefined before `init`. Only `init` itself is recognised then, because it names its receiver.
  * @param loopbackTypes The types that the node has sent to itself through the library. Such messages count as received too.

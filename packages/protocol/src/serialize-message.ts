@@ -5,7 +5,9 @@
 import { createInvalidArgumentError } from "./error/invalid-argument.ts";
 import type { Message } from "./message.ts";
 
-/** Called with a sentence that names a field which JSON cannot carry, and with the field's value. */
+/**
+ * Called when JSON cannot represent a field. `text` describes the problem, and `value` is the field's value.
+ */
 type LossListener = (text: string, value: unknown) => void;
 
 /**

@@ -21,7 +21,7 @@ const MIN_REPLY_NS = 390_000_000;
 /** Runs a program with `SELF_TEST_ARGUMENTS`, and returns its events. */
 export type RunSelfTest<Program> = (program: Program) => Promise<readonly TraceEvent[]>;
 
-/** @param setup - all that the result depends on, apart from the system */
+/** @param setup - the cache key: everything that affects the result, except the OS release */
 export async function passesSelfTest(
   setup: readonly unknown[],
   run: () => Promise<readonly TraceEvent[]>,

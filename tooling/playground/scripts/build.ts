@@ -68,7 +68,7 @@ function escapeScript(script: string): string {
     .replace(/[^\0-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** JSON does not allow the `\!` of `escapeScript`, so `<` is escaped first. */
+/** Escapes `<` in advance. Otherwise `escapeScript` could insert `\!`, and that escape is invalid in JSON. */
 function toEmbeddableJson(value: unknown): string {
   return JSON.stringify(value).replaceAll("<", "\\u003c");
 }

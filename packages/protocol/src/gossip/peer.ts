@@ -5,9 +5,9 @@
  * There is no separate acknowledgement message. Every gossip message conveys its sender's version vector,
  * which acknowledges all the entries that it covers, like a cumulative ACK in TCP.
  *
- * Such an acknowledgement may have waited for a round. So round trips are measured with timestamps, as in TCP
- * (RFC 7323). Each message has the time of its sending. The next message in the other direction echoes that
- * time, plus however long the peer has held it:
+ * A peer may delay its acknowledgement until its next gossip round. To exclude that delay, we measure round
+ * trips with timestamps, as in TCP (RFC 7323). Each message carries its send time. The peer adds how long it
+ * held the message, and echoes the sum in its next message:
  *
  *     n1 sends at 100        { sentAt: 100 }
  *     n0 holds it for 300    { echo: 400 }
@@ -20,20 +20,23 @@ import type { Link } from "./link.ts";
 import { isBehind, type VersionVector } from "./version-vector.ts";
 
 /**
- * The timeout of a push, after which it is repeated. It needs no backoff, because echoed timestamps measure
- * even a link that is slower than the timeout. A round trip beyond the ceiling has outlasted a client's
- * request, and is more likely to be a paused process than a link.
+ * How long to wait for an ack before repeating a push. The timeout needs no backoff, because echoed
+ * timestamps give a round-trip sample even when the ack is late. A round trip above `maxMs` outlasts a
+ * client's request, and suggests a paused process rather than a slow link.
  */
 const TIMEOUTS: RttEstimatorOptions = { initialMs: 1_250, minMs: 500, maxMs: 5_000 };
 
-/** The minimum time between pushes to a silent peer. Most of them are lost. */
+/** The minimum time between pushes to a silent peer. Such pushes are throttled because most get lost. */
 export const PROBE_INTERVAL_MS = 1_000;
 
 /** The fields of a gossip message that measure round trips. Their names are the wire format. */
 export interface Timestamps {
-  /** By the sender's monotonic clock. */
+  /** The send time, on the sender's monotonic clock. */
   readonly sentAt: number;
-  /** By the receiver's monotonic clock. Absent if the sender has received nothing since its last message. */
+  /**
+   * The receiver's latest `sentAt`, plus how long the sender held it. Absent if the sender has received
+   * nothing since it last sent a message.
+   */
   readonly echo?: number;
 }
 
@@ -41,7 +44,10 @@ export interface Timestamps {
 export interface Header extends Timestamps {
   /** The sender's version vector. */
   readonly known: VersionVector;
-  /** True in a push. If acks set it too, the exchange would not end. */
+  /**
+   * Whether the receiver must acknowledge this message. Only pushes set this flag, or two peers would
+   * acknowledge each other's acks forever.
+   */
   readonly wantsAnswer: boolean;
 }
 
@@ -61,7 +67,7 @@ export class Peer {
   /** Our version vector at our latest push, and the time of that push. */
   #pushedVersion: VersionVector = {};
   #lastPushAt = Number.NEGATIVE_INFINITY;
-  /** When we sent the oldest push since the peer's latest message, if there is one. */
+  /** When we sent the oldest unanswered push. Any message from the peer resets this to undefined. */
   #unackedSince: number | undefined;
 
   constructor(id: string, roundIntervalMs: number, now: number, link: Link) {
@@ -77,11 +83,12 @@ export class Peer {
   }
 
   /**
-   * The version vector that full packets for this peer are computed against: the reported one, or a guess from
-   * `presumeVersion`. A wrong guess costs one round trip: the peer rejects the delta, and asks for a resync.
+   * The version vector that we assume the peer has. Full packets contain the delta from this vector. It is
+   * either the reported vector or a guess from `presumeVersion`. A wrong guess costs one round trip: the peer
+   * rejects the delta, and asks for a resync.
    *
-   * Sending does not advance it. After a rewind, one packet therefore repeats the entries that are still
-   * unacknowledged, and makes up for any number of lost packets.
+   * Sending a packet does not advance this vector. The first packet after `Link.rewind` therefore repeats all
+   * unacknowledged entries, however many packets were lost.
    */
   get presumedVersion(): VersionVector {
     return this.#presumedVersion;
@@ -97,7 +104,10 @@ export class Peer {
     return this.#lastSentAt;
   }
 
-  /** Whether any message has arrived. Every vector names at least its sender. */
+  /**
+   * Whether we have received a message from the peer. A received vector is never empty, because it includes
+   * its sender.
+   */
   get hasBeenHeard(): boolean {
     return Object.keys(this.#reportedVersion).length > 0;
   }
@@ -108,9 +118,8 @@ export class Peer {
   }
 
   recordReceived({ known: version, wantsAnswer: wantsAck, sentAt, echo }: Header, now: number): void {
-    // Ignore a vector with nothing new, which may have arrived out of order and would undo an ack. Any other
-    // vector replaces the old one. That includes a restarted peer's smaller vector, because it names a new
-    // writer.
+    // Adopt the vector only if it contains something new. A stale vector may arrive out of order, and would
+    // undo an ack. A restarted peer's vector is smaller, but counts as new because it names a new writer.
     if (isBehind(this.#reportedVersion, version)) this.#reportedVersion = version;
     this.#presumedVersion = this.#reportedVersion;
     this.#lastReceivedAt = now;
@@ -131,7 +140,8 @@ export class Peer {
   }
 
   /**
-   * Returns the timestamps for a message that is sent now. Echoing once keeps a delay from counting twice.
+   * Returns the timestamps for an outgoing message. Each received timestamp is echoed only once, so that the
+   * peer does not sample the same delay twice.
    */
   takeTimestamps(now: number): Timestamps {
     const sentAt = Math.floor(now);
@@ -147,12 +157,12 @@ export class Peer {
     if (isBehind(this.#presumedVersion, version)) this.#presumedVersion = version;
   }
 
-  /** Limits pushes to the rate of probes, until the peer's next message. */
+  /** Allows only one push per probe interval, until we hear from the peer again. */
   presumeUnreachable(): void {
     this.#unackedSince = Number.NEGATIVE_INFINITY;
   }
 
-  /** Counts the time until the next probe from `now`. */
+  /** Restarts the probe interval at `now`. */
   deferProbe(now: number): void {
     this.#lastPushAt = now;
   }
@@ -166,19 +176,26 @@ export class Peer {
   /** Whether our earlier messages seem lost: the peer is silent, or a push of `version` has timed out. */
   isLossSuspected(version: VersionVector, now: number): boolean {
     if (this.isUnreachable(now)) return true;
-    // A push with new entries is not a retransmission. The previous push's ack may take a round.
+    // Do not suspect a loss if there are new entries. This push is then not a retransmission, and the peer
+    // may take a whole round to acknowledge the previous push.
     if (isBehind(this.#pushedVersion, version)) return false;
     const hasTimedOut = now - this.#lastPushAt >= this.rtt.timeoutMs;
     return hasTimedOut && isBehind(this.#reportedVersion, this.#pushedVersion);
   }
 
-  /** Whether a message that arrives now with this `ack` shows that our latest one is lost. */
+  /**
+   * Whether the peer has missed our latest message: the timeout has passed, and the incoming `ack` still does
+   * not acknowledge that message.
+   */
   hasMissedLatest(ack: number | undefined, now: number): boolean {
     const wasDue = now - this.#lastSentAt >= this.rtt.timeoutMs;
     return wasDue && ack !== this.link.latestSeq;
   }
 
-  /** Whether the peer has been silent for a while, and no push is under way that would show why. */
+  /**
+   * Whether the peer has been silent for a probe interval. False while a push awaits its ack, because that
+   * push already tests the link.
+   */
   isIdle(now: number): boolean {
     return this.#unackedSince === undefined && now - this.#lastReceivedAt >= this.#probeIntervalMs;
   }
@@ -188,7 +205,10 @@ export class Peer {
     return this.isUnreachable(now) && now - this.#lastPushAt < this.#probeIntervalMs;
   }
 
-  /** Whether the peer has been silent for too long after a push, or ever since `presumeUnreachable`. */
+  /**
+   * Whether the peer has left a push unanswered for too long. Also true after `presumeUnreachable`, until the
+   * peer's next message.
+   */
   isUnreachable(now: number): boolean {
     if (this.#unackedSince === undefined) return false;
     // A reachable peer acknowledges in its next round at the latest.

@@ -14,18 +14,22 @@ let nodeId: string | undefined;
 const loopbackTypes = new Set<string>();
 
 /**
- * Sends the console's output to stderr. Stdout is only for messages: after any other line, Maelstrom ignores the
- * node for the rest of the run. An outgoing message stays on stdout, because a program may send it that way.
+ * Redirects console output to stderr. If a node prints anything but a message to stdout, Maelstrom ignores
+ * the node for the rest of the run. Outgoing messages still go to stdout, because a program may send them
+ * with `console.log`.
  *
- * This replaces the console's stream, and not its methods, because a program may have replaced those itself, as with
- * `console.debug = console.error`. Only Node's console has such a stream, so those of Deno and Bun stay as they are.
+ * We replace the console's stream, because the program may have reassigned the methods, as in
+ * `console.debug = console.error`. The Deno and Bun consoles have no such stream, and are not redirected.
  */
 export function redirectConsole(): void {
   if (Reflect.get(console, "_stdout") !== process.stdout) return;
   Reflect.set(console, "_stdout", Object.create(process.stdout, { write: { value: writeLines } }));
 }
 
-/** Lets the console recognise the messages that `node` has received. Call it before any other `onInit`. */
+/**
+ * Records the node's ID, so that the console can recognise received messages. Call this before registering
+ * any other `onInit` hook.
+ */
 export function trackNodeId(node: Node): void {
   node.onInit(() => {
     nodeId = node.id;

@@ -15,14 +15,15 @@ import { addToSums, isPossibleSum, type Sums, startSums } from "./sums.ts";
 import { deltaOfCall, isInteger, totalOf } from "./values.ts";
 
 /**
- * Limits the ranges of possible sums for a final read. Maelstrom's small deltas never come near it, but
- * deltas such as 1, 10, 100, … would double the number of ranges with each indeterminate add.
+ * The possible sums for a final read are stored as at most this many ranges. Maelstrom's small deltas need
+ * far fewer. Deltas such as 1, 10, 100, … would double the number of ranges with each indeterminate add.
  */
 const MAX_FINAL_RANGES = 10_000;
 
 /**
- * The range limit for non-final reads. It is low because these reads may miss any add, so every add requires
- * a pass over the ranges. Past the limit, only the lowest and highest sums can refute a read.
+ * The range limit for non-final reads. Such a read may miss any add, so every add costs a pass over the
+ * ranges, and the limit must be low. Past the limit, we only check that a read lies between the lowest and
+ * highest sums.
  */
 const MAX_EARLIER_RANGES = 100;
 

@@ -12,7 +12,10 @@ export interface LogCase {
   /** The measure by which Jepsen sorts cases of this type: a count, or a distance in the log. */
   readonly size: number;
   readonly key: Identity;
-  /** The messages concerned: the first that was skipped, or those that are out of place. */
+  /**
+   * The affected messages. Depending on the anomaly, this is the first skipped message or the misplaced
+   * messages.
+   */
   readonly values: readonly Identity[];
   /** The offset that two messages share, or the offsets of a duplicated message. */
   readonly offsets?: readonly number[];
@@ -31,11 +34,11 @@ export function datumOf(identity: Identity | undefined): Datum {
 }
 
 /**
- * Finds an operation that saw the message at the offset: its send if possible, or else the first such poll.
- * Returns a list of that operation, or an empty list.
+ * Finds an operation that saw the message at `offset`. Prefers the send, and falls back to the first poll.
+ * The returned list has at most one element.
  *
- * The indexes are tried before the history is scanned. A node that stores everything twice causes a case for
- * each message, and a scan for each would take minutes.
+ * Uses the indexes before scanning the history. If a node stores everything twice, every message is an
+ * anomaly, and one scan per message would take minutes.
  */
 export function findObserver(
   { completed, writerOf, readersOf }: LogAnalysis,
@@ -50,8 +53,8 @@ export function findObserver(
   const writer = writerOf.get(key)?.get(value);
   if (writer !== undefined && containsMessage(writer.sends)) return [writer.operation];
   const readers = readersOf.get(key)?.get(value) ?? [];
-  // Scan as a last resort, because `writerOf` keeps only the last sender of a message. Maelstrom's clients
-  // never send a message twice.
+  // Scan the history as a last resort. If a message was sent twice, `writerOf` contains only the last send.
+  // This never happens with Maelstrom's clients.
   const observer =
     readers.find(({ polls }) => containsMessage(polls)) ??
     completed.find(({ sends }) => containsMessage(sends));

@@ -57,10 +57,10 @@ const REGISTER: Model<Value, ModelOperation<string, Arguments, unknown>> = {
 };
 
 /**
- * Returns a few operations that contradict each other regardless of which others took effect, in invocation
- * order. Returns null if the latest operations contain no such subset.
+ * Returns a few contradictory operations, in invocation order. The contradiction holds no matter which other
+ * operations took effect. Returns null if the latest operations contain no such subset.
  *
- * @param blocked an operation at whose completion the history is not linearizable
+ * @param blocked the history is not linearizable once this operation completes
  */
 export function findRegisterWitness(
   ops: readonly ClientRegisterOp[],
@@ -83,8 +83,9 @@ export function findRegisterWitness(
 }
 
 /**
- * Replaces the operations before `start` with one that can write any of their values. Those still running at
- * `start` may also take effect later. This only adds possible orders, so any remaining contradiction is real.
+ * Collapses the operations before `start` into a single operation that can write any of their values. Updates
+ * that are still running at `start` may also take effect later. The result allows every order that the
+ * original allowed, so any remaining contradiction is real.
  */
 function summarizeBefore(start: number, entries: readonly RegisterEntry[]): readonly ModelEntry[] {
   const earlier = entries.filter(({ invokedAt }) => invokedAt < start);
@@ -108,7 +109,10 @@ function summarizeBefore(start: number, entries: readonly RegisterEntry[]): read
   ];
 }
 
-/** Returns the longest order before `blocked`, or null if the general search does not get that far. */
+/**
+ * Returns the longest linearization that precedes `blocked`. Returns null if `ModelSearch` does not reach
+ * that operation.
+ */
 export function findRegisterDeadEnd(
   ops: readonly ClientRegisterOp[],
   blocked: ClientRegisterOp,

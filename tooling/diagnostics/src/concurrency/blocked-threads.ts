@@ -8,12 +8,12 @@ const BUSY_WAITS: readonly ThreadWait["on"][] = ["send", "mutex", "call"];
 /** Adds the node's most relevant blocked line to the cause, if the hooks reported any. */
 export function addBlockedThreads(run: Run, node: string, cause: Cause): Cause {
   const waits = listWaits(run, node).filter(({ wait }) => wait.on !== "sleep");
-  // Take the first match, because goroutines are listed in start order, and handlers pile up behind a stuck
-  // worker.
+  // Take the first match. Goroutines are listed in start order, so a stuck worker precedes the handlers that
+  // wait for it.
   //
-  // Prefer `BUSY_WAITS`: any other wait may just be an idle handler that has already replied. In Python,
-  // other waits count only if a request is unanswered, because a background loop inherits the message of the
-  // handler that started it.
+  // Prefer `BUSY_WAITS`, because any other wait may belong to an idle handler that has already replied. In
+  // Python, accept other waits only if a request is unanswered. A background loop looks like a handler there,
+  // because it inherits the message from the handler that started it.
   const first =
     waits.find(({ wait }) => BUSY_WAITS.includes(wait.on)) ??
     waits.find((fault) => fault.wait.unit === undefined || listStuckRequests(run, fault).length > 0);

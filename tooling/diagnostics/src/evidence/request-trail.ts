@@ -1,8 +1,9 @@
 /**
- * Follows a node's work for a request, from the messages alone.
+ * Infers from the messages alone which calls a node made to serve a request.
  *
- * No message says for which request it was sent. So a call counts if it directly follows the arrival of the request, or
- * of the reply to an earlier such call. If other input comes in between, the trail ends early.
+ * Messages do not say which request caused them. We attribute a call to the request if the node sent it right
+ * after the request arrived. The reply to that call can trigger the next call in the same way. If unrelated
+ * input arrives in between, we lose the trail.
  */
 
 import {
@@ -101,12 +102,12 @@ export function identifyCall(call: SendEvent): string {
 }
 
 /**
- * Finds a call that the node was still repeating for a request in the second half of the client's wait,
- * preferring a refused call.
+ * Finds a call that the node was still retrying for `request` in the second half of the client's wait.
+ * Prefers a refused call.
  *
- * A retry that follows a sleep cannot be traced to its request. So this counts similar calls, and checks
- * whether other requests could have made them all. It assumes that an answered request may make any number of
- * calls, and that each hanging request makes as many as this one.
+ * We cannot trace a retry to its request if the node slept in between. Instead we count similar calls, and
+ * check whether other requests could account for them all. An answered request can account for any number of
+ * calls. An unanswered request can account for as many calls as `request` made.
  */
 export function findRepeatedCall(
   run: Run,
@@ -119,7 +120,8 @@ export function findRepeatedCall(
   const others = clientRequests(run).filter(({ node, at }) => node === request.dest && at <= until);
   const owners = attributeCalls(run, request.dest);
   const started = new Set(owners.values());
-  // A request without a traced call may have been queued, and make its first call at any time.
+  // Also count older requests that have no traced call. The node may have queued them, so their first call
+  // can come at any time.
   const hangingCount = others.filter(
     (other) => other.reply === undefined && (other.at > halfTime || !started.has(other.request)),
   ).length;

@@ -45,7 +45,7 @@ const JVM_LIBRARY_PACKAGES =
 /** In a clone of this repository, our own packages are outside node_modules. */
 const JAVASCRIPT_LIBRARY_FOLDERS = "node_modules|vendor|packages/(protocol|kv-client)|tooling/[a-z]+/dist";
 
-/** Node prints such a location above an error. For a syntax error, it is the only one. */
+/** Matches the `file:line` that Node prints above an error. A syntax error has no other location. */
 const BARE_LOCATION = /^(file:\/\/)?\/.*\.[cm]?[jt]s:\d+$/;
 
 type Runtime = "go" | "rust" | "python" | "ruby" | "jvm" | "javascript";

@@ -21,8 +21,9 @@ export function hasSameDiagnosis(original: Finding, candidate: Finding): boolean
 }
 
 /**
- * Returns a key for comparing symptoms. A model finding's headline does not identify its bug: it only
- * depends on whether we can list the outcomes that the model allows. Such findings have a `symptom` instead.
+ * Returns a key for comparing symptoms, normally the headline's id. Model violations use `symptom` instead,
+ * because their headline does not identify the bug. It only reflects whether we can list the outcomes that
+ * the model allows.
  */
 function identifySymptom({ story, symptom }: Finding): string {
   return JSON.stringify(symptom ?? story.phrases.headline.id);

@@ -25,8 +25,8 @@ const MAX_EXPLAINED_VALUES = 100;
 export function explainSet(run: Run, analysis: SetAnalysis, isCutShort: boolean): readonly Finding[] {
   const { history, outcomes, convergence } = analysis;
   const lost = outcomes.filter(({ outcome }) => outcome === "lost");
-  // Maelstrom checks only the read that began last, at whichever node. These values pass that check, but are
-  // missing from another node's final read.
+  // Find values that pass Maelstrom's check, but are missing from some node's final read. Maelstrom overlooks
+  // them because it checks only the last read to start in the whole cluster.
   const stale = outcomes.filter(
     ({ outcome, timeline }) => outcome !== "lost" && convergence.missing.has(identityOf(timeline.element)),
   );

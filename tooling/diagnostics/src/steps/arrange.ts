@@ -25,7 +25,7 @@ export function selectSteps<S extends Step>(steps: readonly S[], limit: number =
   for (const step of steps) {
     const identity = identify(step);
     const earlier = byIdentity.get(identity) ?? step;
-    // The earlier step wins in each field, and a later one only adds fields, such as a mark.
+    // Keep every field of the earlier step. A later step can only add missing fields, such as `isWrong`.
     byIdentity.set(identity, { ...step, ...earlier });
   }
   return [...byIdentity.values()].slice(0, limit);

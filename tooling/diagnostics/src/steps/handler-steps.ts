@@ -88,8 +88,8 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
 }
 
 /**
- * Whether to omit a call because the story blames an update to a different key, and the call cannot be traced
- * to the operation.
+ * Whether a service call is irrelevant to the story. Two conditions must hold: the story blames an update to
+ * a different key, and we cannot trace the call to `operation`.
  */
 function isBesideThePoint(run: Run, call: SendEvent, operation: Operation, steps: readonly Step[]): boolean {
   const guilty = steps.find(({ isGuilty }) => isGuilty);
@@ -132,8 +132,8 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
 }
 
 /**
- * Whether the receiver got the write anyway before the wrong reply. This is provable only for a value that is
- * written once.
+ * Whether another message delivered the lost write before the wrong reply was sent. We can prove this only if
+ * no other operation wrote the same value.
  */
 function wasRepaired(run: Run, lost: SendEvent, operation: Operation, wrong: Step | undefined): boolean {
   const { value, index } = findInvocation(run, operation);
@@ -148,7 +148,10 @@ function wasRepaired(run: Run, lost: SendEvent, operation: Operation, wrong: Ste
     .some(({ message }) => typeOf(message) === typeOf(lost) && mayCarry(message, value));
 }
 
-/** Lists the services' keys that the story cites, and those under which a handler may have stored its write. */
+/**
+ * Lists the relevant service keys. A key is relevant if the story cites it, or if a handler may have stored
+ * its write there.
+ */
 function listEntries(run: Run, handlers: readonly Handler[], steps: readonly Step[]): ReadonlySet<string> {
   const journal = Journal.of(run);
   const calls = listStepMessages(run, steps).map((message) => journal.requestOf(message) ?? message);
@@ -171,7 +174,7 @@ function rankExchanges(
   const relevant = exchanges.filter((exchange) => {
     const { request, outcome } = exchange;
     if (hasFailed(exchange)) return false;
-    // The reply to a cited call would only repeat it.
+    // Skip a service call that the story already shows, because the reply's step would only repeat the call.
     const isCited = steps.some(({ message }) => message === request.id);
     if (isService(request.dest) && isCited) return false;
     if (outcome === "answered") return true;
@@ -212,8 +215,8 @@ function keepFirst<Item>(items: readonly Item[], identify: (item: Item) => strin
 }
 
 /**
- * Picks the messages of an exchange worth showing. Omits bare acknowledgements, and service requests that the
- * reply's step repeats.
+ * Picks which messages of an exchange to show. Omits empty acknowledgements. Also omits a service request,
+ * because the step for its reply already describes the request.
  */
 function listTellingMessages({ request, reply, outcome }: HandlerExchange): readonly SendEvent[] {
   if (reply === undefined) return [request];

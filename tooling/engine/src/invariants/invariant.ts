@@ -14,5 +14,8 @@ export type Observation =
   | { readonly kind: "send" | "deliver"; readonly at: number; readonly message: ObservedMessage }
   | { readonly kind: "restart"; readonly at: number; readonly node: string };
 
-/** Each function starts a monitor for one run. Monitors are users' code, so their results are validated. */
+/**
+ * Each function creates an event listener for one run. Users write the listeners, so we must validate what
+ * they return.
+ */
 export type Invariants = { readonly [name: string]: () => (event: Observation) => unknown };

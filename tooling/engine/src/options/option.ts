@@ -22,9 +22,9 @@ export interface OptionEntry {
   readonly fallback?: string;
   /** Whether the option may be given several times. Its values form a list. */
   readonly repeatable?: true;
-  /** Omits the option from the command that repeats a single run, which reports print after "Again". */
+  /** Omits the option from the "Again" command that a report prints for repeating a single run. */
   readonly notInAgain?: true;
-  /** For an option of `test`, the other commands that accept it, and pass it on to each of their runs. */
+  /** The other commands that accept this `test` option. They forward the option to each of their runs. */
   readonly alsoIn?: readonly ForwardingCommand[];
 }
 

@@ -33,9 +33,12 @@ import { UnknownWorkloadError } from "./workload-errors.ts";
 export interface CheckConfig extends Required<Checks> {
   /** The workload's name. */
   readonly workload: string;
-  /** Null if a file defined the run's workload, and the user has not named it. The stored verdict then stands. */
+  /**
+   * Null if the run used a workload file and the user has not passed that file with `-w`. We then keep the
+   * stored verdict.
+   */
   readonly definition: Workload | null;
-  /** Whether another tool than glomers made the run. */
+  /** Whether the run comes from a tool other than glomers. */
   readonly isForeignRun: boolean;
   /** Whether the stored verdict, if any, follows Maelstrom's rules. */
   readonly isStoredVerdictMaelstroms: boolean;
@@ -150,8 +153,9 @@ const WORKLOAD_FLAGS = ["-w", "--workload"];
 const MAELSTROM_DEFAULT_WORKLOAD = "lin-kv";
 
 /**
- * Reads the settings from stored arguments. The user cannot correct these, so an invalid value counts as
- * absent. An unknown workload is probably from another Jepsen test, and does not imply Maelstrom's default.
+ * Reads the settings from a stored command line. Ignores invalid values, because the user cannot correct
+ * them. An unknown workload becomes null rather than Maelstrom's default, because it probably belongs to
+ * another Jepsen test.
  */
 export function readSettings(argv: readonly string[]): CheckSettings {
   const testArguments = withoutNodeArguments(argv);

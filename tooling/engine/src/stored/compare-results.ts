@@ -47,9 +47,9 @@ export interface Comparison {
 type AnyDifference = Difference | ExpectedDifference;
 
 /**
- * The known reasons why stored results may differ from ours: Maelstrom's analysis depends on the machine, and
- * its early versions detected less. None of them excuses a run that is valid in one result and invalid in the
- * other. Differences in transactional anomaly kinds are handled by `compareKinds` in `checkers`.
+ * The known reasons why stored results may differ from ours. Maelstrom's analysis depends on the machine, and
+ * its early versions detected fewer anomalies. These reasons never excuse one result saying valid and the
+ * other invalid. `compareKinds` in `checkers` handles differences in transactional anomaly kinds.
  */
 export const EXPECTED_DIFFERENCES: Readonly<
   Record<"plotsFailed" | "checkerGaveUp" | "olderElle" | "droppedTimeout", Phrase>
@@ -274,10 +274,10 @@ function countCases(result: DatumRecord, kind: string): Datum {
 const PLOT_PARTS: readonly string[] = ["perf", "timeline"];
 
 /**
- * A different overall verdict is expected in two cases:
+ * Compares the overall verdicts. A difference is expected in two cases:
  *
- * - Maelstrom failed to draw its graphs, and its other parts give our verdict.
- * - Its workload checker gave up, and either we found an anomaly or its other parts give our verdict.
+ * - Maelstrom failed to draw its graphs, but its other checkers agree with us.
+ * - Maelstrom's workload checker gave up, and either we found an anomaly or the other checkers agree with us.
  */
 function compareVerdict(ours: DatumRecord, stored: DatumRecord): readonly AnyDifference[] {
   const differences = diff("valid?", ours["valid?"] ?? null, stored["valid?"] ?? null);

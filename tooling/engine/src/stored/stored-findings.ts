@@ -1,6 +1,6 @@
 /**
- * The findings of a run whose workload is a file. They are stored with the run, because explaining it again
- * would run that file's code, and whoever opens the run may not have the file, or not trust it.
+ * Saves and loads the findings of runs that use a workload file. Recomputing the findings would execute that
+ * file. Whoever opens the run may not have the file, or may not trust it.
  */
 import { type Finding, phrase, plainFinding, type StepRole } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath, readUtf8, type SavedFile } from "@gossip-glomers/history";

@@ -4,7 +4,7 @@ export type StopCause =
   | { readonly kind: "step" | "run" | "workload"; readonly seconds: number }
   | { readonly kind: "memory"; readonly megabytes: number }
   | { readonly kind: "interrupted" }
-  /** A stuck step of the main thread, which only the user can end. */
+  /** A step is stuck on the main thread, so only the user can stop it. */
   | { readonly kind: "blocked"; readonly seconds: number; readonly seed: number; readonly pid: number }
   /** Instrumented code counts its own loop iterations and calls, and knows their lines. */
   | { readonly kind: "loop"; readonly line: number; readonly iterations: number }

@@ -51,7 +51,7 @@ const CLOCK_READING_NS = 41;
 export interface GuestHostOptions {
   /** The run's clock, which must be virtual. */
   readonly clock: Clock;
-  /** The parent of each node's random stream, and of the stream for the time of day. */
+  /** The root random stream. The nodes and the wall clock derive their streams from it. */
   readonly random: Random;
   /** The day on which the wall clock starts, as `YYYY-MM-DD`. */
   readonly startDate?: string | undefined;
@@ -67,7 +67,10 @@ export interface GuestHostOptions {
 interface Machine {
   readonly clock: Clock;
   readonly wallClocks: WallClocks;
-  /** The latest result of `readClock`. Many readings in one instant take it ahead of `clock`. */
+  /**
+   * The latest result of `readClock`. Each call advances this value, so repeated calls in one instant run
+   * ahead of `clock`.
+   */
   lastReading: Nanoseconds;
   hasListened: boolean;
   readonly latestPreemptions: Map<string, { readonly from: Nanoseconds; readonly to: Nanoseconds }>;
@@ -248,7 +251,10 @@ class GuestNode implements HostedNode, GuestSystem {
     this.#gate.open();
   }
 
-  /** A guest cannot be unwound from inside its call. It finishes its step, cut off from the network and the disk. */
+  /**
+   * Disconnects the guest from the network and the disk. The guest still finishes its current step, because
+   * we cannot unwind its stack in the middle of a call.
+   */
   halt(): void {
     this.#state = "ended";
     this.#context.detachDisk();
@@ -301,7 +307,8 @@ class GuestNode implements HostedNode, GuestSystem {
     const scheduled = clock.schedule(at, () => this.#dispatch(fire));
     return {
       cancel() {
-        // A timer that fired during a pause waits in the gate, possibly behind the input that cancels it.
+        // Set a flag too, because the timer may have fired during a pause. Its callback is then queued in
+        // `#gate`, possibly behind the input that cancels it.
         isCancelled = true;
         scheduled.cancel();
       },
@@ -357,7 +364,8 @@ class GuestNode implements HostedNode, GuestSystem {
 
   reportUnsupported(action: string, advice: string): void {
     const isProbe = !this.#hasPrinted;
-    // Report only the first probe (an attempt before any output), because the trace holds only a few faults.
+    // An unsupported action before any output counts as a probe. Report only the first probe, because the
+    // trace holds only a few faults.
     const key = isProbe ? "probe" : action;
     if (this.#reportedActions.has(key)) return;
     this.#reportedActions.add(key);
@@ -394,7 +402,8 @@ class GuestNode implements HostedNode, GuestSystem {
     const abort = this.#abort ?? error;
     this.#abort = abort;
     this.#state = "ended";
-    // Also throw from a clock event, because the program may catch the throw below, or be in a microtask.
+    // Also throw from a clock event. The direct throw below may not end the run: the program may catch it, or
+    // may be running in a microtask.
     this.#context.machine.clock.schedule(this.now(), () => {
       throw abort;
     });

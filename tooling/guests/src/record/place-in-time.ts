@@ -1,6 +1,6 @@
 /**
- * Lines are recorded when they start. This moves their waits, stores and messages to the point where they
- * happened.
+ * Moves each line's waits, writes and messages to the time when they happened. The recording puts them all at
+ * the time when the line started.
  */
 import type { ExecutedLine } from "@gossip-glomers/history";
 import type { DraftLine } from "./drafts.ts";
@@ -16,8 +16,8 @@ export function placeInTime(lines: readonly ExecutedLine[], drafts: readonly Dra
 }
 
 /**
- * Moves a helper's wait for a reply to the caller's sending line. Drops the waits of plumbing-only threads,
- * which duplicate the handler's `await`.
+ * If a helper waits for a reply, attributes the wait to the calling line that sent the request. If a thread
+ * runs only `plumbing` lines, drops its waits, because they duplicate the handler's `await`.
  */
 function moveHelperWaits(lines: readonly ExecutedLine[]): ExecutedLine[] {
   const moved = [...lines];
@@ -43,8 +43,9 @@ function moveHelperWaits(lines: readonly ExecutedLine[]): ExecutedLine[] {
 }
 
 /**
- * Splits a line in two if another thread of the same execution ran before its store or send. In
- * `all[key] = await read(key)`, the store may happen after the reply that should have included it.
+ * Splits a line in two if another thread of the same execution ran between the line's start and its write or
+ * send. For example, in `all[key] = await read(key)`, the handler may send its reply before the assignment
+ * happens.
  */
 function splitIfOvertaken(
   line: ExecutedLine,

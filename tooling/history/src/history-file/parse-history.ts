@@ -76,7 +76,10 @@ export function locateField(file: Uint8Array, position: number, field: string): 
   return locateOffset(bytes, offset);
 }
 
-/** Parses the file again, so that reading a correct history need not keep any offsets. */
+/**
+ * Finds a field's offset by parsing the file again. Only errors need offsets, so the first parse does not
+ * store them.
+ */
 function findFieldOffset(bytes: Uint8Array, position: number, field: string): number {
   const maps = new OperationMaps(bytes);
   let count = 0;

@@ -46,7 +46,8 @@ function isDirectory(path: string): boolean {
  * atomically, so that `store/latest` is never missing. Where links are not allowed, the run is stored without them.
  */
 export function replaceLink(link: string, target: string): void {
-  // The pid keeps concurrent processes apart. Within one process, this function is synchronous.
+  // The pid makes the name unique across processes. Calls within one process cannot collide, because this
+  // function is synchronous.
   const temporary = `${link}.${process.pid}.new`;
   withStoreError(`the link ${link} cannot be set`, "remove what stands in its place", () => {
     try {
@@ -118,7 +119,7 @@ export class LineWriter {
   }
 }
 
-/** Retries after a partial write. If the disk is full, the retry throws the reason. */
+/** Retries after a partial write. If a full disk caused the partial write, the retry throws that error. */
 function writeAll(descriptor: number, bytes: Uint8Array): void {
   let written = 0;
   while (written < bytes.length) written += writeSync(descriptor, bytes, written);
@@ -126,7 +127,10 @@ function writeAll(descriptor: number, bytes: Uint8Array): void {
 
 /** A trace up to this size becomes a single gzip member, which the run's page can embed as it is. */
 const MAX_SINGLE_MEMBER_BYTES = 150_000_000;
-/** Any other trace gets one gzip member for each chunk of this size, as all traces of older releases do. */
+/**
+ * If a trace cannot be a single gzip member, it gets one member per chunk of this size. Older releases wrote
+ * every trace this way.
+ */
 export const COMPRESSION_CHUNK_BYTES: number = 2 ** 24;
 /**
  * A fast level, because every stored run waits for compression. Level 5 takes two to three times as long, and

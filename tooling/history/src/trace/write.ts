@@ -56,17 +56,18 @@ export function traceLine(event: TraceEvent): string {
 /** Most events are sends and deliveries. Templates print them much faster than `JSON.stringify` prints a sorted copy. */
 function printSend({ at, id, src, dest, body, source, writer }: SendEvent): string {
   let line = `{"kind":"send","at":${at},"id":${id},"src":${quote(src)},"dest":${quote(dest)}`;
-  // A body keeps its numbers as they were on the wire, without the `$integer` of an operation's value.
+  // Print a body's numbers as they were on the wire. Unlike operation values, bodies do not use the
+  // `$integer` wrapper.
   line += `,"body":${printBody(body)}`;
   if (source !== undefined) line += `,"source":{"file":${quote(source.file)},"line":${source.line}}`;
   if (writer !== undefined) line += `,"writer":${quote(writer)}`;
   return `${line}}`;
 }
 
-/** How to print the bodies that have these keys, in this order. */
+/** A template for printing message bodies. It fits any body whose keys equal `names`, in the same order. */
 interface Layout {
   readonly names: readonly string[];
-  /** In canonical order, each with the text that precedes its value. */
+  /** The fields in canonical order. `prefix` is the text to print before the value. */
   readonly fields: readonly { readonly name: string; readonly prefix: string }[];
 }
 

@@ -1,8 +1,9 @@
 /**
- * Holds the workspace, and keeps the URL and `localStorage` in step with it.
+ * Holds the workspace, and syncs it to the URL and `localStorage`.
  *
- * The step is in the URL, so that the browser's back and forward buttons work. The code of a shared link is not
- * saved until the user edits it, and their own code for that step then moves to the `earlier` slot.
+ * The URL contains the lesson step, so that the browser's back and forward buttons work. Code from a shared
+ * link is saved only when the user edits it. The user's previous code for that step is then backed up in the
+ * `earlier` slot.
  */
 import { useEffect, useState } from "preact/hooks";
 import { isSolution, isStarterCode } from "../lessons/sources.ts";
@@ -23,7 +24,7 @@ export interface WorkspaceControls {
   /** Increases whenever the code is replaced by anything other than typing. */
   readonly codeRevision: number;
   readonly editCode: (code: string) => void;
-  /** Replaces the code, and keeps the user's own in the `earlier` slot. */
+  /** Replaces the code, after backing up the user's code in the `earlier` storage slot. */
   readonly replaceCode: (code: string) => void;
   readonly changeSettings: (settings: Partial<RunSettings>) => void;
   /**
@@ -66,7 +67,7 @@ export function useWorkspace(initial: Workspace): WorkspaceControls {
     setState((current) => ({ ...current, workspace: { ...current.workspace, ...settings } }));
   };
   const editCode = (code: string): void => {
-    // The saved code differs from the editor's if the editor's came from a shared link.
+    // Back up the saved code if the editor shows different code. This happens after opening a shared link.
     const saved = loadCode("code", workspace.step);
     if (saved !== null && saved !== workspace.code) saveAsEarlier(workspace.step, saved);
     saveCode("code", workspace.step, code);

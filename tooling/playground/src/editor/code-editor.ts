@@ -45,7 +45,7 @@ export interface EditorMarks {
   readonly note: LineNote | null;
   /** Whether the note is about an earlier version of the code. */
   readonly isStale: boolean;
-  /** The line that sent the message under the pointer in the explanation. */
+  /** When the user hovers over a message in the explanation, this is the line that sent it. */
   readonly highlightedLine: number | null;
 }
 
@@ -66,8 +66,8 @@ export interface CodeEditor {
 const NOTE_HEIGHT_PX = 50;
 
 /**
- * Marks a change made by `setCode`, so that it is not reported as an edit. That would save a shared link's
- * code as the user's.
+ * Marks a change made by `setCode`, so that it does not trigger `onChange`. Otherwise, opening a shared link
+ * would overwrite the user's saved code.
  */
 const isReplacement = Annotation.define<boolean>();
 
@@ -183,11 +183,12 @@ const baseExtensions: Extension = [
   indentUnit.of("  "),
   bracketMatching(),
   closeBrackets(),
-  // Below the cursor, the list would cover the line's note.
+  // Open the completion list above the cursor, so that it does not cover the note below the line.
   autocompletion({ override: [complete], icons: false, aboveCursor: true }),
   new LanguageSupport(javascriptLanguage.configure({ dialect: "ts" })),
   syntaxHighlighting(syntaxColours),
-  // To avoid a keyboard trap, Tab moves the focus until the user types or clicks, and again after Escape.
+  // To avoid a keyboard trap, Tab initially moves the focus. Once the user types or clicks, Tab indents.
+  // After Escape, Tab moves the focus again.
   EditorView.domEventHandlers({
     focus: (_, view) => view.setTabFocusMode(true),
     click: (_, view) => view.setTabFocusMode(false),

@@ -27,7 +27,7 @@ const LARGE_BROADCAST_OPTIONS = "-w broadcast --node-count 25 --time-limit 3 --l
 const KAFKA_OPTIONS = "-w kafka --time-limit 5 --rate 20 --concurrency 2n --latency 5 --recovery 2";
 const TXN_OPTIONS =
   "-w txn-rw-register --time-limit 6 --rate 50 --concurrency 2n --latency 5 --latency-dist exponential --fifo --availability total";
-/** A fractured read needs long transactions whose writes arrive at different times, and keys that are still empty. */
+/** Provokes a fractured read with long transactions, unevenly delayed writes, and empty keys. */
 const OVERTAKING_TXN_OPTIONS =
   "-w txn-rw-register --time-limit 2 --rate 200 --concurrency 2n --latency 5 --latency-dist exponential --fifo --availability total --max-txn-length 8 --key-count 20 --max-writes-per-key 2";
 
@@ -147,7 +147,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     starterText:
       "This node does not replicate its writes, so a client of the other node never sees them. How can it replicate them, and still reply to every request?",
     relevantApi: ["message", "node.send", "node.on", "node.peers"],
-    // Read uncommitted allows nodes that share nothing. Only the final phase shows that a write never arrives.
+    // Add the final phase to detect missing writes. Read uncommitted alone passes nodes that never replicate.
     options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 2 --final-phase --recovery 2 --at '2-3s cut n0'`,
   },
   {

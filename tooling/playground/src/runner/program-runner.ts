@@ -13,7 +13,10 @@ export interface Program {
   readonly kind: "bin" | "module";
 }
 
-/** The first version that the server reports. Starting with it avoids a second run. */
+/**
+ * The first version that the server reports. The page starts with this version, so that the first report does
+ * not trigger a second run.
+ */
 export const FIRST_PROGRAM_VERSION = "1";
 
 export const programRunner: Runner = {

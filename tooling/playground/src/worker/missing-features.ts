@@ -1,12 +1,19 @@
 /**
- * Stops the run with an error that names a Node.js feature missing from the playground. If the feature were
- * simply undefined, a handler would throw, and the run would blame a node that passes in the CLI.
+ * Stops the run if the code uses a Node.js feature that the playground lacks. The error names the feature. If
+ * we left the feature undefined, a handler would throw, and the report would blame a node that passes in the
+ * CLI.
  */
 
-/** Ends the run. @param feature - completes "The playground has no" */
+/**
+ * Ends the run with an error.
+ * @param feature - inserted into the message "The playground has no …"
+ */
 export type Refuse = (feature: string) => never;
 
-/** The language and the compiler's helpers look for these on any object. */
+/**
+ * Reading these properties must not stop the run, because JavaScript and the compiler's helpers probe every
+ * object for them.
+ */
 const PROBED_NAMES: ReadonlySet<string> = new Set(["then", "toJSON", "__esModule"]);
 
 /** Maps each proxy to the value that a feature test should see instead. */
@@ -35,7 +42,7 @@ export function refuseAll(name: string, refuse: Refuse): object {
   return refusing;
 }
 
-/** Returns `value` as a feature test sees it: whatever the playground lacks is undefined. */
+/** Unwraps a proxy for a feature test such as `typeof Buffer`. Missing features then read as undefined. */
 export function withoutRefusals(value: unknown): unknown {
   const isRefusing = typeof value === "object" && value !== null && testedValues.has(value);
   return isRefusing ? testedValues.get(value) : value;

@@ -45,8 +45,8 @@ import { SOURCE_FILE, setStackTraceLimit } from "./stack.ts";
 import { chooseWording } from "./wording.ts";
 
 /**
- * Limits the cases per finding, because all are explained before the page gets a result. A hundred would take
- * as long as the run itself.
+ * Limits the cases per finding, because the page must wait until every case is explained. Explaining a
+ * hundred cases would take as long as the run itself.
  */
 const MAX_OTHER_CASES = 10;
 
@@ -98,7 +98,8 @@ export async function simulate(
   try {
     const argv = splitShellWords(request.options);
     options = withDefaultLatency(parseTestArguments([...argv, "--module", SOURCE_FILE]));
-    // Options may come from a link, which must not put a shell command into the line that the user copies.
+    // Reject options that could inject a shell command. Options may come from a shared link, and end up in a
+    // command line that the user copies.
     if (options.subject.build !== undefined) throw new OptionError("--build works only on the command line");
     if (options.subject.env !== undefined) throw new OptionError("--env works only on the command line");
     outcome = await runAndJudge({
@@ -200,7 +201,10 @@ function limitCases(finding: Finding): Finding {
   return { ...finding, story: { ...story, others: story.others.slice(0, MAX_OTHER_CASES) } };
 }
 
-/** Makes the code's error the headline, in the playground's words. What the checker has found follows it. */
+/**
+ * Replaces the headline with the playground's description of the error in the user's code. The checker's
+ * finding moves to `because`.
+ */
 function leadWithError(story: Story, error: LineNote, findings: readonly Finding[]): Story {
   const { id, params } = story.phrases.headline;
   const isException = id === "error-uncaught";

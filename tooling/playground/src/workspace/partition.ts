@@ -18,7 +18,7 @@ export function getLinkKey(a: string, b: string): string {
   return isOrdered ? `${a} ${b}` : `${b} ${a}`;
 }
 
-/** Cuts those of the toggled links that are intact, and heals those that are cut. */
+/** Flips each link in `toggled`: an intact link is cut, and a cut link is healed. */
 export function toggleLinks(cutLinks: readonly string[], toggled: readonly string[]): readonly string[] {
   const stillCut = cutLinks.filter((link) => !toggled.includes(link));
   const newlyCut = toggled.filter((link) => !cutLinks.includes(link));

@@ -22,7 +22,10 @@ export interface TimeTick {
 }
 
 const MAX_TICK_DECIMALS = 6;
-/** Keeps a rounding error in a step such as 0.0999… from adding a decimal. */
+/**
+ * Absorbs floating-point error. Otherwise a tick step of 0.0999… would give the labels an extra decimal
+ * place.
+ */
 const EPSILON = 1e-9;
 
 /** Returns about `count` round times within a span, and at least two. */

@@ -192,8 +192,8 @@ Exit codes:
     const table = await createProgramTable(options, context);
     const assignments = table === null ? [] : listAssignments(table);
     const subjects = assignments.map(({ program }) => program.subject);
-    // Watch rounds count as `--watch` too. Otherwise, deleting the node would make a round pass by testing
-    // the bundled solutions.
+    // Treat a rerun in watch mode as if it had `--watch`. Otherwise, if the user deleted the node, the rerun
+    // would test the bundled solutions and pass.
     assertOptionsApply({ ...options, watch: options.watch || context.watch !== undefined }, subjects);
     if (options.list) return printList(options, table, context);
     if (table === null) return runTable(await createSolutionTable(options, context), options, context);

@@ -36,7 +36,7 @@ export function terminalName(): string | null {
   return status === 0 ? stdout.trim() : null;
 }
 
-/** A running node that a debugger is to stop. */
+/** The running node to stop in the debugger. */
 export interface DebugTarget {
   readonly pid: number;
   /** The folder to which the node's hook writes. */

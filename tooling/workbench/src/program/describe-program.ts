@@ -81,8 +81,9 @@ export function announceProgram(program: ChosenProgram, context: Context): void 
 }
 
 /**
- * Returns just the file name for a `glomers new` node, where the choice needs no explanation. Returns null
- * for other programs, or if another candidate was skipped or the user's command added arguments.
+ * Returns the file name of a node from `glomers new`, because that choice needs no explanation. Returns null
+ * for any other program. Also returns null if we skipped another candidate, or took arguments from the user's
+ * command.
  */
 function nameTemplateNode({ guess }: ChosenProgram): string | null {
   if (!guess?.isTemplate || guess.evidence?.kind === "command") return null;
@@ -90,7 +91,10 @@ function nameTemplateNode({ guess }: ChosenProgram): string | null {
   return hasRival ? null : guess.candidate.entry;
 }
 
-/** Uses stderr with `--json`, so that the user still sees auto-detected commands before they run. */
+/**
+ * Prints which program was chosen. With `--json`, prints to stderr, so that the user still sees auto-detected
+ * commands before they run.
+ */
 export function printChoice(text: string, { output, results }: Context): void {
   if (results?.isJson) output.printError(text);
   else output.print(text);

@@ -10,14 +10,20 @@ export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineL
    * `hasCostlyLines`.
    */
   readonly omitsSourceLines?: boolean;
-  /** Whether to drop what a server prints through `console`. A repeat would print it all again. */
+  /**
+   * Whether to discard a server's `console` output. This keeps a repeated run from printing the same output
+   * again.
+   */
   readonly mutesOutput?: boolean;
   /**
-   * If true, a server's run ends as soon as a node starts I/O outside the simulation, and is marked as
-   * needing real time.
+   * Whether to stop a server's run as soon as a node starts I/O outside the simulation. The run is then
+   * marked as needing real time.
    */
   readonly stopsAtRealIo?: boolean;
-  /** Called if the run starts again with the subject's fallback. The events so far belong to `abandoned`. */
+  /**
+   * Called if the run restarts with the subject's `fallback`. All events reported so far belong to the
+   * `abandoned` run.
+   */
   readonly onRestart?: (abandoned: RunOutcome) => void;
 }
 

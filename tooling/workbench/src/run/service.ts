@@ -1,16 +1,20 @@
 /**
- * Measures how many operations succeeded in a run. A cluster that serves nothing cannot show a wrong answer.
+ * Measures how many operations succeeded in a run. A cluster that serves no requests gives no wrong answers,
+ * so its run proves nothing.
  */
 import type { RunOutcome, Workload } from "@gossip-glomers/engine";
 import { isInForce, listFaults, type Operation } from "@gossip-glomers/history";
 
 export interface SuccessCount {
   readonly attempted: number;
-  /** Includes regular refusals, such as that of a cas which finds another value. */
+  /** Includes expected errors, such as a cas that fails because the value differs. */
   readonly succeeded: number;
 }
 
-/** The final phase is left out, because it has neither faults nor the run's latency. */
+/**
+ * A run's success counts. They exclude the final phase, because it runs without faults or the configured
+ * latency.
+ */
 export interface Service {
   readonly mainPhase: SuccessCount;
   /** The operations that ended while a fault was in force. */
@@ -18,7 +22,8 @@ export interface Service {
 }
 
 /**
- * Above zero, because a few operations succeed even in a dead cluster, such as those before the first fault.
+ * A cluster counts as dead below this success rate. Even a dead cluster completes a few operations, for
+ * example before the first fault.
  */
 const MIN_LIVE_SHARE = 0.1;
 

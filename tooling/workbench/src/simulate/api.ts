@@ -55,7 +55,10 @@ export interface SimulateOptions<Workload extends AnyWorkload = WorkloadName> {
   readonly workload: Workload;
   /** Number of nodes, or a list from which each seed picks one. Default: `[1, 2, 3, 5]`. */
   readonly nodes?: number | readonly number[];
-  /** Each seed picks some of these faults and their strength. A single one is always used. Default: none. */
+  /**
+   * Each seed picks some of these faults and their strength. If you list only one fault, every seed uses it.
+   * Default: none.
+   */
   readonly faults?: readonly FaultName[];
   /**
    * Faults at set times, such as `"5-8s kill n1"` or `"3s cut n0 n2"`. A line can also be an operation, such

@@ -10,8 +10,8 @@ import type { ReadsFrom } from "../isolation/reads-from.ts";
 import { isWrite, type MicroOperation, readsOfKey, type Transaction } from "../transaction.ts";
 
 /**
- * Whether Elle might fail to pass this valid history.
- * @param readsFrom from a history that satisfies the requested model
+ * Whether Elle might give a verdict other than "valid" for this valid history.
+ * @param readsFrom must come from a history that satisfies the requested model
  */
 export function mayHitQuirk(readsFrom: ReadsFrom): boolean {
   const { transactions } = readsFrom.history;
@@ -24,7 +24,7 @@ export function mayHitQuirk(readsFrom: ReadsFrom): boolean {
     readsFrom.ambiguousRead !== null ||
     keys.some(({ writes, writeByValue }) => writeByValue.size < writes.length) ||
     keyTypes.size > 1 ||
-    // Elle does not pass a history without dependencies.
+    // Elle needs at least one dependency to call a history valid.
     !keys.some(({ writes }) =>
       writes.some((write) => write.readers !== null && write.transaction.status === "ok"),
     ) ||

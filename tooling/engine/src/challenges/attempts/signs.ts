@@ -52,8 +52,8 @@ export function readSigns(part: Part, evidence: Evidence): Signs {
     const wait = excuseMisses(machineLoad, limits.missed, new Map(metrics));
     return { hasFailed: true, wait: wait === null ? undefined : describeWait(wait) };
   }
-  // Count a late reply on a busy machine as a failure, so that it is retried. Maelstrom ignores a node after
-  // a late reply, and only an idle machine shows whether the node was at fault.
+  // If a reply was late on a busy machine, report a failure to trigger a retry. Maelstrom ignores a node
+  // after a late reply. Only a retry on an idle machine can show whether the node was at fault.
   if (evidence.hasExcusedDelay && machineLoad !== null)
     return { hasFailed: true, wait: `timers were up to ${Math.ceil(machineLoad.latestMs)} ms late` };
   return { hasFailed: false };
@@ -79,8 +79,8 @@ export function readTraceSigns(
   if (outcome.kind === "crashed") {
     const { realTimeNeed, hasExceededLimit = false, isStorm = false } = outcome;
     const crash = { ...signs, mayBeStuck: true, hasExceededLimit, isStorm };
-    // Omit `failedAfter` if the run hit a limit of virtual time. The node did not fail, so the retry need not
-    // get as far.
+    // Omit `failedAfter` if the run stopped because it needs real time. The node did not fail, so the retry
+    // has no request count to match.
     return realTimeNeed === undefined ? { ...crash, failedAfter } : { ...crash, realTimeNeed };
   }
   const { run, findings } = outcome.judged;
@@ -93,8 +93,8 @@ export function readTraceSigns(
 }
 
 /**
- * Names what went wrong. The excuse "too short" does not fail a part, but it is still a symptom, because one
- * type of operation never succeeded.
+ * Names what went wrong. A run that is excused as "too short" also gets a symptom. Such a run does not fail
+ * the part, but one operation type never succeeded in it.
  */
 function nameSymptom({ problem, excuse }: Evidence, outcome: RunOutcome): string | undefined {
   if (problem === null) return excuse === "too short" ? excuse : undefined;
@@ -113,9 +113,11 @@ export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; unt
 }
 
 /**
- * Counts the requests that the busiest node received before the failure, which a passing retry must match.
- * Returns undefined for a failure after the main phase. Every passing run gets that far, even though a
- * real-time run usually serves slightly fewer requests.
+ * Counts the requests that the busiest node received before the failure. A passing retry must reach the same
+ * count.
+ *
+ * Returns undefined if the failure came after the main phase. Every passing run completes that phase,
+ * although a real-time run usually serves slightly fewer requests.
  */
 function countRequestsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
   const requests = listMainRequests(outcome.events);
@@ -136,15 +138,17 @@ function findTimeOfFailure(outcome: RunOutcome): Nanoseconds {
 }
 
 /**
- * Counts per node, because a crash depends on the requests that one node receives. A busy machine spreads the
- * same total more evenly.
+ * Returns the highest request count of any node. A crash depends on how many requests one node receives. The
+ * cluster's total would mislead, because a busy machine spreads requests more evenly across nodes.
  */
 function countAtBusiestNode(requests: readonly SendEvent[]): number {
   const requestsByNode = groupBy(requests, ({ dest }) => dest);
   return Math.max(0, ...[...requestsByNode.values()].map(({ length }) => length));
 }
 
-/** Returns the messages that clients sent from their first operation until their first final one. */
+/**
+ * Returns the client requests of the main phase, from the first operation until the final operations begin.
+ */
 function listMainRequests(events: readonly TraceEvent[]): readonly SendEvent[] {
   const requests: SendEvent[] = [];
   let hasBegun = false;

@@ -14,7 +14,7 @@ export interface Message {
   readonly type: string;
   readonly request: Fields;
   readonly reply: Fields;
-  /** The codes of the errors that are regular answers, by name. */
+  /** Maps error names to codes. These errors count as normal answers to the request. */
   readonly errors: ReadonlyMap<string, number>;
   readonly isReadOnly: boolean;
 }
@@ -200,7 +200,7 @@ function parseModel(input: unknown, messages: Messages): ModelDefinition {
   };
 }
 
-/** @param keys - the allowed keys, unless the user chooses them */
+/** @param keys - the allowed keys. If omitted, any key is allowed. */
 function parseObject(
   input: unknown,
   part: PartPath,

@@ -2,7 +2,7 @@
 import { parseStack, type StackFrame } from "@gossip-glomers/history";
 import { OptionError } from "../../options/option.ts";
 
-/** Like a bad option, it ends the command with 254 and without a verdict. */
+/** Extends `OptionError`, so that the command exits with code 254 and gives no verdict. */
 export class WorkloadError extends OptionError {
   override readonly name: string = "WorkloadError";
 }
@@ -18,7 +18,8 @@ export interface SourceLocation {
 }
 
 /**
- * Finds a mistake in a workload's source: the line that threw, or else the line of the part.
+ * Locates a mistake in a workload's source. Returns the line that threw, or else the line that defines
+ * `part`.
  *
  * @param stack - the stack of the error that the workload's code threw, or "" if it threw none
  */
@@ -55,7 +56,10 @@ function nameSubject(role: CodeRole, part: PartPath): string {
   return role === "workload" ? name : `the invariant ${JSON.stringify(name)}`;
 }
 
-/** Locates mistakes without the source: in the file that called `defineWorkload`, or else at that call. */
+/**
+ * Locates mistakes when the source text is unavailable. Uses the innermost stack frame in the file that
+ * called `defineWorkload`, and falls back to the `defineWorkload` call itself.
+ */
 export function locateByCaller(caller: StackFrame | undefined): Locate {
   return (_, stack) => parseStack(stack).find(({ file }) => file === caller?.file) ?? caller ?? null;
 }

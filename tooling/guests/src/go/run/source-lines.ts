@@ -72,7 +72,7 @@ export class SourceLines {
   }
 }
 
-/** @param compiledPath - as the compiler recorded it */
+/** @param compiledPath - the source path that the compiler recorded */
 export function findProgramPath(
   ownFiles: ReadonlyMap<string, string>,
   compiledPath: string,

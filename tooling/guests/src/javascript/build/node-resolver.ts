@@ -47,7 +47,8 @@ export function searchSpecifier(
   let fallback: string | null = null;
   for (const { path, isPreferred } of listAliases(importer, specifier, entry)) {
     const file = search(importer, path, condition);
-    // A wrapper `src/uuid.ts` that imports "uuid" means the package.
+    // Skip an alias that resolves to the importer itself. If `src/uuid.ts` imports "uuid", it wants the
+    // package.
     if (file === null || file === importer || DECLARATIONS.test(file)) continue;
     // Use aliases into `node_modules` only as a fallback, because `"*": ["node_modules/*"]` would bypass a
     // package's `exports`.
@@ -82,12 +83,13 @@ export interface MainModule {
 
 /** Returns the file that an import of the package in this folder would load, or null if `exports` has none. */
 export function resolveMainModule(folder: string): Promise<MainModule | null> {
-  // `exports` applies only to a package's name, so the folder is looked up as a package in its parent.
+  // Resolve the folder by name, as if its parent were `node_modules`. Resolving it by path would ignore
+  // `exports`.
   const resolve = enhancedResolve.create({
     fileSystem: fs,
     conditionNames: ["node", "module-sync", "import"],
     modules: [dirname(folder)],
-    // With extensions, a file `echo.js` would hide the folder `echo` beside it.
+    // Try no extensions, or `echo` would resolve to a sibling file `echo.js` instead of the folder.
     extensions: [],
     mainFiles: ["index.js"],
     symlinks: false,

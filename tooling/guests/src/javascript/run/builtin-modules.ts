@@ -55,8 +55,8 @@ export class BuiltinModules {
   }
 
   /**
-   * Disables each `AsyncLocalStorage`. Otherwise Node would keep updating those of past runs on every
-   * `await`.
+   * Disables each `AsyncLocalStorage`. Otherwise Node would keep updating them on every `await`, even after
+   * the run has ended.
    */
   dispose(): void {
     for (const storage of this.#storages) storage.disable();

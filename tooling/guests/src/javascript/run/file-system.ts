@@ -26,7 +26,7 @@ const HANDLE_METHODS = {
   datasync: "fdatasync",
 } as const;
 
-/** The system call that an error names, where that is not the function's own name. */
+/** Maps a function to the `syscall` in its errors. Unlisted functions use their own name. */
 const SYSTEM_CALLS: Readonly<Record<string, string>> = {
   readFile: "open",
   writeFile: "open",
@@ -54,7 +54,8 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
   const syncCalls: Record<string, Call> = {};
 
   /**
-   * Copies or renames between a server's simulated data directory and real files, which it sees as one disk.
+   * Copies or renames a file between the simulated data directory and the real file system. To the server,
+   * both look like one disk.
    */
   function moveBetweenDisks(name: string, source: unknown, target: unknown): void {
     syncCalls.writeFile?.(target, syncCalls.readFile?.(source));
@@ -142,7 +143,7 @@ function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): Asy
           reject(error);
         }
       };
-      // A write to stdout is not deferred, so that its sender is still on the stack.
+      // Write to stdout synchronously, so that the stack trace still shows which line sent the message.
       if (name === "write" && args[0] === 1) complete();
       else if (args[0] === 0 || args[0] === 1 || args[0] === 2) loop.defer(complete);
       else loop.awaitDisk(complete);

@@ -89,7 +89,7 @@ export class Realm {
       BroadcastChannel: unsupported.createFunction("BroadcastChannel", REASONS.background),
     });
 
-    // Node 20 adds these symbols of `using` only to its own realm.
+    // Copy the symbols that `using` needs, because Node 20 defines them only in the main realm.
     for (const name of ["dispose", "asyncDispose"]) {
       if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));
     }

@@ -9,8 +9,8 @@ const DELTA_BY_KEY: ReadonlyMap<string, number> = new Map([
 ]);
 
 /**
- * Calls `onMove` with -1 or 1 when an arrow key is pressed on a button inside `ref`, or while nothing has
- * focus. Without focus, up and down scroll the page as usual if there are no more steps or the diagram is off
+ * Calls `onMove` with -1 or 1 for an arrow key. Applies when a button inside `ref` has focus, or when nothing
+ * has focus. In the second case, Up and Down scroll the page instead if no step is left or the diagram is off
  * screen.
  */
 export function useArrowKeys(
@@ -26,8 +26,8 @@ export function useArrowKeys(
       const isWithin = target instanceof HTMLButtonElement && ref.current?.contains(target) === true;
       const isVertical = key === "ArrowUp" || key === "ArrowDown";
       const scrolls = isVertical && !(hasStep(delta) && isInSight(ref.current?.querySelector(".story")));
-      // Ignore an already handled key, so that it moves only one of the two diagrams on a page with a shrunk
-      // run.
+      // A page with a shrunk run has two diagrams. Ignore a key that was already handled, so that only one
+      // diagram moves.
       const isUnclaimed = target === document.body && !scrolls && !event.defaultPrevented;
       if (!isWithin && !isUnclaimed) return;
       event.preventDefault();

@@ -34,9 +34,9 @@ type Undo =
   | { readonly by: "deleting"; readonly path: string };
 
 export interface Replacement {
-  /** The parts that had another program. */
+  /** The parts whose program is being replaced. */
   readonly ids: readonly string[];
-  /** The kind of the new program, which decides the clock. */
+  /** The new program's kind: a `bin` runs in real time, and a `module` in virtual time. */
   readonly kind: Subject["kind"];
   readonly undo: Undo;
 }
@@ -45,7 +45,10 @@ export function listRecordEntries(parts: readonly Part[], subject: Subject): rea
   return parts.map((part) => ({ row: part.id, workload: getWorkload(part), subject }));
 }
 
-/** Call this before the program is remembered. Returns null if no part loses the program that it has. */
+/**
+ * Returns null unless the new program replaces some part's current program. Call this before remembering the
+ * new program.
+ */
 export async function findReplacement(naming: Naming, place: Place): Promise<Replacement | null> {
   try {
     return await compareChoices(naming, place);
@@ -65,8 +68,9 @@ async function compareChoices({ program, parts }: Naming, place: Place): Promise
   const { kind } = program.entry;
   const ids = parts.map(({ id }) => id);
   const deletion: Undo = { by: "deleting", path: locateRecord(place) };
-  // A workspace runs its solutions by default, and only deleting the record restores that. Return early,
-  // because searching a workspace for programs takes seconds.
+  // A workspace runs its solutions by default. The only way back to that default is to delete the record of
+  // remembered programs. Return early to skip the program search below, because it takes seconds in a
+  // workspace.
   if (before.config === null && isInWorkspace(place.directory)) return { ids, kind, undo: deletion };
 
   const affected = listAffectedParts(parts);
@@ -110,7 +114,7 @@ async function isSameProgram(a: Subject, b: Subject | undefined, { directory }: 
   return isDeepStrictEqual(await normalize(a, directory), await normalize(b, directory));
 }
 
-/** Gives one path to the different names of a program, such as `my-node` and `./my-node/server.ts`. */
+/** Resolves a program to a canonical path, so that `my-node` and `./my-node/server.ts` compare equal. */
 async function normalize(subject: Subject, directory: string): Promise<Subject> {
   const entry = subject.kind === "module" ? await findModulePath(subject.file, directory) : null;
   if (entry === null) return { ...subject, file: resolve(directory, subject.file) };

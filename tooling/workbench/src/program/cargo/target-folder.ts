@@ -56,7 +56,10 @@ function isAbandoned(folder: string): boolean {
   return Date.now() - statSync(path).mtimeMs > MAX_IDLE_MS || !existsSync(readFileSync(path, "utf8"));
 }
 
-/** Returns a copy of an executable that no later build replaces, so that all runs of a command test one version. */
+/**
+ * Copies the executable and returns the copy's path. Later builds do not overwrite the copy, so all runs of a
+ * command test the same version.
+ */
 export function keepVersion(binary: NamedBinary, executable: string): string {
   const content = readFileSync(executable);
   const folder = join(locateVersions(binary), hash(content));

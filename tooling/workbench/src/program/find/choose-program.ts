@@ -68,7 +68,7 @@ export interface Guess {
   readonly candidate: Candidate;
   /** Null if nothing points to any program. */
   readonly evidence: Evidence | null;
-  /** Whether it is the node of a project from `glomers new`, and so cannot be the wrong program. */
+  /** Whether `glomers new` generated this node. If so, the guess cannot be wrong. */
   readonly isTemplate: boolean;
 }
 
@@ -76,7 +76,8 @@ export interface NoChoice {
   /** The best comes first. */
   readonly ranked: readonly RankedProgram[];
   /**
-   * The programs that the evidence supports: tied nodes, or programs that must not run without confirmation.
+   * The plausible programs. We chose none of them, because they are tied or need the user's confirmation to
+   * run.
    */
   readonly contenders: readonly RankedProgram[];
   /** Set if the user has not started this part yet. `contenders` is then empty. */
@@ -150,16 +151,16 @@ function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgra
   if (best === undefined) return [];
   const level = supported.filter((program) => compareScores(program, best) === 0);
   if (best.evidence?.kind !== "name alone") return level;
-  // The best program has only a matching name, so it may be the real node or just a helper tool. Make the
-  // best program with other evidence a contender too.
+  // The top program matches by name only, so it could be just a helper tool. Also include the highest-ranked
+  // program that has other evidence.
   const handler = supported.find(({ evidence }) => evidence?.kind !== "name alone");
   return handler === undefined ? level : [...new Set([handler, ...level])];
 }
 
 /**
- * Picks a program when there are no contenders: the folder's template node, the previous part's program, or
- * the folder's only node. The only node is not picked if its name suggests another part or challenge, because
- * it would fail a test that it was not written for.
+ * Picks a program when there are no contenders. Tries the folder's template node, then the previous part's
+ * program, then the folder's only node. Skips that last option if the node's name suggests another part or
+ * challenge, because the node would fail this test.
  */
 function findDefaultProgram(
   ranked: readonly RankedProgram[],
@@ -184,9 +185,9 @@ function findDefaultProgram(
 }
 
 /**
- * Returns the remembered program for this part. Users usually extend one program from part to part, so this
- * falls back to the program remembered for another part, unless the folder contains a separate program for
- * this one.
+ * Returns the remembered program for this part. Falls back to another part's remembered program, because
+ * users usually extend one program from part to part. Skips the fallback if the folder contains a separate
+ * program for this part.
  */
 function recallProgram(goal: Goal, folder: Folder): Subject | null {
   const programs = folder.remembered.filter(({ workload }) => workload === goal.workload);

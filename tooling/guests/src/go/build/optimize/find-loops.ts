@@ -6,7 +6,10 @@
 /** A basic block, or a loop. A loop's first element is its head, and is a basic block. */
 export type Element = number | readonly Element[];
 
-/** @param successors - of each basic block. Blocks that are unreachable from block 0 are arranged, too. */
+/**
+ * Arranges all basic blocks, even if they are unreachable from block 0.
+ * @param successors - each block's successors
+ */
 export function findLoops(successors: readonly (readonly number[])[]): Element[] {
   return arrange([...successors.keys()], successors);
 }

@@ -75,7 +75,8 @@ export function prepareOtherRuntime(
     const { unsupported } = parts;
     const process: NodeJS.Process = Object(globals.process);
     const api = name === "Deno" ? createDeno(parts, process) : createBun(parts, process, timers);
-    // Define the global only if needed, so that feature tests still choose their Node fallback.
+    // Define `Deno` or `Bun` only if the program requires it. A program that merely checks for the global
+    // then uses its Node fallback.
     if (usesApi) Reflect.set(global, name, api);
     if (name === "Bun") extendConsole(globals.console, parts);
     absentApis.watch(global, OTHER_SCOPE, "", unsupported);
@@ -104,7 +105,7 @@ export function prepareOtherRuntime(
   };
 }
 
-/** Presents the members as named exports, and the whole as the default. */
+/** Wraps `api` as an ES module. Its members become named exports, and `api` itself is the default export. */
 function toModule(api: object): object {
   const own = { __esModule: true, default: api };
   return new Proxy(api, { get: (_, key) => Reflect.get(Object.hasOwn(own, key) ? own : api, key) });

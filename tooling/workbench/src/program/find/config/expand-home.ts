@@ -30,7 +30,10 @@ function expandOptions(options: Subject, place: Place): Subject {
   };
 }
 
-/** As with `--bin`, an existing file takes precedence over a command line, and also over `~` expansion. */
+/**
+ * Expands `~` in the program's path or command line. If the text names an existing file, it stays unchanged.
+ * `--bin` also prefers an existing file.
+ */
 function expandProgram({ kind, file }: Subject, place: Place): string {
   if (existsSync(resolve(place.directory, file))) return file;
   const home = locateHome(place);

@@ -22,13 +22,18 @@ import { identifyTemplate, type Template } from "./template.ts";
 const CMAKE_FILES = /(^|\/)CMakeFiles\//;
 
 export interface FolderContents {
-  /** Whether anything here may be the user's program, also in a language that is not recognised. */
+  /**
+   * Whether the folder contains anything that could be the user's program, even in an unrecognised language.
+   */
   readonly hasCode: boolean;
   /** Whether any of that code speaks Maelstrom's protocol. */
   readonly hasNodeCode: boolean;
-  /** Whether the folder contains a copy of glomers, and the user has neither written nor named a node. */
+  /** Whether all nodes here belong to a copy of glomers, and none of the user's commands runs them. */
   readonly hasOnlyOurNodes: boolean;
-  /** False in a home folder and in the folders above it, unless that is a checkout. */
+  /**
+   * Whether the folder counts as a project. The home folder and its ancestors count only if `isCheckout`
+   * holds.
+   */
   readonly isProject: boolean;
   /** Whether the search has reached every folder. */
   readonly isComplete: boolean;
@@ -50,13 +55,14 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
       isComplete = false;
     }),
   );
-  // Hide our own nodes if the user has any, because a correct solution could be tested in place of a broken one.
+  // Hide our bundled nodes if the user has written a node. Otherwise we might test our correct solution
+  // instead of their broken one.
   const ourPaths = listGlomersPaths(folder, files);
   const userFiles = files.filter((path) => !ourPaths.some((ours) => isWithin(path, ours)));
   const contents = readContents(folder, userFiles, env, { isComplete, hasOnlyOurNodes: false });
   if (ourPaths.length === 0) return contents;
-  // Keep our nodes if one of the user's Maelstrom commands runs one, because the user may have edited that
-  // solution.
+  // Keep our bundled nodes if a Maelstrom command of the user's runs any of them. The user may have edited
+  // that solution.
   const bins = contents.commands.map(({ file, bin }) => join(dirname(file), bin));
   const namesOurs = bins.some((bin) => ourPaths.some((ours) => bin.includes(ours)));
   if (contents.hasNodeCode && !namesOurs) return contents;
