@@ -6,7 +6,8 @@ const INIT = '"type":"init","node_id":"n0","node_ids":["n0"]';
 /**
  * Runs a bin as the only node of a cluster, and returns the bodies of its replies.
  *
- * @param requests - the fields of each body as text, which can hold numbers that JavaScript cannot
+ * @param requests - the fields of each body as JSON text. Text allows numbers that JavaScript cannot
+ * represent.
  */
 export function converse(bin: URL, requests: readonly string[]): unknown[] {
   const lines = [INIT, ...requests].map(

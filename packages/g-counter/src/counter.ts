@@ -33,9 +33,9 @@ export interface Counter {
 type Entry = { readonly total: number; readonly id: number };
 
 /**
- * A call to seq-kv may far outlast the requests that wait for it. A first add needs two round trips, and if it
- * were cut short on a slow link, the node would never learn its entry. But the call must end eventually,
- * because every request that is queued behind it stays in memory, even after its error reply.
+ * The deadline for a seq-kv call. It is much longer than a client waits, because the first add needs two
+ * round trips. With a short deadline on a slow link, the node would never learn its entry. A deadline is
+ * still needed: requests queued behind the call stay in memory, even after their error replies.
  */
 const STORE_DEADLINE_MS = 30_000;
 
@@ -64,13 +64,13 @@ export function createCounter(node: Node, maxStaleMs: number): Counter {
       id: runtime.random(),
     });
 
-    // No two entries are equal, so `distinct` holds, and kv-client can recover from a lost reply.
+    // Every entry is unique, so we can pass `distinct`. That option lets kv-client recover from a lost reply.
     const previous = storedEntry;
     storedEntry = undefined;
     if (previous === undefined) {
       storedEntry = await kv.update(key, addDeltas, { distinct: true });
     } else {
-      // Knowing the entry saves the read with which `update` begins.
+      // We already know the entry, so call `cas` directly. `update` would read the entry first.
       const next = addDeltas(previous);
       await kv.cas(key, previous, next, { distinct: true });
       storedEntry = next;
@@ -88,12 +88,12 @@ export function createCounter(node: Node, maxStaleMs: number): Counter {
     peerTotalsFreshAt = barrierAt;
   }
 
-  /** Resolves to a recent time such that later reads of seq-kv include every add acknowledged before it. */
+  /** Returns a recent time T. From now on, reads of seq-kv include every add acknowledged before T. */
   async function readBarrier(): Promise<number> {
-    // Reuse an add newer than `maxStaleMs / 2`. With an older one, the cached totals would expire too soon.
+    // A recent write can serve as the barrier. An older write would make the cached totals expire too soon.
     const hasRecentWrite = lastWriteStartedAt > runtime.now() - maxStaleMs / 2;
-    // `kv.sync()` would be a barrier too. Adding 0 also loads this node's own total after a restart, and
-    // shares a write with the adds that are waiting.
+    // Use `add(0)` as the barrier instead of `kv.sync()`. The add also reloads this node's total after a
+    // restart, and it is batched with any waiting adds.
     if (!hasRecentWrite) await add(0);
     return lastWriteStartedAt;
   }

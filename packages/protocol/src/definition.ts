@@ -53,15 +53,15 @@ export interface MaelstromDefinition<Request extends object, Reply extends objec
 export interface DefaultDefinition<Request extends object, Reply extends object>
   extends Definition<Request, Reply> {
   /**
-   * `compile-errors.ts` looks for the `_ok` pattern. Any string is allowed, so that any `Definition` is
-   * assignable to this type.
+   * The `_ok` pattern is only a marker for `compile-errors.ts`. The union also accepts any other string, so
+   * that every `Definition` is assignable to this type.
    */
   readonly replyType: `${string}_ok` | (string & {});
 }
 
 /**
- * A definition whose types come from schemas. The sender of a payload has its schema's input type, and the
- * receiver the output type. The two differ if the schema has defaults or transformations.
+ * A definition whose types come from schemas. The sender passes the schema's input type, and the receiver
+ * gets the schema's output type. The two differ if the schema has defaults or transformations.
  * @category Defining messages
  */
 export interface SchemaDefinition<
@@ -167,7 +167,7 @@ export function message<
 export function message<Request extends object, Reply extends object = Record<string, never>>(
   type: string,
 ): DefaultDefinition<Request, Reply>;
-/** Defines a custom message with checks, or with a `type` of its own for the reply. */
+/** Defines a custom message with validation functions or a custom reply `type`. */
 export function message<Request extends object, Reply extends object = Record<string, never>>(
   type: string,
   options?: MessageOptions,

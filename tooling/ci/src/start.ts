@@ -40,7 +40,7 @@ const forwarded = args.filter((argument) => argument !== "--real");
 process.on("SIGINT", () => {});
 const command = [BIN, "challenges", "--solutions", ...timeFlags, ...forwarded];
 const refusal = findRefusal();
-// If `glomers` cannot run on the user's Node, make reports suggest commands through pnpm, which uses the
+// If `glomers` cannot run on the user's Node, prefix the commands in reports with pnpm. They then run on the
 // toolchain's Node.
 const env =
   refusal === null ? process.env : { ...process.env, GLOMERS_COMMAND: "npx -y pnpm@12 exec ./glomers" };

@@ -12,7 +12,7 @@ import { patchStandardLibrary } from "../src/go/build/standard-library.ts";
 import { runGo } from "../src/go/build/toolchain.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
 
-/** A sample program to instrument, because the hooks need the tables that the instrumenter generates. */
+/** A sample program. Instrumenting it generates the tables that the hooks need. */
 const PROGRAM = join(import.meta.dirname, "../test/fixtures/go-node");
 
 const HOOKS_PACKAGE = "runtime/race";

@@ -6,7 +6,10 @@ import { findEditUrl, findPage, repositoryUrl } from "../scripts/pages.ts";
 import { markdown } from "./markdown.ts";
 import { search } from "./search.ts";
 
-/** Turns each line with links into an entry. The line's first link is the entry, and the others go below it. */
+/**
+ * Builds sidebar entries from Markdown. The first link on a line becomes an entry, and the remaining links
+ * become its children.
+ */
 function listEntries(
   text: string,
   resolve: (target: string) => string | undefined,
@@ -48,7 +51,8 @@ export default defineConfig({
       { text: "Manual", link: "/docs/README" },
       { text: "Messages", link: "/packages/protocol/docs/messages" },
       { text: "API", link: "/api/README", activeMatch: "^/api/" },
-      // The playground is one folder above the manual. With `target`, the browser opens it, and not VitePress's router.
+      // The playground is one folder above the manual. Setting `target` makes the link bypass VitePress's
+      // router.
       { text: "Playground", link: "/../", target: "_self" },
     ],
     ...(repositoryUrl !== undefined && { socialLinks: [{ icon: "github", link: repositoryUrl }] }),

@@ -32,9 +32,9 @@ export function handleAppendEntries(state: State, request: AppendRequest, leader
 }
 
 /**
- * A shortcut that Figure 2 lacks. The leader syncs its entries before it sends them, so those that a follower has
- * accepted are on two disks. If two nodes are a majority, the follower can apply the leader's commit rule itself,
- * and answer its clients a round trip sooner. In a larger cluster, it waits for the next `leaderCommit`.
+ * Commits early, so that a follower can answer clients a round trip sooner (not in Figure 2). The leader
+ * syncs entries before sending, so accepted entries are on two disks. If two nodes are a majority, the
+ * follower applies the leader's commit rule. Otherwise it waits for the next `leaderCommit`.
  */
 export function commitIfOnMajority(state: State, accepted: AppendRequest, nodeIds: readonly string[]): void {
   const sharedIndex = accepted.prevLogIndex + accepted.entries.length;

@@ -34,8 +34,8 @@ export function hasAllWriters(version: VersionVector, other: VersionVector): boo
  * Whether `version` is missing anything that `other` covers. This is a partial order: two vectors are each
  * behind the other if their replicas have accepted concurrent writes.
  *
- * An unknown writer counts as missing even if it has written nothing. A node that has just started therefore
- * always has something to send, its own ID, and so its peers learn that it needs their entries.
+ * An unknown writer counts as missing even if it has written nothing. As a result, a newly started node
+ * always sends its new writer ID. That message tells the peers that the node needs their entries.
  */
 export function isBehind(version: VersionVector, other: VersionVector): boolean {
   return Object.keys(other).some((writer) => (other[writer] ?? 0) > (version[writer] ?? -1));

@@ -1,4 +1,4 @@
-/** Warns of arguments that the node accepts, although it drops their content. */
+/** Warns about arguments that cause no error, but whose content is silently dropped. */
 import { type Definition, logOptionWarnings } from "../definition.ts";
 import { type WarningLog, warnOnce } from "../log/warn-once.ts";
 
@@ -9,7 +9,7 @@ export function checkRequestArguments(
   payload: unknown,
   log: WarningLog,
 ): void {
-  // `buildRequestBody` rejects anything else.
+  // An invalid definition needs no warning, because `buildRequestBody` rejects it.
   if (typeof definition?.type !== "string") return;
   const { type, replyType } = definition;
   logOptionWarnings(definition, log);
@@ -20,7 +20,7 @@ export function checkRequestArguments(
     );
   }
   if (payload?.constructor === Object) return;
-  // Sets, Maps, promises and iterators have a tag, and no fields to send.
+  // Detect Sets, Maps, promises and iterators by their `toStringTag`. They serialize as `{}`.
   const tag: unknown = Object(payload)[Symbol.toStringTag];
   if (typeof tag === "string" && Object.keys(Object(payload)).length === 0) {
     warnOnce(log, `${type}: the payload (${tag}) is sent as {}. Pass a plain object.`);
@@ -33,7 +33,7 @@ export function checkDestination(
   node: { readonly nodeIds: readonly string[] },
   log: WarningLog,
 ): void {
-  // Maelstrom's addresses start with a letter, so a correct call ends here.
+  // Fast path: every valid Maelstrom address starts with a letter.
   if (dest.charCodeAt(0) > CHAR_CODE_OF_NINE) return;
   if (!/^\d+$/.test(dest) || node.nodeIds.includes(dest)) return;
   warnOnce(

@@ -64,7 +64,8 @@ export function isOnlySlow(run: Run, invocation: Operation): boolean {
   if (requests.filter(({ id }) => id < asked.id).every(isServed)) return true;
   if ([...withheldAt.values()].some((at) => at >= asked.at)) return true;
 
-  // Check both places: late replies to replaced clients are recorded as faults, and others as messages.
+  // A late reply is recorded as a fault if its client has been replaced, and as a message otherwise. Check
+  // both.
   const hasRepliedToReplacedClient = run.nodeFaults.some(
     ({ node, at, fault }) => node === asked.dest && at >= asked.at && fault.fault === "late-reply",
   );

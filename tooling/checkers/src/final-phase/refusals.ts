@@ -8,7 +8,10 @@ import { readErrorName } from "../run/error-name.ts";
 import { isAskedAgain } from "./asking-again.ts";
 
 export interface RefusalRules {
-  /** For each request type, the names of the errors that count as a successful reply to a retry. */
+  /**
+   * Maps each request type to its acceptable error names. A retry that gets such an error counts as
+   * successful.
+   */
   readonly expectedErrors?: { readonly [type: string]: readonly string[] };
 }
 
@@ -51,8 +54,8 @@ export function findRefusedType(
     if (calls.some((call) => isServed(call, options))) continue;
     const firstRefusal = calls.find(isRefused);
     if (firstRefusal === undefined) continue;
-    // Only count refusals that last until this deadline. Runs stored by older releases never reach it,
-    // because they stopped retrying at a node's first error.
+    // Count a node only if it still refuses at this deadline. Older releases stopped retrying at a node's
+    // first error, so their stored runs never reach the deadline.
     const deadline = firstRefusal.invocation.time + options.patience;
     const refusals: FailedAttempts[] = [];
     for (const [node, attempts] of groupBy(calls, (call) => call.node)) {

@@ -141,7 +141,8 @@ export class StateMachine {
   }
 
   /**
-   * Returns the one object that stands for all states equal to `value`, and charges steps for its size.
+   * Returns the canonical object for `value`, so that equal states share one object. Larger states add more
+   * to `steps`.
    *
    * @param invocation the operation that gave the state, or null for the initial one
    */

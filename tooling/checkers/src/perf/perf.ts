@@ -46,9 +46,9 @@ export function okLatenciesMs(run: Run): readonly number[] {
 }
 
 /**
- * Computes quantiles as Jepsen does: quantile q of n sorted values is the one at floor(n · q), or the last.
- * So 0 is the minimum, 1 the maximum, and the median of two values is the greater. No values give an empty
- * list.
+ * Computes quantiles as Jepsen does: quantile q of n sorted values is at index min(floor(n · q), n - 1).
+ * Quantile 0 is the minimum and quantile 1 is the maximum. The median of two values is the greater value.
+ * Returns an empty list if `values` is empty.
  */
 export function quantiles(values: readonly number[], points: readonly number[]): readonly number[] {
   const sorted = new Float64Array(values).sort();

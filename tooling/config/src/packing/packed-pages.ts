@@ -30,8 +30,8 @@ export function relinkPages(
   const pages = ["README.md", ...docs.filter(isPage).map((name) => join("docs", name))];
   return pages.flatMap((file) => {
     const before = readFileSync(join(folder, file), "utf8");
-    // Keep the note in a tarball that a user packs from a clone. Only `.ci/ready-to-publish` sets
-    // `repository`.
+    // Keep the "Not on npm yet" note when a user packs from a clone. `repository` is then undefined, because
+    // only `.ci/ready-to-publish` sets it.
     const text = repository === undefined ? before : removeUnpublishedNote(before);
     const after = relink(text, { page: toRepositoryPath(file), hasFile, baseUrl });
     return after === before ? [] : [{ file, before, after }];

@@ -11,7 +11,7 @@ interface Position {
   readonly source: SourceLocation;
   readonly goroutine?: number;
   readonly message?: number | null;
-  /** The end of a preemption. The goroutine executes the line only then. */
+  /** When the preempted goroutine resumes and executes the line. */
   readonly resumesAt?: Nanoseconds;
 }
 

@@ -60,7 +60,7 @@ const CRASH_OUTPUT_NS: Nanoseconds = 1e9;
 /** Matches how Maelstrom libraries and most hand-written dispatchers reject a message. */
 const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|request)( type)?\b/i;
 
-/** An exit, with the error and the message that the node's last output names. */
+/** A node's exit, plus the error and the fatal message inferred from the node's last output. */
 interface ExitEvidence {
   readonly exit: Exit;
   readonly error: LoggedError | null;
@@ -79,7 +79,10 @@ function readExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvi
   return { exit, error, errorAt: lastWords.at, fatal, unhandled };
 }
 
-/** Names the handler that a node lacks, or its error and the place in its own code. Empty if neither is known. */
+/**
+ * Describes why a node exited: either a missing handler, or an error with its location in user code. Returns
+ * an empty list if neither is known.
+ */
 export function describeExitCause(run: Run, node: string): readonly Phrase[] {
   const event = run.nodeFaults.find((each) => each.node === node && each.fault.fault === "exited");
   if (event?.fault.fault !== "exited") return [];
@@ -99,8 +102,8 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const { facts, lines } = describeFrame(node, error);
   const messages = call === undefined ? listFatalExchange(run, fatal) : [call, ...listReply(run, call, at)];
   const circumstances = call === undefined ? describeInput(run, node, evidence) : [describeCall(call, frame)];
-  // If an RPC failed, do not link the step to the last execution of the frame's line. That execution may
-  // belong to a later handler than the one that sent the RPC.
+  // Link the step to the last execution of the crashing line, unless an RPC failed. A later handler may have
+  // executed the same line since the RPC was sent.
   const visit = frame !== null && call === undefined && { file: frame.file, line: frame.line, node, by: at };
   const exitStep: Step = {
     role: "killed",
@@ -156,8 +159,8 @@ function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendE
 }
 
 /**
- * Finds the request that `message` answers. If no `msg_id` links them, falls back to the last message that
- * the sender received, provided that it came from `message.dest`.
+ * Finds the request that `message` answers, normally by `msg_id`. The fallback is the sender's most recent
+ * input, if that input came from `message.dest`.
  */
 function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
   if (isClient(message.src)) return undefined;
@@ -283,7 +286,7 @@ function describeInput(run: Run, node: string, { fatal, unhandled }: ExitEvidenc
 const GO_CONCURRENT_MAP = /^fatal error: concurrent map/;
 const GO_FLOAT_ASSERTED_AS_INT = /interface \{\} is float64, not u?int/;
 
-/** Advises on the panics that nearly always have one cause in a node. */
+/** Returns advice for Go panics that almost always come from the same mistake. */
 function adviseOnGoPanic(error: LoggedError | null): Phrase | null {
   const text = error?.message ?? "";
   if (GO_CONCURRENT_MAP.test(text)) return phrase("advice-guard-map");
@@ -307,7 +310,10 @@ function adviseOnChunks(run: Run, node: string, exit: Exit, exitAt: Nanoseconds)
   return haveComeTogether ? phrase("advice-read-lines") : null;
 }
 
-/** Quotes the error with its frame, or else the complaint about a message, or else the end of stderr. */
+/**
+ * Quotes the best available evidence. In order of preference: the error and its stack frame, the "no handler"
+ * line, or the end of stderr.
+ */
 function quoteEvidence(exit: Exit, error: LoggedError | null, unhandled: FatalMessage | null): Phrase[] {
   if (error !== null) return quoteOutput("stderr", error.excerpt);
   if (unhandled === null || unhandled.quotedIn === null) {

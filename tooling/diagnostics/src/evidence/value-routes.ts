@@ -32,8 +32,8 @@ export interface ValueRoutes {
   /** The messages between nodes that carried a value, in the order of sending. */
   carriersOf(value: number): readonly SendEvent[];
   /**
-   * The carriers of a value or, if none is known, the messages that contain the number in a possible carrier
-   * field.
+   * Returns the messages known to carry the value. If there are none, searches for the number in any field
+   * that might carry values.
    */
   messagesWith(value: number): readonly SendEvent[];
 }

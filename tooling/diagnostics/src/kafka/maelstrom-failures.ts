@@ -51,11 +51,11 @@ export function explainMaelstromFailure(
   const { kind } = failure;
   const { severity, advice } = REPORTS[kind];
   let { cases } = failure;
-  // Skip keys that have records, because their missing records get a separate finding.
+  // Skip a key if clients sent records to it. A separate finding reports those records as missing.
   if (kind === "only-empty-polls") cases = cases.filter(({ key }) => !analysis.writerOf.has(key));
   const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
-  // Do not mention that Maelstrom's analysis fails if this error already makes the run invalid. The note that
-  // compares our verdict with Maelstrom's says so.
+  // The advice normally warns that Maelstrom's analysis fails. Omit the warning when this error makes the run
+  // invalid, because the note comparing our verdict with Maelstrom's already includes it.
   const isNotedElsewhere = isByDefinition && severity === "error";
   const allAdvice = isNotedElsewhere ? advice : [phrase("advice-maelstrom-analysis-fails"), ...advice];
   return buildFindings(analysis.run, kind, severity, explanations, { advice: allAdvice });

@@ -1,6 +1,6 @@
 /**
- * Tells the bugs of one model or invariant apart, although their findings have the same kind. A symptom
- * leaves out what varies between two runs of one bug: nodes, arguments, results and states.
+ * All findings from one model or invariant have the same kind, so we tell bugs apart by their symptom. A
+ * symptom omits the details that vary between runs: nodes, arguments, results and states.
  */
 
 import type { DescribedCall, ViolatedInvariant } from "@gossip-glomers/checkers";

@@ -41,7 +41,8 @@ export function explainNodeFaults(
     const kind = events[0]?.fault.fault;
     if (kind === undefined || kind === "repeated") continue;
     const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
-    // These faults are warnings only in Maelstrom compatibility mode, where they mute the node.
+    // A muting fault is a warning only in Maelstrom compatibility mode. That mode ignores the node's later
+    // output.
     const isMuted = severity === "warning" && MUTING_FAULTS.has(kind);
     const cases = events.map((event) => () => buildFaultCase(run, event, isMuted));
     findings.push(

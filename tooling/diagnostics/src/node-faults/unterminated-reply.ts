@@ -1,5 +1,6 @@
 /**
- * Explains a reply that reached stdout without its newline, as the host saw at the end of the run.
+ * Explains a reply that was written to stdout without a trailing newline. The host detects this when the run
+ * ends.
  *
  *     c2 → n0   echo
  *     stdout of n0:   {"src":"n0","dest":"c2","body":{…}}     (and no newline, ever)
@@ -38,7 +39,7 @@ export function explainUnterminatedReply(
     at: Math.min(asked.until, at),
     node,
   };
-  // The fault is recorded at the end of the run, but began with this request.
+  // Use the request's time. The fault began then, although the host records it only when the run ends.
   const steps = listWitnessSteps(run, { messages: [asked.request], symptom: givesUp });
   return { ...explanation, steps, at: asked.at, messages: [asked.request.id] };
 }

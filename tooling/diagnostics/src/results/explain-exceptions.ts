@@ -45,7 +45,7 @@ export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis):
 function explainException(run: Run, op: Operation): FindingCase {
   const node = findReplier(run, op);
   const explanation = isTimeout(run, op) ? explainTimeout(run, op, node) : explainError(run, op, node);
-  // By default a finding names the node that was asked, but another may have replied.
+  // Blame the node that replied. By default a finding blames the request's receiver, and the two may differ.
   const blame = findLastExchange(run, op).reply === undefined ? {} : { node };
   return buildCase({
     ...explanation,

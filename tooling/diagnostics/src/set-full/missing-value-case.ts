@@ -19,7 +19,7 @@ import { findLastReadWith, type MissingValue, traceMissingValue, traceSet } from
 import { buildMissingValueWitness, chooseReads, listSetOperations } from "./missing-value-witness.ts";
 import type { NodeReads } from "./node-reads.ts";
 
-/** Returns a function that explains any of the `timelines`. They share one pass over the trace. */
+/** Scans the trace once for all `timelines`, and returns a function that explains one timeline. */
 export function createMissingValueExplainer(
   run: Run,
   reads: NodeReads,
@@ -38,12 +38,15 @@ export function createMissingValueExplainer(
   };
 }
 
-/** The reads that show that an element is missing: normally, the last one of each lacking node. */
+/**
+ * Returns the reads that prove an element is missing. Normally these are the last reads on the affected
+ * nodes.
+ */
 function findReadsWithout(reads: NodeReads, timeline: ElementTimeline): readonly SetRead[] {
   const lastReads = reads.findLastReadsWithout(timeline);
   if (lastReads.length > 0 || timeline.lastAbsent === null) return lastReads;
-  // No node's last read lacks the element, so use the read that the checker found. It may have completed
-  // before a concurrent read at the same node.
+  // Every node's last read contains the element, so fall back to the read that the checker flagged. This can
+  // happen when two reads on one node overlap.
   return [timeline.lastAbsent];
 }
 
@@ -105,7 +108,7 @@ function classifyAbsence(missing: MissingValue): Absence {
   const delivered = spread.messages.filter(({ id }) => flow.run.deliveries.has(id));
   const receivers = [origin, ...delivered.map(({ dest }) => dest)];
   if (receivers.some((node) => lackingNodes.includes(node))) return "never-read";
-  // "Never received" is the stronger statement, and needs proof that no other message can have had the value.
+  // Claim "never received" only if we know every message that could have carried the value.
   return areAllCarriersKnown(missing, lackingNodes) ? "never-received" : "never-read";
 }
 
@@ -127,7 +130,10 @@ function areAllCarriersKnown({ flow, spread }: MissingValue, nodes: readonly str
   return listServiceCalls(flow.run).length === 0 && spread.listsAllCarriersTo(nodes);
 }
 
-/** For a history without a trace, and for an element that is not a number and so cannot be tracked. */
+/**
+ * The fallback for when we cannot follow the element through messages: there is no trace, or the element is
+ * not a number.
+ */
 function explainFromHistory(
   run: Run,
   timeline: ElementTimeline,

@@ -13,8 +13,8 @@ import type { EventStep } from "../finding/story.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /**
- * Draws the start of a fault. Returns no step for per-message faults, which the affected messages' steps
- * show.
+ * Draws the start of a fault. Per-message faults get no step, because they are drawn on the affected
+ * messages.
  */
 export function drawStart(run: Run, fault: Fault): readonly EventStep[] {
   const { from: at, startedBy } = fault;
@@ -78,7 +78,7 @@ function describeKill({ node, point, lost }: Extract<Fault, { kind: "kill" }>): 
 
 function describeCut(run: Run, grudge: Grudge): Pick<EventStep, "phrase" | "sides"> {
   const links = [...grudge].map(([receiver, senders]) => ({ receiver, senders: [...senders] }));
-  // A bare history names only the nodes in its grudges.
+  // Also take node names from the cut links, because a history without messages names nodes nowhere else.
   const named = links.flatMap(({ receiver, senders }) => [receiver, ...senders]);
   const nodes = [...new Set([...findNodes(run.messages.values()), ...named])].sort();
   const sides = summarizePartition(grudge, nodes).sides.map((side) => side.toSorted());

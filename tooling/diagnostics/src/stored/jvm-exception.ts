@@ -25,8 +25,8 @@ export function summarizeException(exception: string): string {
 }
 
 /**
- * Keeps the words before any Clojure data. Jepsen and Maelstrom throw one class for everything, so the class
- * name is no help.
+ * Truncates the message at the first Clojure syntax. Showing the class name instead would not help, because
+ * Jepsen and Maelstrom use `ExceptionInfo` for everything.
  */
 function cutAtClojure(message: string): string {
   const words = message.split(" ");

@@ -62,7 +62,7 @@ export function describeIntermediateRead(
 ): Anomaly {
   const finalWrite = lastWrite(writer.requestedSteps, step) ?? step;
   const seenWrite = { ...finalWrite, value };
-  // A list can end in an intermediate append and still contain the final one, if appends were reordered.
+  // If the list also contains the writer's final append, the real anomaly is that the appends were reordered.
   if (hasValue(step, finalWrite.value)) {
     return describeReorderedAppends(context, { transaction: reader, step }, writer, value, finalWrite.value);
   }
@@ -140,7 +140,8 @@ export function describeIncompatibleOrder(
   { reader, step, other, otherStep }: WitnessOfKind<"incompatible-order">,
 ): Anomaly {
   const miss = findMissedAppend(context, { transaction: reader, step }, otherStep);
-  // If the reader lacks an element that it had to see, "stale read" is the simpler explanation.
+  // If the consistency model requires the reader to see the missed append, report a stale read. That is
+  // simpler to explain.
   if (miss !== undefined && context.mustSee(reader, miss.to)) return describeStaleRead(context, miss);
   // Look for a cause only if the append completed earlier. Missing a concurrent append is allowed.
   const missedWrites = miss !== undefined && completedBefore(miss.to, reader) ? [miss] : [];
@@ -159,7 +160,10 @@ export function describeIncompatibleOrder(
   };
 }
 
-/** Finds the first element that `otherRead` has and the read lacks, if another transaction committed it. */
+/**
+ * Finds the first element of `otherRead` that is missing from `read`. Returns a miss only if another
+ * transaction appended that element and committed.
+ */
 function findMissedAppend(
   context: TransactionContext,
   { transaction: reader, step: read }: TransactionAccess,
@@ -230,8 +234,8 @@ export function describeInternalAnomaly(
 }
 
 /**
- * Finds the transaction whose write appeared in the middle of `reader`: the writer of the newest value in
- * `read` that none of the reader's earlier steps read or wrote.
+ * Finds the transaction whose write became visible while `reader` was running. Ignores the values that
+ * `earlierSteps` read or wrote, and returns the writer of the newest remaining value in `read`.
  */
 function findIntruder(
   context: TransactionContext,

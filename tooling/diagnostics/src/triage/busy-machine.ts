@@ -28,7 +28,10 @@ import { phrase } from "../wording/phrase.ts";
 import { findDuplicateReplies } from "./duplicate-reply.ts";
 import { isTypeNeverAnswered } from "./unanswered-types.ts";
 
-/** A stall must cover this share of a client's wait. A shorter one leaves the node ample time to reply. */
+/**
+ * We blame a stall only if it lasted at least this fraction of the client's wait. A shorter stall leaves the
+ * node ample time to reply.
+ */
 const MIN_STALL_FRACTION = 0.5;
 
 /** Whether a stall of the machine can explain why a client waited for so long. */
@@ -37,7 +40,7 @@ export function mayBeDueToStall(wait: Nanoseconds, lateness: Nanoseconds): boole
 }
 
 /**
- * @param excused the late replies that the verdict does not hold against their nodes
+ * @param excused the late replies that do not count as node errors
  * @param lateness the longest delay of the workbench's own timers
  */
 export function explainBusyMachine(
@@ -72,8 +75,8 @@ function timedOutInStall(run: Run, op: Operation, lateness: Nanoseconds): boolea
   const wait = op.time - findInvocation(run, op).time;
   if (!mayBeDueToStall(wait, lateness)) return false;
 
-  // Exclude requests that would time out on an idle machine too: lost, answered with an unusable reply, of a
-  // type with no working handler, or sent to a node that has exited.
+  // Exclude timeouts that would also happen on an idle machine: the request was lost, the reply was unusable,
+  // the request type has no working handler, or the node had exited.
   const { request } = findLastExchange(run, op);
   if (request === undefined) return true;
   const { kind } = findOutcome(run, request);

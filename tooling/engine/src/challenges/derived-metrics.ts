@@ -71,15 +71,16 @@ function listSetReads(run: Run): readonly SetRead[] {
   return reads.sort((a, b) => a.invokedAt - b.invokedAt);
 }
 
-/** The time after the start of a partition that a side may take to replace its hub. */
+/** After a partition starts, each side gets this much time to choose a new hub. */
 const FAILOVER_GRACE_NS: Nanoseconds = 2e9;
 
 /**
  * Measures the longest time, in milliseconds, that a broadcast value took to spread on its side of a partition.
  *
- * Maelstrom's stable latency (MAELSTROM.md section 12) includes the whole partition if the other side learns
- * a value only after the heal. This latency runs from the acknowledgement of a value to the invocation of the
- * last read that misses it, on the same side and before the heal. The grace period does not count.
+ * Maelstrom's stable latency (MAELSTROM.md section 12) includes the time that the other side waits for the
+ * heal. This metric considers only reads on the same side, before the heal. It measures from a value's
+ * acknowledgement to the invocation of the last read that misses the value. Time within `FAILOVER_GRACE_NS`
+ * does not count.
  */
 export function measureMaxSideLatency(run: Run, nodes: readonly string[]): number | null {
   const reads = listSetReads(run);
@@ -107,12 +108,15 @@ export function measureMaxSideLatency(run: Run, nodes: readonly string[]): numbe
   return maxMs;
 }
 
-/** A send that is invoked within this time before a heal may be acknowledged after the heal. */
+/**
+ * Ignore sends invoked this close to a heal, because their acknowledgement may legitimately come after the
+ * heal.
+ */
 const HEAL_MARGIN_NS: Nanoseconds = 1e9;
 
 /**
- * Counts the sends that were invoked during a partition and not acknowledged before its heal. Returns null
- * unless every node received such a send, since nothing would be known about that node's side.
+ * Counts the sends that were invoked during a partition and not acknowledged before it healed. Returns null
+ * if some node received no send during a partition, because that node's side is then untested.
  */
 export function countFailedSendsInPartitions(run: Run, nodes: readonly string[]): number | null {
   const partitions = findPartitions(run, nodes);
@@ -130,11 +134,12 @@ export function countFailedSendsInPartitions(run: Run, nodes: readonly string[])
 }
 
 /**
- * Counts the adds that were acknowledged before they can have been stored in seq-kv.
+ * Counts the adds that a node acknowledged before storing them in seq-kv.
  *
- * However a node stores its counter, it must send seq-kv a write or a cas after the add arrives. It must also
- * receive a successful reply to that request or a later one, since a read can confirm a write whose reply was
- * lost. This is necessary, not sufficient: the final reads show whether the write included the add.
+ * To store an add, any implementation must send seq-kv a write or a cas after the add arrives. The node must
+ * then receive a successful reply. A reply to a later request also counts, because a read can confirm a write
+ * whose reply was lost. These conditions do not prove that the write included the add. The final reads check
+ * that.
  */
 export function countUnstoredAdds(run: Run): number {
   const { writes, replies } = collectSeqKvTraffic(run);

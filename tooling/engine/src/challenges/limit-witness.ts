@@ -1,4 +1,4 @@
-/** Chooses a few messages that show why a broadcast has missed a limit, all of them about one value. */
+/** Shows why a broadcast run missed a limit, by picking one value and a few messages that carried it. */
 import { type Arrival, pickSampleValues, traceValueRoutes } from "@gossip-glomers/diagnostics";
 import { groupBy, type Run, type SendEvent } from "@gossip-glomers/history";
 import type { Grade } from "./grade.ts";
@@ -34,7 +34,10 @@ function listPathToLast(arrivals: readonly Arrival[]): readonly SendEvent[] {
   return path;
 }
 
-/** Returns the first few messages that carried the value to or from the node that received it most often. */
+/**
+ * Finds the node that received the value most often, and returns the first few `carriers` to or from that
+ * node.
+ */
 function listBusiestNodesCarriers(carriers: readonly SendEvent[]): readonly SendEvent[] {
   const byReceiver = [...groupBy(carriers, ({ dest }) => dest)];
   const [busiest] = byReceiver.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];

@@ -1,6 +1,6 @@
 /**
- * Reads the checker options from a trace's header. Live runs are judged from their header too, so an option
- * that the trace fails to record cannot make `test` and `check` disagree.
+ * Reads the checker options from a trace's header. Live runs get their options the same way. `test` and
+ * `check` therefore agree even if the trace fails to record an option.
  */
 import type { TraceHeader } from "@gossip-glomers/history";
 import { isOperationLine } from "../script/notation.ts";

@@ -1,16 +1,18 @@
 /**
- * Ends a run that real time would finish sooner. Waiting is free in virtual time, but one thread handles
- * every message of every node. And since nodes take no time there, slow replies never hold the clients back.
+ * Stops a virtual-time run if it would finish sooner in real time. Virtual time skips waits, but a single
+ * thread handles all nodes' messages. Handlers also take no virtual time, so slow nodes never throttle the
+ * clients.
  *
- * Moving to real time restarts the run, so the budget applies only to the remaining traffic. That is
- * projected in two ways. Both underestimate, because moving is costly:
+ * Switching to real time restarts the run, so the budget applies only to the remaining traffic. We estimate
+ * that traffic in two ways. Both estimates are deliberately low, because switching is costly:
  *
- * - The average rate so far continues until the clients stop.
- * - Traffic that client requests do not explain, such as endless resends, continues until the recovery ends.
- *   Clients send at a constant rate, so this is any growth since the first second, and anything sent after
- *   they stop.
+ * - Assume that the average rate so far continues until the clients stop.
+ * - Assume that background traffic, such as endless resends, continues until the recovery ends.
  *
- * The budget is a count rather than a duration, so a given program and seed use the same clock on every
+ * Clients send at a constant rate, so any growth since the first second counts as background traffic. So does
+ * anything sent after the clients stop.
+ *
+ * The budget limits traffic rather than elapsed time, so a given program and seed use the same clock on every
  * machine.
  */
 import {
@@ -22,11 +24,17 @@ import {
 } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator";
 
-/** The most that a run of 20 s and its recovery may send: all messages, and the size of their bodies as JSON. */
+/**
+ * The traffic limits for a 20 s run plus its recovery: the total message count, and the total JSON size of
+ * the bodies.
+ */
 export interface SimulationBudget {
   readonly messages: number;
   readonly megabytes: number;
-  /** The most timer wake-ups per second, across all nodes. Set for guests whose timers are costly too. */
+  /**
+   * The maximum timer wake-ups per second, across all nodes. Set only for runtimes where timers are expensive
+   * to simulate.
+   */
   readonly timersPerSecond?: number;
 }
 
@@ -34,9 +42,9 @@ export interface SimulationBudget {
 const BUDGET_SECONDS = 30;
 
 /**
- * The recovery time assumed when scaling the budget to a run's length. It is always Maelstrom's, although an
- * extra test recovers for only a second in real time. This favours keeping extra tests in virtual time, where
- * preemptions find races.
+ * The recovery time assumed when scaling the budget to a run's length. We always use Maelstrom's value,
+ * although an extra test recovers for only one second in real time. The larger budget helps keep extra tests
+ * in virtual time, where preemptions find races.
  */
 const REAL_RECOVERY_SECONDS = 10;
 
@@ -44,8 +52,8 @@ const REAL_RECOVERY_SECONDS = 10;
 const PROJECTIONS_PER_LOAD = 20;
 
 /**
- * A traffic rate is assumed to continue once it has held for this long. The backlog after a healed partition
- * drains sooner.
+ * If a traffic rate lasts this long, we assume that it will continue. The burst after a healed partition is
+ * shorter, so it does not count.
  */
 const STEADY_SECONDS = 3;
 
@@ -54,7 +62,9 @@ const BYTES_PER_MEGABYTE = 2 ** 20;
 interface RunLength {
   readonly timeLimitSeconds: number;
   readonly recoverySeconds: number;
-  /** The number of messages between servers at which the run ends anyway, having missed its challenge's limit. */
+  /**
+   * After this many messages between servers, the run has exceeded the challenge's limit and stops anyway.
+   */
   readonly maxMessages?: number | undefined;
   /** Returns how often nodes have been woken so far. */
   readonly countSteps?: (() => number) | undefined;
@@ -116,12 +126,12 @@ export class BudgetMeter {
     return traffic;
   }
 
-  /** @param now - in seconds, here and below */
+  /** @param now - the virtual time in seconds. The methods below use the same unit. */
   #findExcess(now: number): string | null {
     const { timeLimitSeconds } = this.#length;
     if (now >= timeLimitSeconds) return this.#checkTraffic(now);
-    // Do not move in the second half of the main phase. If the traffic stops with the clients, most of the
-    // work is already done.
+    // Do not switch to real time in the second half of the main phase. Most of the work is already done,
+    // assuming that the traffic stops when the clients do.
     if (now > timeLimitSeconds / 2) return null;
     return this.#checkTraffic(now) ?? this.#checkTimers(now);
   }
@@ -129,8 +139,8 @@ export class BudgetMeter {
   #checkTraffic(now: number): string | null {
     const { maxMessages } = this.#length;
     const messages = this.#projectRest("messages", now);
-    // Skip this check if the challenge limits messages. That limit is below every budget, so the run would
-    // fail in real time too.
+    // Skip the message budget if the challenge has its own message limit. That limit is always lower, so an
+    // over-budget run would fail in real time too.
     if (maxMessages === undefined && messages > this.#budget.messages)
       return describeExcess(messages, this.#budget.messages, "messages");
     const messagesUntilEnd = (maxMessages ?? Number.POSITIVE_INFINITY) - this.#serverMessages;
@@ -170,12 +180,12 @@ export class BudgetMeter {
   }
 
   /**
-   * Limits the rate of timers rather than their total, because they keep firing during recovery, however
-   * short the main phase is.
+   * Limits the timer rate rather than the total count. Timers keep firing during recovery, even if the main
+   * phase is very short.
    */
   #checkTimers(now: number): string | null {
     const { timersPerSecond: limit = Number.POSITIVE_INFINITY } = this.#budget;
-    // Each message accounts for at most one step.
+    // Estimate the timer wake-ups by subtracting messages, since each message wakes a node at most once.
     const timers = (this.#length.countSteps?.() ?? 0) - this.#total.messages;
     const rate = timers / now;
     if (rate <= limit) return null;

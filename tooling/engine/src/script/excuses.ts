@@ -5,7 +5,7 @@
  */
 import { isVector, Keyword, type Operation } from "@gossip-glomers/history";
 
-/** Errors that a working store returns, depending only on the script's other operations. */
+/** Errors that a correct store can return without any fault, such as for a read of an unwritten key. */
 const RESULTS: ReadonlySet<string> = new Set([
   "key-does-not-exist",
   "key-already-exists",

@@ -1,10 +1,12 @@
 /**
- * Our registers start at nil, but a history file does not say where its own started. Many Jepsen tests start
- * them at 0, and their correct histories would be judged invalid.
+ * Our checkers assume that registers start at nil, and a history file does not record the actual initial
+ * value. Many Jepsen tests start at 0, so we would reject their correct histories.
  *
- * So if an invalid history reads an unwritten value where it could have read nil, we check it again with that
- * initial value, and the report suggests a fix. Only 0 and "" are common enough to cast doubt on the verdict,
- * and only if nil is never read. Any other value remains an anomaly, as in Knossos and Elle.
+ * An invalid history may contain an early read that returns a never-written value instead of nil. We then
+ * recheck the history with that initial value, and the report suggests a fix.
+ *
+ * The recheck casts doubt on the verdict only if the value is a common default (0 or "") and no read returns
+ * nil. Any other value remains an anomaly, as in Knossos and Elle.
  */
 import { type Identity, identityOf, type Validity } from "@gossip-glomers/checkers";
 import { type Finding, historyValue, phrase, plainFinding } from "@gossip-glomers/diagnostics";
@@ -21,7 +23,10 @@ interface AlternativeStart {
   readonly history: readonly Operation[];
 }
 
-/** Returns the verdict for the initial value that an invalid history suggests, if there is one. */
+/**
+ * Rechecks an invalid history with a guessed initial value. Returns null if the history suggests no such
+ * value.
+ */
 export function checkAlternativeStart(
   history: readonly Operation[],
   workload: string,
@@ -54,7 +59,9 @@ function findRegisterStart(history: readonly Operation[]): AlternativeStart | nu
   const writtenKeys = new Set<Identity>();
   /** The processes whose current operation started before any write of its key had completed. */
   const earlyProcesses = new Set<Operation["process"]>();
-  /** The values of the writes that have begun, and the keys that were read as nil. */
+  /**
+   * The `[key, value]` pairs of the writes invoked so far. `emptyKeys` holds the keys that were read as nil.
+   */
   const knownValues = new Set<Identity>();
   const emptyKeys = new Set<Identity>();
   let commonValue: Datum | undefined;

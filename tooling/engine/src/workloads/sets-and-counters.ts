@@ -65,7 +65,8 @@ export function createBroadcastWorkload({ topology }: Pick<WorkloadOptions, "top
 export const gSetWorkload: Workload = {
   name: "g-set",
   reusableClients: false,
-  // Maelstrom's client does not handle errors, so even a definite one is indeterminate (MAELSTROM.md 7.4).
+  // Maelstrom's g-set client does not handle errors, so every error leaves the outcome unknown (MAELSTROM.md
+  // 7.4).
   errors: { kind: "none" },
   client: ({ call }) =>
     createAddReadClient(
@@ -98,6 +99,6 @@ export const pnCounterWorkload: Workload = {
 export const gCounterWorkload: Workload = {
   ...pnCounterWorkload,
   name: "g-counter",
-  // A negative delta is replaced by a new draw from the whole mix, so one operation in three is an add.
+  // Discard adds with a negative delta. That removes half of the adds, so one operation in three is an add.
   generator: () => filter(({ f, value }) => f === "read" || Number(value) >= 0, deltasAndReads),
 };

@@ -5,7 +5,10 @@ import type { Effect } from "./protocol.ts";
 /** A handler counts as blocked once it has waited this long, because its client has then given up. */
 export const MIN_WAIT_NS: Nanoseconds = 5e9;
 
-/** The process pauses a thread for `pauseMs`, once it has passed `steps` sites in this turn. */
+/**
+ * Tells the process to pause a thread for `pauseMs`. The pause begins after `steps` instrumented sites have
+ * run in this turn.
+ */
 export interface PlannedPause {
   readonly steps: number;
   readonly pauseMs: number;
@@ -16,9 +19,9 @@ export interface PlannedPause {
  * Each language implements this interface, with one instance per process. A method may throw a `ProtocolError`.
  */
 export interface ProcessInstrumentation {
-  /** @param input - what the turn puts on stdin */
+  /** @param input - the data that the node receives on stdin in this turn */
   beginTurn(input: Chunk): PlannedPause | null;
-  /** Returns the source line of an `out` effect, which is encoded from index 2 on. */
+  /** Decodes the source line of an `out` effect. The location data starts at index 2 of the effect. */
   locate(effect: Effect): SourceLocation | undefined;
   /**
    * Returns the source line of an `unsupported` or `divergence` effect. Absent if the runner reports a file

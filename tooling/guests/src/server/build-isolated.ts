@@ -1,9 +1,9 @@
 /**
- * Builds a module that exports `server` as a whole program, so that each node has its own globals and
- * packages. The entry point is the same launcher that starts the server as a process.
+ * Wraps a `server` module into a standalone program, so that each node has its own globals and packages. The
+ * entry point is the same launcher that starts the server as a process.
  *
- * Unlike a plain program, a server sees the command's environment variables and real files, as it does in the
- * shared realm.
+ * Unlike a plain program, a server can access the CLI's environment variables and real files. This matches
+ * its behaviour when all nodes share one realm.
  */
 import { realpathSync } from "node:fs";
 import { posix, sep } from "node:path";

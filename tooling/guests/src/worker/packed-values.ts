@@ -24,7 +24,10 @@ import {
   setOwn,
 } from "@gossip-glomers/history";
 
-/** All parts are outside the heap, so a worker can keep them at no cost to its garbage collector. */
+/**
+ * All fields are typed arrays. Their data lives outside the JavaScript heap, so holding them adds no garbage
+ * collection work.
+ */
 export interface PackedValues {
   readonly words: Int32Array;
   readonly doubles: Float64Array;

@@ -12,7 +12,10 @@ const SLOT_COUNT = 4096;
  */
 export class VectorCache {
   readonly #slots = new Array<readonly Datum[]>(SLOT_COUNT).fill([]);
-  /** Comparing hashes first saves loading a cached vector that has left the CPU's cache. */
+  /**
+   * The hash of each slot's vector. We compare hashes first, because reading the vector may cause a CPU cache
+   * miss.
+   */
   readonly #hashes = new Int32Array(SLOT_COUNT);
 
   /** Returns a vector that equals `items.slice(start, end)`. */

@@ -48,7 +48,10 @@ function assertSingleKey(keys: KeyFields): void {
   }
 }
 
-/** Whether `:key` only repeats the key of a `[key value]` pair. A cas without a key is a pair too. */
+/**
+ * Whether the operation's value is already `[key value]`. A plain cas, `[from to]`, looks the same, so a cas
+ * must be `[key [from to]]`.
+ */
 function hasKeyInValue(op: Operation | undefined, key: Datum): boolean {
   const items = itemsOf(op?.value);
   if (items?.length !== 2 || printEdn(items[0] ?? null) !== printEdn(key)) return false;

@@ -10,7 +10,7 @@ export type Fate =
   /** `repeatedAt` is the time of the second delivery, if the network duplicated the message. */
   | { readonly kind: "delivered"; readonly at: Nanoseconds; readonly repeatedAt: Nanoseconds | null }
   | { readonly kind: "dropped"; readonly at: Nanoseconds; readonly reason: DropReason }
-  /** It had not arrived when the run ended, or when its client left. */
+  /** The message was still undelivered when the run ended or its client disconnected. */
   | { readonly kind: "in-flight" };
 
 /** A duplicated message counts as delivered if either copy arrived. */
@@ -57,8 +57,8 @@ export function findDisturbance(run: Run, message: SendEvent): Disturbance | und
 }
 
 /**
- * Whether a link fault delayed the message. Ignores duplication, which delays only the copy. Checks the
- * transit time, because a message sent just as the fault starts or ends may have escaped it.
+ * Whether a link fault delayed the message. Duplication does not count, because only the copy is delayed. A
+ * message sent just as the fault starts or ends may be unaffected, so we check the actual transit time.
  */
 function hasDelayed(fault: Fault, message: SendEvent, fate: Fate): boolean {
   if (!("links" in fault)) return false;
@@ -88,7 +88,7 @@ function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
       // The message reaches the process, which does not read it.
       return reason === null && fault.node === dest && covers(endedAt);
     case "clock":
-      // The sender may have read its clock for the message.
+      // The message may depend on a reading of the sender's skewed clock.
       return fault.node === src && covers(message.at);
     case "links":
     case "straggle":

@@ -1,4 +1,4 @@
-/** The files that nodes wrote during a run. Nothing here needs Node. */
+/** The files that nodes wrote during a run. This module uses no Node.js APIs. */
 
 /** A file to keep with a run. The path is relative, and separated by slashes. */
 export interface SavedFile {

@@ -30,6 +30,6 @@ interface OtherCrash {
   readonly kind: "other";
   /** The first line of the exception. */
   readonly reason: string;
-  /** Its further lines, and the exceptions that caused it. */
+  /** The remaining lines of the exception, and its chain of causes. */
   readonly details: readonly string[];
 }

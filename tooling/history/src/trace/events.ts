@@ -58,8 +58,9 @@ export interface SendEvent {
 }
 
 /**
- * Returns the process that wrote a message. A leader may reply in a follower's name, and a follower may forward a
- * request in its client's. Routing, partitions and verdicts use `src`, as on Maelstrom.
+ * Returns the process that actually wrote a message. This can differ from `src`: a leader may reply with a
+ * follower's address, and a follower may forward a request with the client's address. Routing, partitions and
+ * verdicts use `src`, as on Maelstrom.
  */
 export function senderOf(message: SendEvent): string;
 export function senderOf(message: SendEvent | undefined): string | undefined;
@@ -105,13 +106,19 @@ export const DROP_REASONS = ["partition", "one-way", "loss", "down"] as const;
 
 export type DropReason = (typeof DROP_REASONS)[number];
 
-/** A node wrote a line to stderr, or the service named in `node` did not reply to a request. */
+/**
+ * A line from a node's stderr. Also used when a service leaves a request unanswered; `node` is then the
+ * service's name.
+ */
 export interface LogEvent {
   readonly kind: "log";
   readonly at: Nanoseconds;
   readonly node: string;
   readonly line: string;
-  /** Set on the first line of an exception that our library has handed to its host in virtual time. */
+  /**
+   * An exception that our library reported to the virtual-time host. Set only on the exception's first log
+   * line.
+   */
   readonly thrown?: ThrownException;
 }
 
@@ -126,13 +133,13 @@ export type ThrownException = {
   readonly message: string;
   /** The stack frames in the user's code, innermost first. */
   readonly frames: readonly Pick<SourceLocation, "file" | "line">[];
-  /** The number of lines that it takes in the node's log, including this one. */
+  /** The number of log lines that the exception spans, including the first. */
   readonly lineCount: number;
   /** The id of the message whose handler threw. */
   readonly request?: number;
-  /** Set if the handler has returned this body, which the library has refused to send. */
+  /** Set if the library refused to send the handler's reply. */
   readonly invalidReply?: { readonly body: Json; readonly note: string | null };
-  /** Set if it is the timeout of an RPC, which has no stack. */
+  /** Set if the exception is an RPC timeout. Such exceptions have no stack trace. */
   readonly timedOutCall?: { readonly type: string; readonly dest: string };
 };
 
@@ -204,7 +211,7 @@ export type NodeFault =
     }
   | {
       readonly fault: "unsupported";
-      /** Follows the node's name, as in "uses fetch at main.js:3". */
+      /** A phrase to print after the node's name, such as "uses fetch at main.js:3". */
       readonly action: string;
       readonly advice: string;
       /** Whether the process had not printed anything yet. That is when libraries probe for optional features. */
@@ -214,14 +221,19 @@ export type NodeFault =
   | { readonly fault: "repeated"; readonly of: string; readonly count: number };
 
 /**
- * What was wrong with a line that Maelstrom's log does not quote: its `body` was not an object, the line
- * itself was not an object, it was empty or an empty value, its envelope was wrong, or the log does not say.
+ * Why Maelstrom rejected a line, for when its log omits the line itself:
+ *
+ * - `body`: the body was not an object.
+ * - `no-object`: the line was not an object.
+ * - `empty`: the line was blank or an empty value.
+ * - `envelope`: the envelope was invalid.
+ * - `unknown`: the log gives no reason.
  */
 export type UnquotedLine = "body" | "no-object" | "empty" | "envelope" | "unknown";
 
 /** The call that has set a timer. */
 export type TimerOrigin = {
-  /** The time since that call. */
+  /** The time since the timer was set. */
   readonly age: Nanoseconds;
   /** The stack frames in the user's code, innermost first. */
   readonly lines: readonly Pick<SourceLocation, "file" | "line">[];
@@ -242,7 +254,10 @@ export interface PreemptionEvent {
   readonly preemption: Preemption;
 }
 
-/** How busy the machine was during a run in real time: from its first operation on, or else during its setup. */
+/**
+ * How busy the machine was during a real-time run. Measured from the first operation, or during setup if no
+ * operation began.
+ */
 export interface MachineLoad {
   /** The duration of the measurement. */
   readonly seconds: number;
@@ -257,18 +272,18 @@ export interface MachineLoad {
 /** Time spent waiting for a CPU during a short interval. Excludes waits that the nodes caused themselves. */
 export interface LoadSample {
   readonly durationMs: number;
-  /** The workbench's longest single wait, by which it may have delayed any message. */
+  /** The workbench's longest single wait for a CPU. Any message may have been delayed by this much. */
   readonly stallMs: number;
   /** The sum of the workbench's waits. */
   readonly waitedMs: number;
-  /** A node that slept throughout is absent. */
+  /** Omits nodes that slept for the whole interval. */
   readonly nodes: readonly NodeLoad[];
 }
 
 export interface NodeLoad {
   readonly node: string;
   readonly waitedMs: number;
-  /** How long the node was running or runnable, regardless of what kept it waiting. */
+  /** How long the node was running or waiting for a CPU. Includes waits of any cause. */
   readonly awakeMs: number;
 }
 

@@ -69,12 +69,13 @@ export function useGrading(
     controller.current = new AbortController();
     void grade(runner.current, getStep(step), code, controller.current.signal, setLatest);
     return () => {
-      // Grading continues if the user moves to another step, so that they still get the check mark.
+      // Cancel only if this step is still open. A user who has moved on should still get the step's check
+      // mark.
       if (openStep.current === step) cancel();
     };
   }, [hasShortRunPassed, step, code]);
 
-  // Return an incomplete grading only while the short run still passes. Otherwise it has been cancelled.
+  // An unfinished grading is cancelled when the short run stops passing. Do not return a cancelled grading.
   if (isComplete || (grading !== null && hasShortRunPassed)) return grading;
   return isSavedAsSolved
     ? { step, code, passedRuns: 1, totalRuns: 1, runProgress: 0, failure: null, warning: null, limits: [] }

@@ -1,4 +1,4 @@
-/** Completes the API of the reference, the workloads' names and the fields of their requests. */
+/** Autocompletes API names, workload names and request fields. */
 import {
   type Completion,
   type CompletionContext,

@@ -8,8 +8,8 @@ interface LimitWording {
 }
 
 /**
- * Maelstrom's "stable latency" lasts until the last read that missed a number, which can be well before or after
- * the last node received it. The wording avoids "latency", which on this page means the network's delay.
+ * Maelstrom's "stable latency" ends at the last read that missed a value. That read can be well before or
+ * after the value reached the last node. Elsewhere on this page, plain "latency" means the network's delay.
  */
 export const LIMIT_WORDING: { readonly [Metric in MetricName]?: LimitWording } = {
   "msgs/op": {
@@ -30,7 +30,7 @@ export function getOfficialLimits(challengeId: string | null): readonly Requirem
   return PARTS.find(({ id }) => id === challengeId)?.limit ?? [];
 }
 
-/** Lists the limits to show before the first run. A limit that is relative to another step is not known yet. */
+/** Lists the limits to show before the first run. Skips limits that depend on another step's result. */
 export function listUnmeasuredLimits(stepId: string): readonly LimitResult[] {
   const limits: LimitResult[] = [];
   for (const requirement of getOfficialLimits(stepId)) {

@@ -24,7 +24,7 @@ export async function unpackFiles(files: readonly NamedFile[]): Promise<Uploaded
     } catch (error) {
       throw new Error(`${path} cannot be read: ${describeFailure(error)}.`);
     }
-    // Several archives may all hold `store/latest`, so each becomes a folder.
+    // Unpack each archive into a separate folder, because several may contain `store/latest`.
     const prefix = hasSeveralArchives && ARCHIVE.test(path) ? `${path}/` : "";
     for (const [innerPath, bytes] of unpacked) contents.set(prefix + innerPath, bytes);
   }

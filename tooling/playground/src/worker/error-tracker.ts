@@ -52,8 +52,8 @@ export class ErrorTracker {
   recordFatal(error: unknown): void {
     const note = this.#locate(error);
     this.#fatal ??= note === null ? createStoppedRun(describeError(error), "") : createCodeErrorRun(note);
-    // Also record it as uncaught, because the run continues if the error came from a restarted node's init
-    // hook.
+    // Also record the error as uncaught, in case the run continues. That happens when a restarted node's init
+    // hook throws.
     this.recordUncaught(error);
   }
 
@@ -83,10 +83,7 @@ export class ErrorTracker {
     return this.#addLikelySlip(this.firstError);
   }
 
-  /**
-   * The note for a message storm. Ignores logged errors, because only a handler that throws makes peers
-   * retry.
-   */
+  /** The note for a message storm. Only uncaught errors make peers retry, so logged errors are ignored. */
   get stormNote(): LineNote | null {
     return this.#addLikelySlip(this.#uncaught);
   }
@@ -111,8 +108,8 @@ export class ErrorTracker {
 
   #locateCaught(error: unknown): LineNote | null {
     const [innermost, ...callers] = findSourceLines(error, this.#lastCallLine);
-    // For an invalid destination, blame the nearest call with arguments, which usually passed it to the
-    // helper.
+    // A helper usually gets an invalid destination from its caller, so blame the nearest caller that passes
+    // arguments.
     const caller = callers.find((line) => /\((?!\))/.test(this.#sourceLines[line - 1] ?? ""));
     const isInvalidDest = isInvalidArgumentError(error) && error.argument === "dest";
     const line = isInvalidDest ? (caller ?? innermost) : innermost;

@@ -54,7 +54,7 @@ export function evaluateRules(
   });
 }
 
-/** Turns warnings into a rule. */
+/** Creates a rule that fails if the run has a warning of one of these kinds. */
 function forbid(...kinds: readonly FindingKind[]): RuleCheck {
   return ({ findings, wording }) => {
     const finding = findings.find(({ kind }) => kinds.includes(kind));

@@ -43,7 +43,9 @@ export function listNodes(options: string): readonly string[] {
   return Array.from({ length: count }, (_, index) => `n${index}`);
 }
 
-/** Returns the first partition that can be drawn. In an extra test, a one-way cut may precede it. */
+/**
+ * Returns the first partition that the diagram can draw. Skips one-way cuts, such as those in extra tests.
+ */
 export function getPartition(options: string): Partition | null {
   return findPartition(splitShellWords(options), listNodes(options))?.partition ?? null;
 }

@@ -65,7 +65,10 @@ export function countOperations(results: DatumRecord): OperationCounts {
   };
 }
 
-/** Counts the failed operations that count as available, because a model verified their declared error. */
+/**
+ * Counts the operations that failed with a declared error. The model verified these errors, so they do not
+ * reduce availability.
+ */
 export function countDeclaredErrors(results: DatumRecord): number {
   const { total, ok } = countOperations(results);
   const availableFraction = lookupNumber(results, ["availability", "ok-fraction"]) ?? 0;
@@ -81,8 +84,8 @@ export function describeOperations(results: DatumRecord, history: readonly Opera
   const { total: completed, ok } = countOperations(results);
   const total = Math.max(completed, countInvocations(history));
   if (total === 0) return "there were no operations";
-  // In an invalid run some `ok` replies were wrong, so "succeeded" would claim too much. With declared errors
-  // it would claim too little, because those are correct replies.
+  // Avoid the word "succeeded" in two cases. In an invalid run, some `ok` replies were wrong. In a run with
+  // declared errors, some error replies were correct.
   const isMisleading = (results["valid?"] === false && ok > 0) || countDeclaredErrors(results) > 0;
   const verb = isMisleading ? "returned ok" : "succeeded";
   if (total === 1 && ok === 1) return `the only operation ${verb}`;

@@ -1,6 +1,6 @@
 /**
- * Maelstrom's exit codes (MAELSTROM.md 1.2), and the shell's codes for a process that a signal ended. A run's
- * status is the name of its code.
+ * Maelstrom's exit codes (MAELSTROM.md 1.2), plus the shell's exit codes for signals. Every run status is a
+ * key of this object.
  */
 import { getStatus, type RunOutcome } from "@gossip-glomers/engine/data";
 

@@ -70,8 +70,8 @@ export function findReplayTarget(
   const replayed = transcript.slice(start, end + 1);
 
   const inRange = (focus === null ? [] : [focus, ...cited]).filter((at) => start <= at && at <= end);
-  // Derive the stop points from cited messages rather than from faults, such as an exit. The last input
-  // before an exit may still have been queued, whereas the finding cites the input that caused it.
+  // Prefer cited messages to faults, such as an exit. For an exit we would stop at the last input, but the
+  // node may never have read that input. The finding cites the input that really caused the exit.
   const messages = inRange.filter((at) => transcript[at] !== undefined && !isNodeFault(transcript[at]));
   const evidence = messages.length > 0 ? messages : inRange;
   return {
@@ -100,9 +100,9 @@ function sortByRelevance(steps: readonly StoryStep[]): readonly StoryStep[] {
 }
 
 /**
- * Chooses a focus when no step cites a line of this node. A violation of the protocol, such as a malformed
- * line or an exit, comes first: it is a mistake for certain, whereas a message that the finding lists may be
- * correct.
+ * Chooses a focus when no step cites this node's transcript. Prefers a protocol violation, such as a
+ * malformed line or an exit, because that is certainly a mistake. The `listedMessages` are only a fallback,
+ * since they may be correct.
  */
 function findUncitedFocus(
   transcript: readonly TranscriptLine[],

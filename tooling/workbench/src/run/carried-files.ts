@@ -1,7 +1,9 @@
 /**
- * Finds a file that carries node state from one run to the next, at an absolute path such as
- * `/tmp/n0.journal`, which folder-view.ts cannot hide. Unlike a log, such a file is read by a new cluster. We
- * detect that from its access time: under `relatime`, the first read after a write updates it.
+ * Finds a file that carries node state from one run to the next. folder-view.ts cannot hide such a file if it
+ * has an absolute path, such as `/tmp/n0.journal`.
+ *
+ * A new cluster reads a state file, but only writes a log. We detect the read from the file's access time.
+ * Even under `relatime`, the first read after a write updates that time.
  */
 import { closeSync, fstatSync, lstatSync, openSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -21,15 +23,18 @@ interface Search {
   readonly folders: readonly string[];
   readonly nodes: readonly string[];
   readonly sinceMs: number;
-  /** Whether only the failed run has run since `sinceMs`, so that newer files cannot be leftovers. */
+  /**
+   * Whether the failed run is the only run since `sinceMs`. If so, files created since then cannot come from
+   * an earlier run.
+   */
   readonly isFirstRun: boolean;
-  /** The absolute path of the folder of runs, which is left out. */
+  /** The absolute path of the run store. The search skips this folder. */
   readonly store: string;
 }
 
 /**
- * Returns the files that were read and written since `sinceMs`. With several nodes, the path must contain a
- * node id.
+ * Returns the files that were both read and written since `sinceMs`. In a multi-node cluster, returns only
+ * paths that contain a node id.
  */
 export function listCandidateFiles({
   folders,
@@ -58,9 +63,9 @@ export function listCandidateFiles({
 }
 
 /**
- * Starts a new cluster. If that fails, returns a candidate file that it read and wrote.
+ * Runs a fresh cluster. If the run fails, returns a candidate file that the nodes both read and wrote.
  *
- * @param probe - runs that cluster, and returns whether it has failed
+ * @param probe - runs the cluster, and returns true if the run failed
  */
 export async function findCarriedFile(
   candidates: readonly string[],

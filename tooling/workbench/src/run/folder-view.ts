@@ -1,6 +1,6 @@
 /**
- * Hides the files that earlier runs wrote from a command that runs in the user's folder. That folder is not
- * modified: the nodes run in a temporary folder with links to all other files.
+ * A command that runs in the user's folder would see files left by earlier runs. This module hides those
+ * files without modifying the folder: the nodes run in a temporary folder with links to all other files.
  */
 import {
   cpSync,
@@ -20,7 +20,10 @@ import type { TestSubject } from "../program/resolved-subject.ts";
 /** Folders to skip when searching for node state, because only development tools write to them. */
 export const TOOL_FOLDERS = [".git", ".gradle", ".idea", ".venv", "__pycache__", "node_modules", "target"];
 
-/** Reaches `data/n0/wal/1.log`, and bounds the search in a folder such as the user's home. */
+/**
+ * Deep enough to find `data/n0/wal/1.log`. The limit avoids a long search in a large folder, such as the
+ * user's home.
+ */
 const MAX_DEPTH = 4;
 
 const STDOUT_AND_STDERR = [1, 2];
@@ -42,8 +45,8 @@ export function listWrittenFiles(
 
   function mayBeWrittenByNode({ dev, ino, mtimeMs, ctimeMs }: Stats): boolean {
     if (outputs.some((output) => output.dev === dev && output.ino === ino)) return false;
-    // Check both times, as a write sets both. An archive from another time zone can leave `mtime` in the
-    // future.
+    // A real write updates both times. `mtime` alone is unreliable: unpacking an archive from another time
+    // zone can set it in the future.
     return mtimeMs > sinceMs && ctimeMs > sinceMs;
   }
 

@@ -48,6 +48,6 @@ export function toBrowserUrl(path: string, env: NodeJS.ProcessEnv = process.env)
   // Under WSL, the browser runs on Windows. There, /mnt/c is drive C:, and all else is a network share.
   const [, drive, pathOnDrive] = /^\/mnt\/([a-z])(\/.*)/.exec(pathname) ?? [];
   if (drive !== undefined) return `file:///${drive.toUpperCase()}:${pathOnDrive}`;
-  // Both Chrome and Firefox accept a share with five slashes.
+  // Use five slashes, because both Chrome and Firefox accept this form for a network share.
   return `file://///wsl$/${env.WSL_DISTRO_NAME}${pathname}`;
 }

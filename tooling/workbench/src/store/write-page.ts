@@ -27,7 +27,7 @@ export const SHRUNK_FOLDER = "shrunk";
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
 const MAX_TRACE_BYTES = 150_000_000;
 
-/** Whether Maelstrom went on with a run after its stored page was written. */
+/** Whether Maelstrom wrote more to the run's log after we saved the HTML report. */
 export function isPageOutdated(directory: string): boolean {
   const log = join(directory, "jepsen.log");
   return existsSync(log) && statSync(log).mtimeMs > statSync(join(directory, PAGE_FILE)).mtimeMs;
@@ -66,8 +66,8 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
 }
 
 /**
- * Rewrites the command of a run from an older release to use this copy of `glomers`. Reproducing that run now
- * takes extra options, which the older release does not know.
+ * Makes the rerun command use this copy of `glomers` if an older release stored the run. The command now
+ * includes extra options, and the older release does not support them.
  */
 function withCurrentCommand(runPath: string, judged: JudgedRun): JudgedRun {
   if (judged.again === null || !hasFormerDefaults(runPath, disk)) return judged;

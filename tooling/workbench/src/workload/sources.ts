@@ -44,7 +44,10 @@ export class Sources {
     return this.locateLine(path, Math.max(index, 0) + 1);
   }
 
-  /** Locates mistakes by their stack, or else by the part's name in the file at `path`. */
+  /**
+   * Returns a function that finds an error's source line. It tries the stack trace first, then searches
+   * `path` for the failing property's name.
+   */
   createLocate(path: string): Locate {
     return (part, stack) => this.#locateThrown(stack) ?? this.#locatePart(path, part);
   }
@@ -56,9 +59,8 @@ export class Sources {
   }
 
   /**
-   * Finds the line that defines a part of the workload, by searching for each key in its path, starting at
-   * the previous key's line. If a key is missing or defined elsewhere, returns the line of the enclosing
-   * part.
+   * Finds the line that defines a workload property, such as `model.step`. Searches for `model` first, then
+   * for `step` from that line on. If a key is missing or defined elsewhere, returns its parent's line.
    */
   #locatePart(path: string, part: PartPath): SourceLocation {
     const lines = this.#linesByPath.get(path) ?? [];

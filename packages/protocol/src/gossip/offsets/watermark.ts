@@ -1,20 +1,22 @@
 /**
  * The low watermark: the timestamp up to which the log is final.
  *
- * Entries arrive out of timestamp order, so a reader who has seen timestamp 4 might never look back for a 3
- * that is still on its way. But the version vector says, for each node, up to which timestamp nothing more
- * will come. The minimum over all nodes is the watermark. This is the stability test of Lamport's replicated
- * state machine (1978): an entry's position is settled once every node has been heard from beyond it.
+ * Entries arrive out of timestamp order, so a reader who has seen timestamp 4 could miss a 3 that arrives
+ * later. For each node, the version vector gives a timestamp up to which all entries have arrived. The
+ * minimum over all nodes is the watermark. This is the stability test of Lamport's replicated state machine
+ * (1978): an entry's position is final once every node has reported a later timestamp.
  *
- * Invariant: the replica has every entry at or below its watermark, and no node will ever write another one
- * there. All nodes therefore agree on the entries, and their order, up to the lower of their watermarks.
- * Only a crash of every node that has an entry can break this: the others then pass its timestamp without it.
+ * Invariant: the replica has every entry at or below its watermark, and no node will ever write another entry
+ * in that range. Any two nodes therefore agree on the entries and their order, up to the lower of their
+ * watermarks. The invariant breaks only if every node that holds an entry crashes. The other nodes'
+ * watermarks then advance past the lost entry.
  *
- * An idle node would hold the watermark back, so each node gives up its unused timestamps whenever it sees a
- * greater one, like a skip in Mencius (Mao et al. 2008). An unreachable node does hold it back: during a
- * partition, appends succeed but the watermark stalls.
+ * An idle node would stall the watermark. To prevent this, a node skips its unused timestamps whenever it
+ * sees a greater timestamp, as in Mencius (Mao et al. 2008). An unreachable node still stalls the watermark,
+ * although appends keep succeeding during the partition.
  *
- * A node's number in the vector is thus a promise, and its later incarnations must keep it: `recovery.ts`.
+ * A node's timestamp in the vector is thus a promise not to write at or below that timestamp. The node must
+ * keep this promise after a restart (see `recovery.ts`).
  */
 import { getNodeId, type VersionVector } from "../version-vector.ts";
 

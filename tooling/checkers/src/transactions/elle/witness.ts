@@ -89,7 +89,7 @@ export type DataEdge = Required<CycleEdge>;
 /** The read `fromStep` did not see the write `toStep`. */
 export type MissedWrite = Omit<DataEdge, "relation">;
 
-/** The first witnesses of related anomalies, in the order of the history. */
+/** A group of related anomalies. Keeps only the first few witnesses, in history order. */
 export interface WitnessGroup {
   /** Elle's names for the anomalies. */
   readonly names: readonly ElleAnomalyName[];
@@ -107,7 +107,7 @@ export function addCases(anomalies: Anomalies, kind: ElleAnomalyName, cases: rea
   for (const anomalyCase of cases) getOrAdd(anomalies, kind, () => []).push(anomalyCase);
 }
 
-/** The case of a wrong read. Its record has `:op`, `:mop` and `extraFields`. */
+/** Builds the `AnomalyCase` for an incorrect read. */
 export function readCase(witness: Witness, extraFields: DatumRecord): AnomalyCase {
   const { reader, step } = witness;
   const mop = [keyword("r"), step.key, step.value];

@@ -14,8 +14,9 @@
  *     B: y=2 before y=1 closes the cycle T3 -rw-> T1 -wr-> T3.
  *     C: y=1 before y=2 closes the cycle T1 -ww-> T2 -ww-> T1, whose second edge follows from A.
  *
- * The root refutation has the cases B and C. The witness is the cycle of B. Its rw dependency has the cycle
- * of C as `otherwise`, and the second dependency of that has the cycle of A.
+ * B and C rule out both orders of y, so together they form the root refutation. The witness nests the three
+ * cycles. The outer cycle is B. B's rw dependency stores cycle C in its `otherwise` field. Likewise, C's
+ * second dependency stores cycle A.
  */
 import type { Datum } from "@gossip-glomers/history";
 import type { Transaction } from "../transaction.ts";
@@ -103,7 +104,7 @@ function clientDependency(from: Transaction, to: Transaction): Dependency {
   return { type: from.process === to.process ? "process" : "realtime", from, to };
 }
 
-/** A node of a path that belongs to a transaction. */
+/** A graph node on a path. Only transaction nodes are stops; points in time are skipped. */
 interface Stop {
   readonly node: number;
   readonly transaction: Transaction;
@@ -124,9 +125,13 @@ class WitnessBuilder {
     this.#graph = graph;
   }
 
-  /** The transactions mentioned so far, and the readers which prove that the indeterminate ones committed. */
+  /**
+   * Returns the transactions mentioned so far. For each indeterminate transaction, also includes a reader as
+   * proof that the transaction committed.
+   */
   transactions(): readonly Transaction[] {
-    // A reader may be indeterminate too. The loop reaches it, since a Set's iterator sees later additions.
+    // An added reader may itself be indeterminate and need a proof. The loop handles this, because Set
+    // iteration includes added items.
     for (const transaction of this.#transactions) {
       const proof = this.#graph.readsFrom.commitProofs.get(transaction);
       if (proof !== undefined) this.#transactions.add(proof.transaction);
@@ -145,8 +150,7 @@ class WitnessBuilder {
   }
 
   /**
-   * @param reason the proof of the version order that closes this cycle, or null if that order is only
-   * assumed
+   * @param reason proves that version `earlier` precedes version `later`. Null if that order is only assumed.
    */
   explainRefutation(refutation: CycleRefutation, reason: Refutation | null): Cycle {
     const { earlier, later, read, path, isVisibility } = refutation;
@@ -170,7 +174,7 @@ class WitnessBuilder {
       return transaction === undefined ? [] : [{ node, transaction }];
     });
     const dependencies: Dependency[] = [];
-    // The stop at which the latest dependency ends. Those before it need no explanation.
+    // The index of the stop where the latest dependency ends. Earlier stops are already explained.
     let reached = 0;
     for (const [index, from] of stops.entries()) {
       const next = stops[index + 1];
@@ -194,7 +198,10 @@ class WitnessBuilder {
     return dependencies;
   }
 
-  /** The last stop after `fromIndex` that follows `from` in the guarantee's client order. */
+  /**
+   * Finds the farthest stop that `from` precedes in the guarantee's client order. Searches only after
+   * `fromIndex`.
+   */
   #findLastClientSuccessor(from: Stop, stops: readonly Stop[], fromIndex: number): Stop | undefined {
     const { order } = this.#graph.guarantee;
     if (order === "none") return undefined;
@@ -203,7 +210,10 @@ class WitnessBuilder {
     );
   }
 
-  /** Finds the data dependency behind an edge among the known ones, or else among the constraints. */
+  /**
+   * Finds the data dependency that created an edge. Searches the known dependencies first, then
+   * `constraints`.
+   */
   #explainEdge(
     from: number,
     to: number,
@@ -241,8 +251,9 @@ class WitnessBuilder {
   }
 
   /**
-   * Explains a known dependency. For ww and rw, also cites the read that shows `to` following another write:
-   * a read of the whole list, or a register read by the transaction that then overwrote it.
+   * Explains a known dependency. For ww and rw, also cites a read as proof that `to` follows another write.
+   * For a list, the proof is a read of the whole list. For a register, the proof is the overwriting
+   * transaction's read of the old value.
    */
   #explainKnown(type: DataDependency["type"], from: Read | Write, to: Read | Write): DataDependency {
     const dependency = this.#createDataDependency(type, from, to);
@@ -255,7 +266,7 @@ class WitnessBuilder {
     return version.readers?.find(({ transaction }) => transaction === reader);
   }
 
-  /** @param read a read of the earlier version, for the constraint's rw edge; null for its ww edge */
+  /** @param read pass a read of the earlier version to explain the rw edge, or null to explain the ww edge */
   #explainConstraint({ earlier, later, reason }: VersionConstraint, read: Read | null): DataDependency {
     if (earlier.kind === "write") this.#keys.add(later.key);
     const from = read ?? earlier;

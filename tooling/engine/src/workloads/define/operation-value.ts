@@ -8,10 +8,11 @@
  *     one       that field                           enqueue 3       dequeue nil, completed with 3
  *     several   a map, or a vector in their order    transfer {:from 0, :to 1, :amount 5}       cas [1 2]
  *
- * Jepsen's independent keys wrap a value as `[key value]`, so `[key [from to]]` is read as three fields.
- * The only field of a request may also be bare if it is a number, a string or a boolean, as in `add 2`.
- * As in Clojure, a vector may stand for a map from its positions: the balances `[95 5]` are `{0 95, 1 5}`.
- * Maps are written, because they explain themselves.
+ * For several fields, the encoder writes a map, because maps are self-describing. The decoder also accepts:
+ *
+ * - `[key [from to]]` as three fields, because Jepsen's independent keys wrap a value as `[key value]`.
+ * - A bare number, string or boolean for a request with one field, as in `add 2`.
+ * - A vector for a map keyed by index, as in Clojure: the balances `[95 5]` mean `{0 95, 1 5}`.
  */
 import { toJson } from "@gossip-glomers/checkers";
 import {
@@ -80,7 +81,7 @@ export function decodeJson(message: Message, side: "request" | "reply", json: Js
       payload[name] = field;
       continue;
     }
-    // Only a map can leave a field out. Elsewhere, nil stands for an absent one.
+    // Treat nil as absent too, because vectors and bare values have no other way to omit a field.
     const isAbsent = field === undefined || field === null;
     if (!isAbsent || schema.kind !== "optional") return null;
   }
@@ -100,7 +101,7 @@ function findField(names: readonly string[], name: string, json: Json): Json | u
   return items.length > names.length ? undefined : items[names.indexOf(name)];
 }
 
-/** Sketches the value that holds these fields of a message: `{:key string, :value integer}`. */
+/** Describes the expected shape of an operation's `:value`, such as `{:key string, :value integer}`. */
 export function sketchValue(message: Message, fields: Fields): string {
   const entries = Object.entries(fields);
   const [first] = entries;

@@ -36,7 +36,9 @@ export function isPlainObject(value: unknown): value is { readonly [key: string]
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-/** Whether a value was built with `t`. Types do not guarantee that: nothing checks them when a file is run. */
+/**
+ * Whether a value was built with `t`. We check at run time, because workload files run without type checking.
+ */
 export function isSchema(value: unknown): value is Schema {
   if (!isPlainObject(value) || typeof value.kind !== "string" || !Object.hasOwn(t, value.kind)) return false;
   if ("of" in value) return isSchema(value.of);
@@ -45,7 +47,10 @@ export function isSchema(value: unknown): value is Schema {
   return true;
 }
 
-/** `schemaView` puts this in place of an integer beyond 2^53. Rounding those would make different ids equal. */
+/**
+ * `schemaView` replaces integers beyond 2^53 with this marker, so that we can reject them. Rounding would
+ * make different ids equal.
+ */
 const LARGE_INTEGER_PLACEHOLDER = Number.MAX_SAFE_INTEGER;
 
 /** Returns the first place where a value violates a schema, or null if there is none. */
@@ -85,7 +90,8 @@ export function findFieldViolation(
   fields: Fields,
   value: { readonly [name: string]: unknown },
 ): Violation | null {
-  // A search calls this for every step, so it avoids the closure and the list of keys of `findInEntries`.
+  // Use a plain loop, because this runs on every search step. `findInEntries` would allocate a closure and a
+  // key list.
   for (const name in value) {
     const violation = findInEntry(name, value[name], Object.hasOwn(fields, name) ? fields[name] : undefined);
     if (violation !== null) return violation;

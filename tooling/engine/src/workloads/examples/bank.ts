@@ -16,7 +16,7 @@ export function defineBank(expectedTotal: number) {
     name: "bank",
     messages: {
       transfer: {
-        // Histories from other tools may name their accounts.
+        // Accept any JSON, because histories from other tools may identify accounts by name.
         request: { from: t.json, to: t.json, amount: t.integer },
         errors: { "insufficient-funds": 22 },
       },

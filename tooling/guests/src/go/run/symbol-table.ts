@@ -18,13 +18,16 @@ export const SYMBOL_TABLE_SIGNATURES: readonly Uint8Array[] = MAGIC_NUMBERS.map(
   (magic) => new Uint8Array(Uint32Array.of(magic, WASM_ARCHITECTURE).buffer),
 );
 
-/** Offsets in the table's header. All but the count hold the offset of a section. */
+/**
+ * The byte position of each header field. Every field except `functionCount` points to a section of the
+ * table.
+ */
 const HEADER = { functionCount: 8, names: 32, units: 40, files: 48, values: 56, functions: 64 };
 
 /** Offsets in the record of a function. */
 const RECORD = { name: 4, frameSizes: 16, fileIndexes: 20, lines: 24, unit: 32 };
 
-/** An address in the code is the index of a function times this, plus the index of a block in it. */
+/** A code address is `functionIndex * BLOCKS_PER_FUNCTION + blockIndex`. */
 const BLOCKS_PER_FUNCTION = 2 ** 16;
 
 /** The bottom frame of every goroutine. */
@@ -50,7 +53,7 @@ export class SymbolTable {
   readonly #header: number;
   /** The address of each function's record, by the function's index. */
   readonly #records = new Map<number, number>();
-  /** The same return address always yields the same object. Null ends a walk. */
+  /** Caches one frame object per return address. A null entry ends the stack walk. */
   readonly #frames = new Map<number, StackFrame | null>();
 
   constructor(memory: GoMemory) {
@@ -58,7 +61,7 @@ export class SymbolTable {
     if (this.#header < 0) return;
     const functions = this.#findSection(memory, HEADER.functions);
     const count = memory.readUint32(this.#header + HEADER.functionCount);
-    // The entries count in blocks in older releases, and in functions in newer ones.
+    // An entry starts with a code address in older Go releases, and with a function index in newer releases.
     const scale = memory.readUint32(functions + 8) >= BLOCKS_PER_FUNCTION ? BLOCKS_PER_FUNCTION : 1;
     for (let entry = functions; entry < functions + 8 * count; entry += 8) {
       this.#records.set(memory.readUint32(entry) / scale, functions + memory.readUint32(entry + 4));
@@ -69,7 +72,7 @@ export class SymbolTable {
    * Returns the frames of the running goroutine, innermost first. There are none if the table's format is
    * unknown.
    *
-   * @param stackPointer - points at a return address, as it does in an import
+   * @param stackPointer - must point at a return address. This holds when Go calls a WebAssembly import.
    */
   walkStack(memory: GoMemory, stackPointer: number): StackFrame[] {
     const frames: StackFrame[] = [];
@@ -112,7 +115,7 @@ export class SymbolTable {
     const functionName = memory.readCString(names + memory.readUint32(record + RECORD.name));
     if (functionName === GOROUTINE_EXIT) return null;
 
-    // The call is in the block before the one to which it returns.
+    // Subtract 1, because a return address points to the block after the call.
     const block = (returnAddress % BLOCKS_PER_FUNCTION) - 1;
     const values = this.#findSection(memory, HEADER.values);
     const readTable = (field: number) =>

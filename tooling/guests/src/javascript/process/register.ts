@@ -1,6 +1,6 @@
 /**
- * Makes Node load a TypeScript program as virtual time does. Even a Node that runs TypeScript itself lacks enums,
- * decorators, `tsconfig.json` and imports without an extension.
+ * Makes Node.js load TypeScript the same way as our virtual-time loader. Node's built-in TypeScript support
+ * lacks enums, decorators, `tsconfig.json` and extensionless imports.
  */
 import { realpathSync } from "node:fs";
 import { register } from "node:module";
@@ -22,7 +22,8 @@ export async function registerTypeScript({ path, isServer, importHooks }: TypeSc
     const { hookRequireIfPossible } = await import("./require-hooks.ts");
     if (hookRequireIfPossible(entry)) return;
   }
-  // Keep newer Nodes' deprecation warning out of every node's log. Node 20 lacks the replacement API.
+  // Newer Node.js versions deprecate `register`, but version 20 lacks the replacement. Suppress the warning,
+  // or it would appear in every node's log.
   const { noDeprecation } = process;
   Reflect.set(process, "noDeprecation", true);
   register(importHooks, { data: entry });

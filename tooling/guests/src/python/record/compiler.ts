@@ -17,7 +17,10 @@ export class Compiler {
   /** The latest compilation of each file, which may be stale. */
   readonly #latest: Map<string, CompiledFile>;
 
-  /** @param earlier - the compiler of an earlier version of the program, with the same installation */
+  /**
+   * @param earlier - the compiler of a previous program version, whose cache is reused. Must use the same
+   * Python installation.
+   */
   constructor(program: PythonProgram, earlier?: Compiler) {
     this.#program = program;
     this.#latest = new Map(earlier === undefined ? [] : earlier.#latest);
@@ -51,7 +54,7 @@ export class Compiler {
   }
 }
 
-/** Returns the arguments and variables with which the interpreter compiles the text on its stdin. */
+/** Returns the interpreter's arguments and environment for compiling source code from stdin. */
 export function planCompilation(
   { environment, env }: PythonProgram,
   path: string,

@@ -19,7 +19,8 @@ const ACTIONS: readonly (readonly [RegExp, LineAction])[] = [
 const LOGGING = /^(eprint(ln)?|dbg|(\w+::)?(trace|debug|info|warn))!/;
 
 /**
- * Keywords that begin a type declaration. Derived and default implementations map to the declaration's lines.
+ * Keywords that begin a type declaration. Debug information attributes derived and default implementations to
+ * the declaration, although it contains no statements.
  */
 const TYPE_KEYWORDS = ["struct", "enum"];
 

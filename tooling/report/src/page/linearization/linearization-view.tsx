@@ -1,6 +1,7 @@
 /**
- * Shows the longest order that a model accepts: each operation with its result and the state after it, the
- * faults between them, and the operation that fits nowhere, with what the model would have allowed.
+ * Shows the longest sequence of operations that the model accepts. Each row is a fault, or an operation with
+ * its result and resulting state. Also shows the operation that cannot be placed, and the results that the
+ * model would have allowed.
  */
 import {
   abbreviateMiddle,

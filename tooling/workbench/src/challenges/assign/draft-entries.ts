@@ -40,7 +40,7 @@ interface Group {
 /** `$PWD/`, or the result of a command such as `$(pwd)/` or `$(dirname "$0")/`. */
 const OWN_FOLDER = /^\$\{?(PWD|CURDIR|UNKNOWN)\}?\//;
 
-/** The parts of a challenge that have the same proposals share a draft. */
+/** Lists the drafts. Within a challenge, parts with identical proposals share one draft. */
 export function listDrafts(
   table: ProgramTable,
   contents: FolderContents,
@@ -86,7 +86,10 @@ function listUnresolvedCommands({ commands, targets, templates }: FolderContents
   return commands.filter((command) => !resolved.has(command) && !readmes.has(command.file));
 }
 
-/** Finds commands in source comments, where some users keep them. Automatic detection ignores these. */
+/**
+ * Finds Maelstrom commands that users keep in source comments. Automatic program detection ignores these
+ * commands.
+ */
 function listCommandsInSources(root: string): readonly OwnerCommand[] {
   const files = selectLiveFiles(omitMaelstrom(listCodeFiles(root))).filter(isProgramSource);
   return files.flatMap((file) => parseOwnerCommands(file, readSource({ root }, file).replaceAll("`", " ; ")));
@@ -123,7 +126,8 @@ function locateExecutable({ bin, file }: OwnerCommand, directory: string): strin
   const path = bin.replace(/^\$\{?HOME\}?\//, "~/").replace(OWN_FOLDER, "");
   if (/[$`{]/.test(path)) return "";
   if (path.startsWith("~") || isAbsolute(path)) return path;
-  // A script runs in its own folder or in the project's, and any other command in the project's.
+  // In a script, the path may be relative to the script or to the project root. Elsewhere, it is relative to
+  // the root.
   const beside = join(dirname(file), path);
   const isFromRoot =
     file.startsWith(".github/") ||
@@ -132,7 +136,9 @@ function locateExecutable({ bin, file }: OwnerCommand, directory: string): strin
   return isFromRoot ? join(".", path) : beside;
 }
 
-/** Leaves the key empty if several programs tie for several parts. */
+/**
+ * If the draft has several parts and several equally likely programs, the user must fill in each entry's key.
+ */
 function formatDraft({ ids, proposals }: Group): Draft {
   const parts = formatKey(ids);
   const isTie = proposals.length > 1;

@@ -81,8 +81,8 @@ export function renderCourseList(
 }
 
 /**
- * Returns a manual page's local path in a clone, or else its repository path, because the `glomers` package
- * does not include the manual.
+ * Says where to find a manual page. In a clone, returns the local path. Otherwise points to the repository,
+ * because the `glomers` package does not include the manual.
  *
  * @param page - a path in the repository
  */

@@ -33,7 +33,7 @@ export function renderStage(stage: Stage, isNewPart: boolean, shell: Shell): rea
   return lines;
 }
 
-/** The lines that stay at the bottom of the screen, while the watch waits. */
+/** Renders the prompt at the bottom of the screen while watch mode is idle. */
 export function renderPrompt(stage: Stage, keys: readonly Key[], shell: Shell): string {
   const { columns, colours } = shell.output;
   const { bold } = createStyle(colours).palette;

@@ -27,7 +27,7 @@ const LABEL_WIDTH = 15;
 
 /**
  * @param unstartedIds - the parts whose program did not start as a node
- * @param hasNotes - whether there is room for the parts' warnings and for what they have not tested
+ * @param hasNotes - whether there is room to print warnings and "not tested" notes
  */
 export function renderVerdicts(
   table: ProgramTable,
@@ -75,8 +75,8 @@ function classifyGap({ contenders, isUnattempted }: NoChoice): Gap {
 }
 
 /**
- * Lists each distinct note of the passing parts once. Each line says "passed", because a note may begin with
- * "not tested".
+ * Lists the notes of the passing parts, without duplicates. Each line includes "passed", so that a "not
+ * tested" note is not mistaken for the verdict.
  */
 export function listNotes(results: readonly PartSummary[]): readonly string[] {
   const idsByNote = new Map<string, readonly string[]>();
@@ -99,7 +99,7 @@ export interface Headline {
 /** Matches the indentation of the report above the headlines. */
 const ID_WIDTH = 9;
 
-/** Gives a headline to each failure whose report is not shown. */
+/** Renders short summaries for the failures that get no full report. */
 export function renderHeadlines(headlines: readonly Headline[], output: Output): string {
   const { red } = createStyle(output.colours, output.columns).palette;
   const lines: string[] = [];

@@ -7,7 +7,10 @@ import { type PartProgress, renderForTerminal } from "./part-progress.ts";
 
 const REDRAW_INTERVAL_MS = 1_000;
 
-/** Longer than the 1 s between updates of a real-time run, which already shows its own clock. */
+/**
+ * The counter appears after this long without an update. A real-time run updates its own clock every second,
+ * and must not trigger the counter.
+ */
 const MIN_SILENCE_SECONDS = 2;
 
 interface Entry {
@@ -33,7 +36,7 @@ export class StatusBoard {
     this.draw();
   }
 
-  /** The caller draws the board again, once it has printed the part's result. */
+  /** Does not redraw. The caller prints the part's result first, and then redraws the board. */
   remove(label: string): void {
     this.#entries.delete(label);
   }

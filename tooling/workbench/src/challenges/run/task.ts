@@ -27,6 +27,6 @@ export interface PartTask {
 export interface PartContext extends Pick<Context, "directory" | "interruption" | "version" | "watch"> {
   /** Whether the report of the part's failure will be shown. That may depend on parts that still run. */
   isWorthShrinking(): Promise<boolean>;
-  /** Resolves once no other part runs. None starts until this one has ended. */
+  /** Resolves once no other part is running. Other parts then cannot start until this part ends. */
   waitUntilAlone(): Promise<void>;
 }

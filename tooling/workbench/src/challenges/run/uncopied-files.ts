@@ -1,4 +1,7 @@
-/** Decides whether a file that did not fit into the copy can explain a failure of the process run. */
+/**
+ * The process run uses a size-limited copy of the user's files. This module decides whether an omitted file
+ * can explain a failure.
+ */
 import { basename } from "node:path";
 import type { FileCopy } from "../../program/executable.ts";
 import type { Placeholders } from "../../run/placeholders.ts";

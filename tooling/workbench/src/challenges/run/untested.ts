@@ -8,10 +8,10 @@ import type { CompletedRun } from "../../run/run-test.ts";
 const SINGLE_THREADED_EXTENSIONS = [".js", ".mjs", ".cjs", ".ts"];
 
 /**
- * Returns one line, or null if the runs have left no gap that we know of.
+ * Returns a "not tested" line, or null if there are no known coverage gaps.
  *
  * @param extraTests - empty if they were skipped
- * @param unconfirmed - why no process has confirmed the pass
+ * @param unconfirmed - why the pass was not confirmed with real processes
  */
 export function describeUntested(
   official: CompletedRun,

@@ -27,7 +27,10 @@ interface Default {
   readonly note: string;
 }
 
-/** Supplies `-w`, if the program under test is a project's node. Any `--bin` keeps Maelstrom's default. */
+/**
+ * Supplies `-w` when testing the node of a `glomers new` project. With `--bin`, Maelstrom's default workload
+ * still applies.
+ */
 export function withProjectWorkload(command: Command): Command {
   return withDefault(command, async (line) => {
     const { bin, module } = line.raw;
@@ -78,7 +81,10 @@ function withDefault(command: Command, findDefault: (line: CommandLine) => Promi
   };
 }
 
-/** Returns null unless our guess for this workload is a project's node. */
+/**
+ * Guesses the program for this workload, and returns its `glomers new` project. Returns null if there is
+ * none.
+ */
 function guessProject(workload: string, line: CommandLine): Project | null {
   const folder = new Folder(line);
   const choice = guessProgram(NO_FLAGS, { workload, part: null }, folder);
@@ -91,7 +97,7 @@ function guessProject(workload: string, line: CommandLine): Project | null {
 async function findNamedProject(file: string, { directory, env }: CommandLine): Promise<Project | null> {
   const path = await findModulePath(file, directory);
   if (path === null) return null;
-  // Only a Go package resolves to a folder.
+  // If the path is a folder, it must be a Go package.
   const entry = statIfPresent(path)?.isDirectory() ? join(path, getSourceFile("go")) : path;
   const template = identifyTemplate("/", entry.slice(1));
   if (template === null) return null;
@@ -107,7 +113,8 @@ async function findNamedProject(file: string, { directory, env }: CommandLine): 
 function selectWorkload({ template, node }: Project): string | null {
   if (node.mayServeLinKv) return MAELSTROM_DEFAULT_WORKLOAD;
   const original = workloadNames.find((name) => name === template.workload);
-  // Fall back to mere mentions, because an `--empty` node names its request type but may not reply to it yet.
+  // If the node handles no workload yet, use the workloads that its code mentions. An `--empty` template
+  // mentions its request type without replying.
   const shown = node.workloads.length > 0 ? node.workloads : node.mentionedWorkloads;
   if (original !== undefined && (!hasWorkloadSigns(original) || shown.includes(original))) return original;
   const [handled = null, ...others] = node.workloads;

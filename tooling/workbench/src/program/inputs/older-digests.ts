@@ -1,8 +1,9 @@
 /**
- * The ways in which earlier releases hashed a program's code. A stored pass is checked by the method that made it.
+ * The hash methods that earlier releases used for a program's code. To check a stored pass, we rehash the
+ * code with the original method.
  *
- * Do not change this file's behaviour: selecting different files would mark those passes as outdated. It runs
- * only for passes from those releases.
+ * Do not change this file's behaviour: selecting different files would mark those passes as outdated. This
+ * code runs only for passes from earlier releases.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
@@ -17,9 +18,9 @@ import { findCodeRoot, type InputScope, runsCommand } from "./scope.ts";
 
 interface DigestMethod {
   readonly listFiles: (folder: string) => readonly string[];
-  /** Selects the files that are searched for other programs, whose entries are not hashed. */
+  /** Selects the files to search for other programs. The hash excludes those programs' entry files. */
   readonly selectSearched: (files: readonly string[]) => readonly string[];
-  /** Whether a script's own folder is listed, besides that of its package. */
+  /** Whether to hash a script's folder in addition to its package folder. */
   readonly listsScriptFolder: boolean;
 }
 
@@ -49,8 +50,8 @@ export async function computeOlderDigests(scope: InputScope): Promise<ReadonlyMa
 }
 
 /**
- * Lists extra folders to hash: a Go program's local modules, or a script's folder, which `.gitignore` may
- * hide.
+ * Lists extra folders to hash. For Go, these are the local modules. For a script, this is its folder, in case
+ * `.gitignore` excludes it.
  */
 async function listDependencies({ subject, directory, path }: InputScope): Promise<readonly string[]> {
   const named = resolve(directory, subject.file);
@@ -82,7 +83,8 @@ function listProgramFiles(
     ({ entry, launch: { start } }) =>
       start.file === subject.file || [join(root, entry), resolve(root, start.file)].includes(path),
   );
-  // If the program is none of the candidates, it may be built from any of them.
+  // Exclude the other programs only if we identified this program. Otherwise, any candidate could be its
+  // source.
   for (const other of own === undefined ? [] : candidates) {
     if (other === own || !other.isNode) continue;
     const entry = join(root, other.entry);

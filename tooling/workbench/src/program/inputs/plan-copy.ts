@@ -33,10 +33,10 @@ export interface CopyRequest {
   /** The code that the process loads from the copy. */
   readonly sources: readonly string[];
   /**
-   * Whether the process can reach its project through relative paths. Otherwise it sees only the user's home.
+   * Whether the process can reach the project through relative paths. If false, it can reach only `homes`.
    */
   readonly seesProject: boolean;
-  /** The user's home, and the folders like it. */
+  /** The user's home directory and similar per-user folders. */
   readonly homes: readonly string[];
   readonly limits: CopyLimits;
 }
@@ -84,7 +84,8 @@ function isOwnFile(path: string): boolean {
 }
 
 /**
- * Adds the paths under `starts` that the code mentions, whole or in segments, as in `home / "a" / "b.json"`.
+ * Adds the paths that the code mentions, relative to each folder in `starts`. Also finds paths built from
+ * segments, such as `home / "a" / "b.json"`.
  */
 function addSpelledPaths(
   copy: BoundedCopy,

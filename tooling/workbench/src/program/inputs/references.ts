@@ -76,8 +76,8 @@ function mayBeRead(path: string, mention: string, file: string, scope: InputScop
 }
 
 /**
- * Yields a package's manifest and its real folder, since a workspace links its own packages into
- * `node_modules`.
+ * Yields a package's manifest and folder. Resolves symlinks, because a workspace links its local packages
+ * into `node_modules`.
  */
 function* findPackage(specifier: string, folders: readonly string[], disk: DiskCache): Iterable<Reference> {
   const name = /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;

@@ -29,7 +29,7 @@ export class CycleSearch {
   readonly #budget: number;
   /** For each vertex, the number of the last path search that reached it. */
   readonly #reachedIn: Int32Array;
-  /** For each vertex, the vertex from which that search reached it. */
+  /** Each vertex's predecessor in the last path search that reached the vertex. */
   readonly #parent: Int32Array;
   #pathSearchCount = 0;
   #remainingBudget = 0;
@@ -67,9 +67,10 @@ export class CycleSearch {
   /**
    * A shortest cycle of rw edges and edges in `relations`, in which no two rw edges are adjacent.
    *
-   * A cycle of the product graph that passes through both states of a vertex is not a simple cycle of
-   * transactions, and is rejected. That loses nothing: the shortest cycle is simple unless some cycle has
-   * fewer than two rw edges, and then the component violates a weaker model anyway.
+   * The search runs on a product graph with two states per transaction. It rejects a cycle that visits both
+   * states, because such a cycle repeats a transaction. Rejecting is safe: the shortest cycle repeats a
+   * transaction only if some cycle has fewer than two rw edges. In that case, the component already violates
+   * a weaker model.
    */
   findCycleWithNonadjacentRw(relations: number): Cycle | null {
     const product = withoutAdjacentRw(this.#graph, relations);

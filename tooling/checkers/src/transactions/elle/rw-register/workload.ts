@@ -103,7 +103,7 @@ function assertUniformKeys(
   const firstKey = keys[0];
   const otherKey = keys.find((key) => typeof key !== typeof firstKey);
   if (firstKey === undefined || otherKey === undefined) return;
-  // Clients use one type of key, so a reply must have introduced the other.
+  // All keys in client requests have the same type, so look for a reply that changed a key's type.
   const culprit = transactions.find(changesTypeOfKey);
   const operations = culprit === undefined ? [] : [culprit.completion];
   throw new UncheckableHistory({ kind: "mixed-keys", operations, keys: [firstKey, otherKey] });

@@ -22,7 +22,7 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...PARTS.map(({ challenge, id }) => [challenge, getChallengeNumber(id)] as const),
 ]);
 
-/** Variables that the user surely expects a shell to expand. Any other `$` may be literal. */
+/** Matches variables that are clearly meant for shell expansion. Any other `$` may be a literal character. */
 const FOLDER_VARIABLE = /\$\{?(PWD|HOME|PATH)\b\}?/;
 
 class Mistake extends Error {

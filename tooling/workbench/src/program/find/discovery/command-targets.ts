@@ -17,7 +17,10 @@ export interface CommandTarget {
 /** A path inside the project, without a variable or anything that Make would take for an option. */
 const PLAIN_PATH = /^\w[\w+-]*([./][\w+-]+)*$/;
 
-/** Returns a target for each program that the command may mean. A target may be a new candidate. */
+/**
+ * Returns a target for each program that the command may refer to. The result may include a program outside
+ * `candidates`.
+ */
 export function findCommandTargets(
   command: OwnerCommand,
   candidates: readonly Candidate[],
@@ -38,7 +41,7 @@ export function findCommandTargets(
   // Use the first search with a result. They are ordered by strength of evidence: paths, builds, then
   // mentions.
   const searches = [
-    // The command names the source itself, in its own folder.
+    // `--bin` names a source file in the command's folder.
     () => keepBestMatches(nearby, command.bin, ({ entry }) => [entry]),
     // The command's folder contains exactly one node.
     () => (folder !== "." && nearby.length === 1 ? nearby : []),
@@ -46,9 +49,9 @@ export function findCommandTargets(
     () => keepBestMatches(nodes, command.bin, ({ entry }) => [entry]),
     // The command names a wrapper script, which names the source.
     () => keepMentioned(nodes, wrapped),
-    // The rule that builds the executable names the source.
+    // The executable's build command mentions the source.
     () => keepOne(keepMentioned(nodes, command.builders)),
-    // A node is built under the executable's name.
+    // A node's build output has the same name as the executable.
     () => keepBuildersOf(nearby, command),
     () => keepBuildersOf(nodes, command),
     // The lines around the command name the source.
@@ -71,8 +74,8 @@ function keepOne(candidates: readonly Candidate[]): readonly Candidate[] {
 }
 
 /**
- * Whether a program with these detected workloads may handle `workload`. Returns true when unsure, because we
- * detect only the challenges' workloads, and some code names no message types.
+ * Whether a program with these detected workloads may handle `workload`. Returns true when unsure. Detection
+ * covers only the challenges' workloads, and finds nothing if the code mentions no message types.
  */
 function mayHandle(workloads: readonly string[], workload: string): boolean {
   const isRecognised = /^(echo|unique-ids|broadcast|g-counter|kafka|txn-rw-register)$/.test(workload);
@@ -80,8 +83,8 @@ function mayHandle(workloads: readonly string[], workload: string): boolean {
 }
 
 /**
- * Keeps the nodes whose executable name matches the command. Among several, prefers those that the recipe
- * mentions.
+ * Keeps the nodes whose executable name matches the command. If several match, prefers the nodes mentioned in
+ * or just before the command.
  */
 function keepBuildersOf(nodes: readonly Candidate[], { bin, context }: OwnerCommand): readonly Candidate[] {
   const listOutputs = ({ entry, binaryNames }: Candidate): readonly string[] =>
@@ -91,7 +94,10 @@ function keepBuildersOf(nodes: readonly Candidate[], { bin, context }: OwnerComm
   return mentioned.length > 0 ? mentioned : builders;
 }
 
-/** Keeps the candidates with a path that shares the most trailing elements with `path`, and at least one. */
+/**
+ * Keeps the candidates that best match the end of `path`, by number of path segments. At least the last
+ * segment must match.
+ */
 function keepBestMatches(
   candidates: readonly Candidate[],
   path: string,
@@ -121,10 +127,10 @@ function keepMentioned(candidates: readonly Candidate[], words: readonly string[
 }
 
 /**
- * Proposes building with the user's Makefile, for languages that we cannot build ourselves. It never runs
- * automatically, because a Makefile can do anything.
+ * Proposes building with the user's Makefile, for languages that we cannot build ourselves. We never run this
+ * build automatically, because a Makefile can do anything.
  *
- * @param existing - the file at that path, which needs no build if it is a script
+ * @param existing - the existing file that `bin` names, if any. A script needs no build.
  */
 function offerMakeTarget(
   { file, bin }: OwnerCommand,

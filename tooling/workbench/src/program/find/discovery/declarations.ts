@@ -44,7 +44,7 @@ const UNKNOWN_PACKAGE = /\b(from|require)[\s(]*["'](?!\.|(npm:)?(zod|valibot|eff
 /** A line that begins with a call, a loop or an `await`. */
 const STATEMENT = /^([\w$]+\s*[.(]|(await|for|new|try|void)\b|\()/m;
 
-/** @param texts - a file's text, followed by the files that it loads */
+/** @param texts - the source of the file to check, followed by the sources of its imports */
 export function onlyDeclares(texts: readonly string[]): boolean {
   const outlines = texts.map(toOutline);
   if (!DECLARATION.test(outlines[0] ?? "") || texts.some((text) => OTHER_START.test(text))) return false;
@@ -58,8 +58,8 @@ export function onlyDeclares(texts: readonly string[]): boolean {
 }
 
 /**
- * Whether the file clearly runs a top-level statement. Unlike `onlyDeclares`, assumes that nothing runs when
- * unsure.
+ * Whether the file clearly runs a top-level statement. When unsure, this assumes that nothing runs.
+ * `onlyDeclares` assumes the opposite.
  */
 export function hasStatement(text: string): boolean {
   return STATEMENT.test(removeComments(text));
