@@ -8,7 +8,7 @@ export function batched<Item>(
   let queue: Item[] = [];
   /** Resolves when the running flush, if any, has ended. It never rejects. */
   let idle = Promise.resolve();
-  /** The outcome of the flush that will take the items in `queue`. */
+  /** Settles once the items now in `queue` have been flushed. */
   let nextFlush: Promise<void> | undefined;
 
   function flushQueue(): Promise<void> {

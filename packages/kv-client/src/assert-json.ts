@@ -1,7 +1,7 @@
 /** A `TypeError` for a key or value that JSON cannot represent. */
 export interface InvalidJsonError extends TypeError {
   readonly code: "ERR_KV_INVALID_JSON";
-  /** Whether the value was an argument of the call, or was returned by the `change` of an `update`. */
+  /** Where the value came from: a call argument, or the `change` callback of `update`. */
   readonly source: "argument" | "change";
   /** The rejected value. */
   readonly received: unknown;

@@ -8,14 +8,17 @@ import type { Runtime } from "@gossip-glomers/protocol";
 import type { Deadline } from "./deadline.ts";
 import type { ClientOptions } from "./options.ts";
 
-/** Retries stop in the last 1% of an operation's time, but at most this long before its deadline. */
+/** Retries stop when 1% of an operation's time is left. This caps that margin. */
 const MAX_CUTOFF_MS = 40;
 
 /** The pauses between one operation's attempts. */
 export class Backoff {
   readonly #runtime: Pick<Runtime, "random">;
   readonly #deadline: Deadline;
-  /** Pauses shrink as the deadline nears. Without a cutoff, an operation would end in a burst of retries. */
+  /**
+   * Retries stop when this much time is left. Pauses shrink near the deadline, so an operation would
+   * otherwise end in a burst of retries.
+   */
   readonly #cutoffMs: number;
   readonly #maxPauseBoundMs: number;
   #pauseBoundMs: number;

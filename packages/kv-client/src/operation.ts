@@ -26,8 +26,8 @@ const MAX_ATTEMPT_MS = 5_000;
 const LATE_REPLY_WINDOW_IN_TIMEOUTS = 4;
 
 /**
- * No request is sent with less time left than this. A shared deadline can be down to a fraction that the
- * clock cannot resolve, and attempts would then follow each other forever without time advancing.
+ * A request is sent only if this much time is left. A shared deadline may leave less time than the clock can
+ * measure. Attempts would then repeat forever without time advancing.
  */
 const MIN_ATTEMPT_MS = 1;
 
@@ -122,14 +122,14 @@ export class Operation {
    * Retries a request that is harmless to repeat, such as a read, and accepts a reply to any of its attempts.
    * On a link that is slower than the timeout, every reply is late and would otherwise be discarded.
    *
-   * `write` must not use this. The reply to the first attempt would end the call while the second is still in
-   * flight, and that could overwrite what the caller writes next.
+   * `write` must not use this. A reply to the first attempt would end the call while the second attempt is in
+   * flight. That attempt could then overwrite the caller's next write.
    */
   async retryAcceptingLateReplies<Reply>(send: Send<Reply>): Promise<Reply> {
     const attempts = new AbortController();
     const unsubscribe = onAbort(this.#signal, (reason) => attempts.abort(reason));
     try {
-      // The call ends with the first final outcome of any request, or when the retry loop gives up.
+      // The call ends when any request succeeds or fails permanently, or when the retry loop gives up.
       return await new Promise<Reply>((resolve, reject) => {
         const rejectIfFinal = (error: unknown): void => {
           const canRetry = isIndefinite(error) && !this.#cannotRetry;
@@ -162,7 +162,7 @@ export class Operation {
     if (this.#cannotRetry) throw cause;
     const pauseMs = this.#backoff.drawPauseMs();
     if (pauseMs === undefined) {
-      // The text makes no claim about the outcome, because `update` may know that nothing was changed.
+      // Do not say "outcome unknown" here, because `update` may know that nothing was changed.
       throw RpcError.timeout(
         `${this.label}: deadline of ${Math.round(this.#deadlineMs)} ms exceeded; ` +
           `last error: ${cause.message}`,

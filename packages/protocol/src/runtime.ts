@@ -27,7 +27,7 @@ export type LogLevel = "debug" | "info" | "warn" | "error";
  */
 export interface Runtime {
   /**
-   * Whether no node with this ID has run before, if the environment knows. Maelstrom does not say: a
+   * Whether this node ID is starting for the first time, or undefined if unknown. Maelstrom does not say: a
    * restarted node gets the same `init` as a new one.
    */
   readonly isFirstStart?: boolean | undefined;
@@ -46,9 +46,9 @@ export interface Runtime {
   /** Calls `callback` once after `delayMs`. The call is asynchronous even if the delay is 0 or negative. */
   setTimer(delayMs: number, callback: () => void): Timer;
   /**
-   * Sends a message. Delivery is not guaranteed.
-   * @throws {Error} if the body cannot be serialized as JSON (it contains a BigInt or a cycle). The test kit
-   * and virtual time warn of what JSON would lose, such as a Set.
+   * Sends a message. Delivery is not guaranteed. The test kit and virtual time warn if JSON serialization
+   * would lose data, such as a Set's contents.
+   * @throws {Error} if the body cannot be serialized as JSON (it contains a BigInt or a cycle)
    */
   send(message: Message): void;
   /** Logs one line, given without a line terminator. The log is separate from the message stream. */

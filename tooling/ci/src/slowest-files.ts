@@ -1,4 +1,4 @@
-/** Prints the slowest files of the slow tests, from the durations that each package has recorded in its latest run. */
+/** Prints the slowest files in the slow test suite. The durations come from each package's latest run. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type FileDuration, getDurationsFile } from "@gossip-glomers/config/durations";

@@ -9,8 +9,8 @@ export interface StackFrame {
 }
 
 /**
- * Matches a frame. Allows a logger's prefix, and the `{` with which Node starts an error's properties after
- * the last frame.
+ * Matches a frame, with an optional logger prefix. Also allows a trailing `{`, because Node prints an error's
+ * properties right after the last frame.
  */
 const FRAME = /(?:^\s|\s\s)at (?:async )?(.*?)(?: \{)?$/;
 
@@ -27,8 +27,8 @@ const UNLOGGED_FRAME = /^\s+at .*:\d+:\d+\)?$/;
 const NAMED_FRAME = /^(?:[^(]*\([^()/\\]*\))*[^(]*\((.*)\)$/;
 
 /**
- * Matches `?` or `#` only after the file extension. Deno prints URLs decoded, so an earlier one is part of
- * the path, as in `c#/node.js`.
+ * Matches a query or fragment, but only after the file extension. Deno prints URLs decoded, so the path
+ * itself may contain `?` or `#`, as in `c#/node.js`.
  */
 const QUERY_OR_FRAGMENT = /(?<=\.[cm]?[jt]sx?)[?#].*/;
 

@@ -1,10 +1,12 @@
 /** Formats any value for the log, in the style of Node's `util.inspect`, which browsers lack. */
 
-/** These limits keep a line short if it includes a node's whole state. */
+/** These limits keep log lines short, even if a node logs its whole state. */
 const MAX_DEPTH = 5;
 const MAX_ITEMS = 100;
 
-/** Returns a string unchanged, and an object with its fields. Throws if the value's own code does. */
+/**
+ * Returns a string unchanged, and prints an object's fields. May throw, for example from a custom `toString`.
+ */
 export function formatValue(value: unknown): string {
   return typeof value === "string" ? value : inspect(value, []);
 }

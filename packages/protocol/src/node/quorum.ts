@@ -1,4 +1,6 @@
-/** Sends one request to several nodes, and collects replies until there are enough or cannot be. */
+/**
+ * Sends one request to several nodes, and collects replies until a quorum is reached or becomes impossible.
+ */
 import type { OptionRules } from "../check-options.ts";
 import { isRpcError, RpcError } from "../error/rpc-error.ts";
 import { CallPromise } from "./call-promise.ts";
@@ -13,7 +15,10 @@ import { whenAborted } from "./when-aborted.ts";
 export interface QuorumOptions<Reply, Accepted extends Reply = Reply> extends RpcOptions {
   /** How many nodes must send a reply that is accepted. */
   readonly count: number;
-  /** Decides whether a reply counts. By default, all but errors do. A type guard narrows the result. */
+  /**
+   * Decides whether a reply counts towards the quorum. By default, every successful reply counts. A type
+   * guard narrows the result.
+   */
   readonly accept?:
     | ((reply: Reply, src: string) => reply is Accepted)
     | ((reply: Reply, src: string) => boolean);
@@ -77,7 +82,8 @@ export function collectQuorum<Reply>(
     }
 
     function recordError(src: string, error: unknown): void {
-      // A quorum of 0 resolves before an invalid argument can reject it, so report the error separately.
+      // A quorum of 0 resolves immediately, so an invalid argument cannot reject the promise. Report the
+      // error separately.
       if (count === 0 && error !== outstanding.signal.reason) unawaited.add({ type, error });
       if (outstanding.signal.aborted) return;
       if (!isRpcError(error)) throw error;
@@ -86,8 +92,8 @@ export function collectQuorum<Reply>(
       settleIfDecided();
     }
 
-    // Pass on all options, which a subclass's `rpc` may need. Put them on the prototype, because `rpc` checks
-    // own keys and would warn about them again.
+    // Forward all options, because a subclass's `rpc` may need them. `rpc` validates only own properties, so
+    // putting the options on the prototype avoids duplicate warnings.
     const rpcOptions = {
       __proto__: options,
       ...(timeoutMs !== undefined && { timeoutMs }),

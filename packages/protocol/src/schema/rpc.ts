@@ -22,7 +22,10 @@ export interface Rpc {
   readonly optional?: readonly string[];
   /** Fields of the reply other than `type`, `msg_id` and `in_reply_to`. */
   readonly reply: Fields;
-  /** Only for `init`, whose reply Maelstrom does not check beyond its type (MAELSTROM.md 2). */
+  /**
+   * Allows extra fields in the reply. Set only for `init`, where Maelstrom checks just the reply's type
+   * (MAELSTROM.md 2).
+   */
   readonly replyIsOpen?: true;
   /** The errors that have a specific meaning for this request, each with an example of its text. */
   readonly errors?: readonly { readonly code: number; readonly text: string }[];
@@ -40,7 +43,9 @@ export interface Protocol {
   readonly description: string;
   /** TypeScript for the `@example` in the doc comment of the generated contract. */
   readonly usage?: string;
-  /** The consistency of each workload or service that has these RPCs, by Maelstrom's name for it. */
+  /**
+   * The consistency guarantees, keyed by Maelstrom's name for each workload or service that uses these RPCs.
+   */
   readonly guarantees: { readonly [name: string]: string };
   readonly rpcs: readonly Rpc[];
 }

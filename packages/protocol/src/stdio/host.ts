@@ -1,6 +1,7 @@
 /**
- * A simulator that runs a whole program sees only its stdin, stdout and stderr. To get the node's exceptions as data,
- * it defines a global function under a symbol from the global registry, which every copy of this package shares.
+ * Lets a simulator receive a node's exceptions as data. Otherwise it would see only the program's stdin,
+ * stdout and stderr. The simulator defines a global function under a `Symbol.for` key, so every copy of this
+ * package can find it.
  */
 import type { Runtime } from "../runtime.ts";
 

@@ -23,7 +23,7 @@ export interface TestRuntimeOptions {
   readonly clock?: ManualClock;
   /** The seed of `random`. Default: 0. */
   readonly seed?: number;
-  /** Whether no node with this ID has run before. Default: unknown. */
+  /** Whether this node ID is starting for the first time. Default: unknown. */
   readonly isFirstStart?: boolean;
   /** Called with every message after it is recorded. */
   readonly onSend?: (message: SentMessage) => void;

@@ -9,8 +9,8 @@ export function deltaOf(add: Operation): number {
 }
 
 /**
- * Returns an add's delta. Uses the invocation unless the add succeeded, because a client may record any value
- * for a timeout.
+ * Returns an add's delta. The completion is trusted only if the add succeeded, because a client may record
+ * any value after a timeout.
  */
 export function deltaOfCall({ invocation, completion }: Call): number {
   return deltaOf(completion?.type === "ok" ? completion : invocation);

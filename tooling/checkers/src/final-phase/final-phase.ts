@@ -36,7 +36,9 @@ export type Omission =
       readonly overwritten?: CompletedCall;
     };
 
-/** Two nodes' final reads of one key that differ, each with the write that it returned, if any. */
+/**
+ * Two nodes disagree in their final reads of a key. Each read includes the write that it observed, if any.
+ */
 export interface Divergence {
   readonly key: Datum;
   readonly reads: readonly [ReplicaRead, ReplicaRead];
@@ -53,7 +55,7 @@ export interface FinalPhaseRules extends RefusalRules {
   isRegularFailure?(completion: Operation): boolean;
   /** Whether a cluster may serve through one node, while the others refuse, as Raft's followers do. */
   readonly allowsSingleLeader?: boolean;
-  /** Whether the final requests are the reads that Maelstrom also sends, and so count as part of its run. */
+  /** Whether Maelstrom sends the same final reads. If so, they count as part of Maelstrom's run. */
   readonly asksMaelstromsReads?: boolean;
   /** Returns a function that checks a successful final-phase call for missing data. */
   inspectAnswers?(finalCalls: readonly CompletedCall[]): (call: CompletedCall) => Omission | undefined;
@@ -79,10 +81,10 @@ export interface FinalPhaseAnalysis {
   readonly open: readonly OpenQuestion[];
   /** Whether every node refused the same request type. If so, `open` lists all nodes. */
   readonly isRefusedByAll: boolean;
-  /** Requests that followers refused, if the workload allows serving through the leader alone. */
+  /** Requests that followers refused. Empty unless the workload sets `allowsSingleLeader`. */
   readonly refusedByFollowers: readonly OpenQuestion[];
   readonly divergences: readonly Divergence[];
-  /** True for our verdict. False for Maelstrom's, which ignores `open`. */
+  /** Whether our rules decide the verdict, rather than Maelstrom's. Maelstrom's verdict ignores `open`. */
   readonly isByDefinition: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Indexes of a kafka history that the searches for anomalies share. The names are Jepsen's. */
+/** Indexes a kafka history once for all anomaly searches. The index names come from Jepsen. */
 import { getOrAdd, type Operation, type Run } from "@gossip-glomers/history";
 import type { Identity } from "../datum/identity.ts";
 import { collectKeys, type IdentifyKey } from "./keys.ts";
@@ -14,7 +14,7 @@ export interface LogAnalysis {
   readonly history: readonly Operation[];
   /** The completions of sends and polls in history order. */
   readonly completed: readonly LogOperation[];
-  /** `completed` by the operation's index. */
+  /** The entries of `completed`, keyed by operation index. */
   readonly logOperationAt: ReadonlyMap<number, LogOperation>;
   readonly identifyKey: IdentifyKey;
   readonly orders: VersionOrders;
@@ -26,7 +26,10 @@ export interface LogAnalysis {
    * The values that acknowledged polls returned, by key. A key whose polls were all empty has an empty set.
    */
   readonly acknowledgedReads: ReadonlyMap<Identity, ReadonlySet<Identity>>;
-  /** Whether an operation was acknowledged, or is indeterminate and sent a message that was polled. */
+  /**
+   * True for an acknowledged operation. Also true for an indeterminate operation if a poll returned one of
+   * its messages.
+   */
   readonly mustHaveCommitted: (operation: LogOperation) => boolean;
 }
 

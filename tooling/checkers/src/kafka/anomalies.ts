@@ -15,7 +15,8 @@ import { externalOrderCases, internalOrderCases } from "./skips.ts";
 import { g1aCases, lostWriteCases, precommittedReadCases } from "./visibility.ts";
 
 /**
- * Returns the cases of each type that occurs, by Jepsen's names. `unseen` has another shape and is separate.
+ * Returns the anomalies found, grouped by Jepsen's type names. `unseen` is handled separately, because it has
+ * a different shape.
  */
 export function findAnomalies(analysis: LogAnalysis): CasesByType {
   const withinPolls = internalOrderCases(analysis, "polls");

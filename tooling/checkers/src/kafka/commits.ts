@@ -2,7 +2,7 @@
  * `invented-commit`: a node lists a committed offset that no client has committed, so a consumer that resumes
  * there skips messages. A history does not record commits, so this needs the run's messages.
  *
- * Offsets that skip no message are exempt, because many nodes list 0 for a key with no commit.
+ * An offset is exempt if resuming there skips nothing, because many nodes list 0 for an uncommitted key.
  */
 import {
   bodyField,

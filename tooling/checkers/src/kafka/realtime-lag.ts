@@ -1,5 +1,5 @@
 /**
- * Realtime lag: for how long a log was known to hold more than a poller had seen. It never affects the
+ * Realtime lag measures how far, in time, a poller is behind the known end of a log. It never affects the
  * verdict.
  *
  * Suppose that offset 1 is acknowledged at 3 s, and a poll that begins at 4 s does not return it. Then offset
@@ -36,12 +36,12 @@ interface HighWaterMark {
   readonly time: Nanoseconds;
 }
 
-/** The position of a process that has not seen any message of a key. */
+/** A consumer's offset in a key before it has seen any message. */
 const NO_OFFSET = -1;
 
 /** A consumer's progress in one key. */
 interface Position {
-  /** The highest offset that it has seen. */
+  /** The highest offset that the consumer has seen. */
   offset: number;
   /** The index of the operation that set `offset`. */
   since: number;

@@ -15,7 +15,7 @@ export interface Usage {
   readonly previous: Usage | null;
 }
 
-/** Expands one usage at a time into a count for each group. All queries refer to the selected usage. */
+/** Provides the per-group counts of a `Usage` list. Call `select` first to choose the list to query. */
 export class UsageCounts {
   /** The selected usage as a stack, oldest first. */
   readonly #path: Usage[] = [];

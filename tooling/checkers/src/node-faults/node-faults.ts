@@ -37,14 +37,15 @@ export interface NodeFaultsAnalysis {
   readonly faults: readonly NodeFaultEvent[];
   /** The subset of `faults` that makes the run invalid. */
   readonly errors: ReadonlySet<NodeFaultEvent>;
-  /** Late replies that a busy machine explains. */
+  /** Late replies that are excused because the machine was busy. */
   readonly excused: ReadonlySet<NodeFaultEvent>;
   /** The longest delay of the workbench's own timers. */
   readonly lateness: Nanoseconds;
 }
 
 /**
- * Invalid after a data race or a deadlock, and if Maelstrom would ignore a node or stop the test.
+ * Marks a run invalid if it has a data race or a deadlock, or if Maelstrom would ignore a node or stop the
+ * test.
  *
  * @param officialEnd - when Maelstrom would have ended the run. Late replies after this are not errors,
  * because Maelstrom would not see them.
@@ -55,12 +56,12 @@ export function checkNodeFaults(
   officialEnd: Nanoseconds = Number.POSITIVE_INFINITY,
 ): Verdict<NodeFaultsAnalysis> {
   const excused = findRepliesDelayedByLoad(run, lateness);
-  // Interleaved output causes two faults, and only the second is kept.
+  // Interleaved output causes two faults: a line with two messages, then an empty line. Keep only the second.
   const interleaved = new Set(run.nodeFaults.map((event) => findInterleavedLine(run, event)));
   const faults = run.nodeFaults.filter(
     (event) => !excused.has(event) && !interleaved.has(event) && !mayFollowStraggler(run, event),
   );
-  // A broken invariant is fatal under both verdicts, because the user asked for the check.
+  // A broken invariant is fatal even with `maelstromCompat`, because the user asked for the check.
   const isFatal = ({ fault }: NodeFaultEvent): boolean =>
     fault.fault === "broken-invariant" || (!maelstromCompat && FATAL_FAULTS.has(fault.fault));
   const isAfterEnd = ({ fault, at }: NodeFaultEvent): boolean =>

@@ -41,7 +41,10 @@ export function checkUniqueness(run: Run): Verdict<UniqueIdsAnalysis> {
   };
 }
 
-/** Maps the most frequent ids to their counts, in natural order. In a tie, keeps the highest ids, as Jepsen does. */
+/**
+ * Maps the most frequent ids to their counts, sorted by id. Like Jepsen, prefers higher ids when counts are
+ * tied.
+ */
 function countMostFrequent(duplicates: readonly (readonly Operation[])[]): ReadonlyMap<Datum, Datum> {
   const counts = duplicates
     .map((group) => [group[0]?.value ?? null, group.length] as const)
@@ -62,7 +65,8 @@ function findRange(acknowledged: readonly Operation[]): IdRange {
     if (id === null) continue;
     lowest ??= id;
     highest ??= id;
-    // Avoid comparing the first id with itself, because even equal maps are incomparable.
+    // Do not compare the first id with itself. It may be a map, and `compareData` cannot compare even equal
+    // maps.
     const toLowest = id === lowest ? 0 : compareData(id, lowest);
     const toHighest = id === highest ? 0 : compareData(id, highest);
     if (toLowest === null || toHighest === null) {

@@ -30,7 +30,7 @@ import { type Cause, joinCauses } from "../finding/cause.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 
 /**
- * Says that a service gave the handler of a wrong reply an old value.
+ * Explains a wrong reply if its handler read a stale value from a service.
  *
  * @param key the clients' key that the story is about, if the workload has keys
  */
@@ -51,8 +51,8 @@ export function explainStaleInput(run: Run, operation: Operation, key?: string):
 }
 
 /**
- * Notes that the node changed no key since the missed update. That permits the stale read: seq-kv only
- * guarantees that a node sees the updates that precede its own last change.
+ * Notes that the node has not changed any key since the update that it missed. seq-kv may then return a stale
+ * value, because a node is only guaranteed to see updates from before its own last change.
  */
 function describeLackOfChange(run: Run, { node, service, previousUpdate, reply }: ServiceCall): Phrase[] {
   const since = previousUpdate?.reply.id ?? 0;
@@ -70,7 +70,7 @@ function describeLackOfChange(run: Run, { node, service, previousUpdate, reply }
  *     n1 → seq-kv   write   value 66
  *     n0 → seq-kv   read                (answered with 65)
  *
- * @param key the clients' key that the story is about, if the service's value holds several
+ * @param key the workload key that the story is about, if one stored value contains several keys
  */
 export function explainStaleServiceRead(read: ServiceCall, key?: string): Cause | undefined {
   const { node, service, previousUpdate: missed, reply } = read;

@@ -31,7 +31,7 @@ import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 /** The time allowed for recovering from a fault. It equals the client timeout. */
 const RECOVERY_NS: Nanoseconds = 5e9;
 
-/** A tolerance, because the hooks round times to whole nanoseconds. */
+/** The tolerance for comparing times. The runtime hooks round them to whole nanoseconds. */
 const ROUNDING_NS: Nanoseconds = 1e3;
 
 const MAX_LISTED_REQUESTS = 5;
@@ -68,13 +68,14 @@ export function explainBlockedHandler(
   if (oldest === undefined) return null;
   const { request, age } = oldest;
   const { holder } = fault;
-  // Use the age of the oldest unanswered request. The reported age is that of the oldest handler at this
-  // line, which may already have replied.
+  // Use the age of the oldest unanswered request. `fault.wait.age` belongs to the oldest handler blocked at
+  // this line, and that handler may already have replied.
   const wait = { ...fault.wait, age };
   // A handler that waits for a mutex is in effect waiting for the same thing as the mutex's holder.
   const rootWait = holder === null ? wait : holder.wait;
   const rpc = rootWait === null ? null : findOpenRpc(run, node, end, rootWait);
-  // Stay silent during recovery, when the wait may still end, unless the awaited RPC was lost.
+  // Report nothing shortly after a fault, because the wait may still end. A wait for a lost RPC is reported
+  // regardless.
   const isRpcLost = rpc?.lost !== undefined;
   if (!isRpcLost && isRecovering(run, node, end)) return null;
 
@@ -114,7 +115,8 @@ export function explainBlockedHandler(
     facts,
     advice: holder?.wait ? phrase("advice-unlock-before-waiting") : undefined,
     steps: listWitnessSteps(run, { messages, events, symptom }),
-    // If the holder is unknown, the code listing covers only this handler.
+    // Quotes are omitted if the code listing shows them. Without a known holder, it shows only this handler's
+    // line.
     details: quoteLines(lines, holder === null ? 1 : lines.length),
     lines,
     at: request.at,
@@ -124,8 +126,8 @@ export function explainBlockedHandler(
 }
 
 /**
- * Lists the blocked handlers' unanswered requests. The hooks also report handlers that have replied, which
- * may wait forever by design.
+ * Lists the blocked handlers' unanswered requests. Skips handlers that have already replied, because they may
+ * wait forever by design.
  */
 export function listStuckRequests(
   run: Run,
@@ -165,8 +167,8 @@ function listAwaitedCalls(run: Run, node: string, end: Nanoseconds, wait: Thread
 }
 
 /**
- * Lists the handler's RPCs. If the node read the request late, no RPC directly follows its arrival, so also
- * match by the blocked line.
+ * Lists the handler's RPCs. These normally follow right after the request arrives, but the node may have read
+ * it late. We therefore also look for RPCs sent from the blocked line.
  */
 function listOwnCalls(
   run: Run,
@@ -195,7 +197,7 @@ function isRecovering(run: Run, node: string, end: Nanoseconds): boolean {
   return hadFaultSince(run, since) || hadDropSince(run, node, since);
 }
 
-/** Whether a fault that holds up messages began or ended since that time, or has never ended. */
+/** Whether a message-delaying fault was active at or after `since`. */
 function hadFaultSince(run: Run, since: Nanoseconds): boolean {
   return listFaults(run).some((fault) => delaysMessages(fault) && fault.to >= since);
 }

@@ -1,11 +1,11 @@
 /**
- * Finds an add that never reached the node whose total lacks it.
+ * Finds an add that is missing from a node's total because it never reached that node.
  *
- * Deltas are not unique, so an add cannot be recognised in a message by its value. Instead, two rules decide
- * which messages carry it, and causes/lost-write.ts describes what happened to them:
+ * Deltas are not unique, so we cannot recognise an add in a message by its value. Two rules decide which
+ * messages carry the add, and causes/lost-write.ts describes what happened to them:
  *
- * - If the numbers that a node sent in some field add up to its own adds, it sends each delta once. An add is
- *   then in the next such message.
+ * - If the numbers in some message field sum to the sender's adds, the sender sends each delta once. The next
+ *   message with that field carries the add.
  * - Otherwise any message may carry the add if it follows the add in Lamport's happened-before order.
  */
 import {
@@ -50,7 +50,10 @@ export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined 
   return undefined;
 }
 
-/** Lists the numbers sent in a field, keeping only senders whose numbers sum to their own adds. */
+/**
+ * Lists the numbers sent to `receiver` in a field. A sender counts only if its numbers sum to the total of
+ * its adds.
+ */
 function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly SentDelta[] {
   const sent: SentDelta[] = [];
   for (const message of listPeerMessages(run)) {
@@ -62,11 +65,13 @@ function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly 
     .flatMap(([, deltas]) => deltas);
 }
 
-/** Finds an add from which no chain of messages leads to the read, whatever those messages contain. */
+/**
+ * Finds an add that cannot have reached the read, because no chain of messages connects them. Ignores message
+ * contents.
+ */
 export function explainUnreachedAdd(run: Run, read: WrongRead): Cause | undefined {
   for (const node of listCounterNodes(run)) {
-    // Check only each node's last add. Any chain of messages that could carry it could carry the earlier adds
-    // too.
+    // Check only each node's last add. If that add could reach the reader, so could the earlier adds.
     const add = node === read.node ? undefined : findLastAdd(run, node, read.handlerReplyPosition);
     if (add === undefined) continue;
     const carriers = { messages: listCausalSuccessors(run, add), isCertain: false, isComplete: true };
@@ -83,7 +88,7 @@ function findLastAdd(run: Run, node: string, before: TracePosition): Add | undef
   );
 }
 
-/** The messages that nodes sent once they could have known of the add. */
+/** Lists the messages that follow the add in happened-before order. */
 function listCausalSuccessors(run: Run, add: Add): readonly SendEvent[] {
   const journal = Journal.of(run);
   const earliestKnowledge = new Map([[add.node, add.arrival]]);

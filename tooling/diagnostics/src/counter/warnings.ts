@@ -1,4 +1,4 @@
-/** Warnings about a counter whose reads are not wrong. */
+/** Warnings for counter runs without any incorrect read. */
 import { type CounterAnalysis, isInteger, totalOf } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";
 import { buildFindings } from "../cases/build-findings.ts";

@@ -23,7 +23,7 @@ export function nameClient(run: Run, { index, process }: Operation): string {
   return run.operationEvents.get(index)?.client ?? `process ${process}`;
 }
 
-/** Like `nameClient`, for the node that was asked. */
+/** Names the node that received the request, or the process if there is no trace. */
 export function nameNode(run: Run, operation: Operation): string {
   return findAskedNode(run, operation) ?? `process ${operation.process}`;
 }

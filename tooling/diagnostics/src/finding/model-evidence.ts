@@ -2,10 +2,10 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import type { StepRole } from "./story.ts";
 
 export type Symptom =
-  /** The invariant named the property that is broken. */
+  /** A violated property, as named by the invariant. */
   | { readonly type: "property"; readonly name: string }
   /**
-   * An operation with the function `f` had this outcome. `error` is null unless it failed with a known one.
+   * The outcome of an operation of type `f`. `error` is set only if the operation failed with a known error.
    */
   | {
       readonly type: "operation";
@@ -37,7 +37,8 @@ export type OperationRow = {
   /** An unplaced operation has an unknown outcome, or completed after the blocked one. */
   readonly kind: "linearized" | "blocked" | "unplaced";
   /**
-   * The row's place among the indices of the history. For a linearized operation, its linearization point.
+   * The row's position, on the same scale as history indices. For a linearized operation, this is the
+   * linearization point.
    */
   readonly position: number;
   /** The time of the invocation. */

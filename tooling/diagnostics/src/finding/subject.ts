@@ -4,7 +4,10 @@ import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Absence } from "../wording/phrases/set-full.ts";
 import type { StepFields } from "./story.ts";
 
-/** Empty if the failure is about the marked message itself, such as a malformed one. */
+/**
+ * What a failure is about. Empty if the highlighted message itself is the problem, for example because it is
+ * malformed.
+ */
 export interface FailureSubject {
   readonly key?: string | undefined;
   /** The lost value, as it is printed. */

@@ -1,4 +1,7 @@
-/** Builds the case of an anomaly that concerns one record: its sends and polls, and the messages of its cause. */
+/**
+ * Builds a `FindingCase` for an anomaly in one record. It shows the record's sends and polls, and the
+ * messages that caused the anomaly.
+ */
 
 import type { LogAnalysis } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
@@ -25,7 +28,7 @@ interface RecordAnomaly {
   /** Overrides `record` for the operations whose steps should show a different record. */
   readonly focusOf?: ReadonlyMap<Operation, RecordFocus>;
   readonly cause?: CauseWithFaults | undefined;
-  /** The default names the record. */
+  /** Defaults to `labelRecord(record)`. */
   readonly label?: Phrase;
   /** The default is the time of the last operation. */
   readonly at?: Nanoseconds;

@@ -20,7 +20,7 @@ interface State {
   readonly progress: readonly number[];
 }
 
-/** Also returns false if the depth-first search runs out of budget. */
+/** Searches depth-first for a valid order. Gives up and returns false after `MAX_STATES` states. */
 export function isSequentiallyConsistent(ops: readonly ClientRegisterOp[]): boolean {
   const sessions = [...groupBy(ops, ({ end }) => end.process).values()];
   const visited = new Set<string>();
@@ -31,7 +31,8 @@ export function isSequentiallyConsistent(ops: readonly ClientRegisterOp[]): bool
     const { value } = state;
     const progress = sessions.map((session, index) => skipReads(session, state.progress[index] ?? 0, value));
     const nextOps = sessions.map((session, index) => session[progress[index] ?? 0]);
-    // An indeterminate operation may never have happened, and is the last of its session.
+    // An indeterminate operation may never have happened, so it can stay unordered. It is always last in its
+    // session.
     const isComplete = nextOps.every((op) => op === undefined || !Number.isFinite(op.completedAt));
     if (isComplete) return true;
 

@@ -121,8 +121,8 @@ function isFailedRead({ f, outcome, end }: RegisterCall, errorName: string): boo
 }
 
 /**
- * Names the node that produced the read's error: the one that executed the read, or the one that replied to
- * the client if a forwarder changed the code.
+ * Names the node that produced the read's error. Normally, this is the node that executed the read. If a
+ * forwarder changed the error code, it is the node that replied to the client.
  */
 function nameErrorSource(run: Run, read: RegisterCall): string {
   const readCode = (reply: SendEvent | undefined) => Number(reply && bodyField(reply, "code"));
@@ -149,14 +149,12 @@ export function warnOfMissingCas(run: Run): readonly Finding[] {
   ]);
 }
 
-/**
- * Finds updates that failed and were applied anyway, in a run where no client happened to see their values.
- */
+/** Warns about updates that were reported as failed but took effect, even though no client observed them. */
 export function warnOfAppliedFailures(run: Run): readonly Finding[] {
   const cases: (() => FindingCase)[] = [];
   for (const call of listRegisterCalls(run)) {
-    // Skip errors that report the register's state (20 to 22). They make up most failures, and only a read
-    // could prove one wrong.
+    // Skip errors 20 to 22, such as "precondition failed". They make up most failures. They describe the
+    // register's state, so only a read could disprove them.
     if (call.outcome !== "fail" || reportsState(call)) continue;
     const failure = findAppliedFailure(run, call);
     if (failure?.isConfirmed && appliesWhatItAccepts(run, failure.answered.request.dest)) {

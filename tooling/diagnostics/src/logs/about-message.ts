@@ -3,8 +3,8 @@
  *
  *     stderr of n3 at 0.001 s: gossip from n0 failed with error 10: unknown message type gossip
  *
- * A line is about a message if it came before the node's next input, or if it names the message's type and sender.
- * For a request that waits, the line that its node repeated most meanwhile is quoted, too.
+ * A line is about a message if it came before the node's next input, or if it names the message's type and
+ * sender. For an unanswered request, we also quote the node's most frequent line during the wait.
  */
 import {
   type ClientRequest,
@@ -86,8 +86,8 @@ function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase
 }
 
 /**
- * Finds the log entries about the guilty step. If that is a node's reply, searches the earlier messages to
- * that node, since any of their handlers may be at fault.
+ * Finds the log entries about the blamed step. If the step is a node's reply, searches the messages that the
+ * node received earlier, because any of their handlers may be at fault.
  */
 function findEntries(run: Run, steps: readonly Step[]): readonly LogEntry[] {
   const marked = steps.find(({ isGuilty }) => isGuilty);
@@ -120,7 +120,8 @@ function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
   const immediate = following.filter(
     ({ position }) => nextInput === undefined || position < nextInput.position,
   );
-  // Also match by name, because in real time the next input may arrive before the log line.
+  // Also accept a line that names the message's type and sender. In real time, the next input may arrive
+  // before the log line.
   const isNamed = (entry: LogEntry) => names(entry, typeOf(message)) && names(entry, message.src);
   const named = following.find(isNamed);
   return named === undefined || immediate.includes(named) ? immediate : [named];

@@ -8,10 +8,10 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { StepMarks } from "./steps.ts";
 import type { WitnessOperation } from "./witness-operation.ts";
 
-/** The longest call, result or state in a sentence. */
+/** Sentences abbreviate calls, results and states to this length. */
 export const MAX_VALUE_CHARS = 48;
 
-/** A step has more room than a headline. */
+/** Replies in steps may be longer, because a step has more room than a headline. */
 const MAX_REPLY_CHARS = 100;
 
 export function abbreviateOutcome(

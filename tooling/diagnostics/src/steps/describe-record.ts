@@ -31,7 +31,7 @@ import type { RecordFocus } from "./focus-kinds.ts";
 import { findSentRecord, keyParam, type LogRecord, valueParam } from "./log-records.ts";
 import type { WitnessOperation } from "./witness-operation.ts";
 
-/** The offsets of a poll with more gaps are counted instead of listed. */
+/** If a poll's offsets form more ranges than this, only their count is shown. */
 const MAX_LISTED_RANGES = 4;
 
 export function describeOperation(

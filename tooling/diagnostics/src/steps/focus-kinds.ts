@@ -6,7 +6,7 @@ import type { LogRecord } from "./log-records.ts";
 
 /** The record that a step is about. */
 export interface RecordFocus extends LogRecord {
-  /** Further values of its key that take part in the anomaly. */
+  /** Other values under the same key that are involved in the anomaly. */
   readonly otherValues?: readonly Identity[];
 }
 

@@ -1,15 +1,17 @@
 /**
- * Adds the faults of a run to a story, whichever explanation chose its steps. In order of precedence:
+ * Adds a run's faults to any story. In order of precedence:
  *
- * 1. the faults that touched one of its messages, such as the partition that dropped it;
- * 2. those that touched one of its nodes between its first and its last step, each node's first kill before the others;
- * 3. the latest power loss in which one of its nodes lost writes, however long ago;
- * 4. scripted faults. The shrinker keeps only faults that the failure needs. A script with more partitions than a
- *    story has room for, as in an extra test, was not shrunk, so its partitions count only under 1.
+ * 1. Faults that affected a message in the story, such as the partition that dropped it.
+ * 2. Faults that affected a participating node during the story. Each node's first kill has priority.
+ * 3. The latest power loss in which a participating node lost writes, however long ago.
+ * 4. Scripted faults, because the shrinker keeps only faults that the failure needs.
  *
- * touched-messages.ts adds the messages that they lost, held back or repeated.
+ * Some scripts, such as an extra test's, have more partitions than fit in a story. These scripts were not
+ * shrunk, so only rule 1 applies to their partitions.
  *
- * A fault is shown as a fact of the run. Only an experiment can show that it is the cause (../experiments).
+ * touched-messages.ts adds the messages that the faults dropped, delayed or duplicated.
+ *
+ * Showing a fault does not blame it. Only an experiment can show that it is the cause (../experiments).
  */
 import {
   type Fault,
@@ -74,8 +76,8 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
 }
 
 /**
- * Adds the end time to a partition's step if the story has no room to show it healing. It would otherwise
- * seem permanent.
+ * Adds the end time to a partition's step if the story has no room for a "partition heals" step. Otherwise
+ * the partition would seem permanent.
  */
 export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly Step[] {
   const lastAt = Math.max(...steps.map(({ at }) => at));
@@ -92,8 +94,9 @@ export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly
 }
 
 /**
- * Notes when a partition began, if it dropped messages earlier than its step suggests. The step is drawn when
- * the nemesis operation completes, but Maelstrom may drop messages as soon as it is invoked.
+ * Adds an earlier start time to a partition's step if the partition dropped messages before that step. The
+ * step shows when the nemesis operation completed, but Maelstrom may drop messages from its invocation
+ * onwards.
  */
 export function annotateEarlyCuts(run: Run, steps: readonly Step[]): readonly Step[] {
   if (!run.isReconstructed) return steps;
@@ -140,7 +143,8 @@ function listRelevantFaults(run: Run, steps: readonly Step[], span: Span): reado
 }
 
 /**
- * Draws the end of a fault. Avoids "partition heals" if a later scripted partition is omitted from the story.
+ * Draws the end of a fault. If the story omits a later scripted partition, the step says that other
+ * partitions follow.
  */
 function drawEndAmong(run: Run, fault: Fault, relevant: readonly Fault[]): readonly Step[] {
   const isLeftOut = (other: Fault) =>

@@ -4,8 +4,8 @@
  *     c1 → n0   add      (answered, as is every add)
  *     c1 → n0   read     (times out, as does every read)
  *
- * All nodes run the same program, so no node may have answered that type. Something else must have been
- * answered, which shows that the nodes can reply at all.
+ * This applies only if no node answered that type, because all nodes run the same program. We also require a
+ * reply to another type, as proof that the nodes can reply.
  */
 
 import {
@@ -22,7 +22,7 @@ import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasUnusableReply } from "./unanswered-requests.ts";
 
-/** One unanswered request does not show that its type is the reason. */
+/** Blame a request type only after this many timeouts. One could be a coincidence. */
 const MIN_REQUESTS_OF_TYPE = 2;
 
 /** Returns a headline if no request of this type was ever answered, and otherwise null. */
@@ -34,8 +34,8 @@ export function findTypePattern(run: Run, { node, request }: ClientRequest): Hea
 }
 
 /**
- * Whether no request of this type got a reply, although its node went on to answer others. A busy machine
- * delays replies whatever their type, so it cannot cause that.
+ * Whether this request type was never answered, although the node kept answering other types. A busy machine
+ * cannot explain that, because it delays all types alike.
  */
 export function isTypeNeverAnswered(run: Run, request: SendEvent): boolean {
   const type = typeOf(request);
@@ -46,12 +46,12 @@ export function isTypeNeverAnswered(run: Run, request: SendEvent): boolean {
   return requests.slice(first).some(({ reply }) => reply !== undefined);
 }
 
-/** Recognises that the requests of one type timed out, while all of another type were answered. */
+/** Detects that one request type timed out, while another type was always answered. */
 function findOnlyUnansweredType(run: Run, type: string, tally: Tally): HeadlinePhrase | null {
   if (tally.timedOut < MIN_REQUESTS_OF_TYPE) return null;
   const otherTypes = [...tallyRequests(run)].filter(([name]) => name !== type && name !== "init");
   const workingTypes = otherTypes.filter(([, { answered }]) => answered > 0);
-  // If a type that worked times out too, the nodes hang for a reason that is not the type.
+  // If an otherwise working type also times out, the hang is not specific to one type.
   if (workingTypes.some(([, { timedOut }]) => timedOut > 0)) return null;
   // The headline names one type that does work, for contrast.
   const [answeredType] = workingTypes.at(-1) ?? [];

@@ -35,9 +35,9 @@ interface CrashedOutcome extends RecordedRun {
   readonly briefReason?: string;
   /** Tells different crashes apart, like the signature of a finding. */
   readonly signature?: string;
-  /** Whether a node provably caused the crash, so that a busy machine cannot have. */
+  /** Whether a node provably caused the crash. This rules out a busy machine as the cause. */
   readonly isNodesFault?: boolean;
-  /** Whether a node could not be set up. Such a run has ended by itself, so it is safe to repeat. */
+  /** Whether a node's setup failed. Such a run terminates on its own, so repeating it is safe. */
   readonly hasSetupFailed?: boolean;
   /** Set if the run hit a limitation of virtual time, which is not the nodes' fault. */
   readonly realTimeNeed?: RealTimeNeed | undefined;
@@ -45,7 +45,7 @@ interface CrashedOutcome extends RecordedRun {
   readonly isStorm?: boolean;
   /** Whether a watchdog ended the run for exceeding its time or memory limit. */
   readonly hasExceededLimit?: boolean;
-  /** See `RunResult`. */
+  /** See `RunResult.wallClockDay`. */
   readonly wallClockDay?: string | undefined;
 }
 
@@ -53,20 +53,23 @@ interface CrashedOutcome extends RecordedRun {
 export interface RunResult {
   /** The workload, nodes, seed and options. */
   readonly header: TraceHeader;
-  /** `crashed` if a node exited by itself. The history of such a run has a verdict all the same. */
+  /** `crashed` if a node exited on its own. Even then, `valid` holds the history's verdict. */
   readonly status: Status;
   readonly valid: Validity;
   /** The content of results.edn. */
   readonly results: DatumRecord;
   readonly findings: readonly Finding[];
   readonly run: Run;
-  /** Returns the size of the messages between servers, which results.edn lacks. Null for a history alone. */
+  /**
+   * Returns the bytes sent between servers, or null if only a history is available. results.edn does not
+   * include this figure.
+   */
   readonly countServerBytes: () => number | null;
   /** Null in virtual time. */
   readonly machineLoad: MachineLoad | null;
   /**
-   * The start date of the virtual wall clock, as `YYYY-MM-DD`. Set only if a node read that clock. In a
-   * failed run, a message must also appear to contain a timestamp.
+   * The start date of the virtual wall clock, as `YYYY-MM-DD`. Set only if a node read that clock. A failed
+   * run also omits it unless some message appears to contain a timestamp.
    */
   readonly wallClockDay?: string | undefined;
   /** The time of the last event. */

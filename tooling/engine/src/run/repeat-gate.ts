@@ -8,7 +8,7 @@ interface Rules {
   /** Whether the run has sent enough messages to start looking for repeats. */
   isComparing(): boolean;
   getMaxRepeats(): number;
-  /** A fault can silence a node, and so spoils the experiment. */
+  /** Whether a fault is active. A fault invalidates the experiment, because it can silence a node. */
   isFaultInForce(): boolean;
   /** Whether the network is behind with its deliveries. */
   hasBacklog(): boolean;
@@ -78,15 +78,15 @@ export class RepeatGate {
   }
 
   /**
-   * Tracks open requests, and returns whether the message answers one. Such a reply cannot circulate, but a
-   * reply to a reply can.
+   * Tracks open requests, and returns whether the message answers one. Such a reply cannot sustain a message
+   * loop, unlike a reply to another reply.
    */
   #closesRequest(message: Envelope): boolean {
     const requestId = bodyField(message, "in_reply_to");
     const isReply = typeof requestId === "number";
     if (isReply && this.#openRequests.delete(`${message.dest} ${message.src} ${requestId}`)) return true;
     const id = bodyField(message, "msg_id");
-    // A node in Go may write `in_reply_to: 0` in every request.
+    // Treat `in_reply_to: 0` as a request, because a Go node may include it in every request.
     if (typeof id === "number" && (!isReply || requestId === 0)) {
       this.#openRequests.add(`${message.src} ${message.dest} ${id}`);
     }

@@ -2,10 +2,10 @@
  * Ends a run whose nodes send messages without end. The run is judged as far as it got, like one that the user
  * interrupted, so that the report shows the message that circulates.
  *
- * Real and virtual time both limit the repeats that trigger each other, but detect them differently. In
- * virtual time, they form a *burst*, a series of messages without a pause: at one instant if there is no
- * latency, and otherwise at most one hop apart. Real time always has pauses, so it uses
- * circulation-experiment.ts instead. It also limits total traffic, because the trace would fill the memory.
+ * We limit repeated messages that trigger each other. In virtual time, these form a *burst*: a series of
+ * messages without a pause. Without latency, a burst happens at one instant. Otherwise, its messages are at
+ * most one hop apart. Real time always has pauses, so there we use circulation-experiment.ts instead. We also
+ * limit total traffic in real time, because the trace would fill the memory.
  *
  * In virtual time, a request that is forwarded in a loop is a repeat even if each hop changes its fields.
  *
@@ -41,15 +41,20 @@ const MAX_MESSAGES_PER_OPERATION = 1_000;
  */
 const MAX_MESSAGES_PER_SECOND = 2_000;
 
-/** Comparing messages takes time, so it begins only after this many in one burst, which few runs reach. */
+/**
+ * Comparing messages is slow, so it starts only when a burst exceeds this length. Few runs have such a burst.
+ */
 const UNCOMPARED_MESSAGES = 1_000;
 
-/** An exchange counts as endless after this many consecutive repeats, unless they may be a backlog. */
+/**
+ * This many consecutive repeats count as a storm. A possible backlog raises the limit (see
+ * `#countBacklogMessages`).
+ */
 const MIN_REPEATS = 4_000;
 
 /**
- * The requests allowed for catching up after a partition. That takes about one per operation and node, and
- * the rest is a margin for retries.
+ * Catching up after a partition takes about one request per operation and node. We allow twice that, to leave
+ * room for retries.
  */
 const BACKLOG_PER_OPERATION_AND_NODE = 2;
 
@@ -89,18 +94,15 @@ export class StormLimit implements TraceSink {
   #messages = 0;
   /** The messages between nodes, in the whole run, that are not replies. */
   #requests = 0;
-  /**
-   * Counts the non-poll messages between nodes that repeat an earlier message of their burst, over the whole
-   * run.
-   */
+  /** The run's total of node-to-node messages that were repeats within their burst. Excludes polls. */
   #circulating = 0;
   #lastSentAt: Nanoseconds = 0;
   #burstStart: Nanoseconds = 0;
   #messagesInBurst = 0;
   /**
-   * Service messages in this burst that have not been checked for repeats yet. The check is deferred until
-   * they could reach a limit, because a correct node may make tens of thousands of calls at one instant to
-   * read a long log.
+   * This burst's service messages that still need checking for repeats. A correct node may make tens of
+   * thousands of calls at one instant to read a long log. We therefore defer the check until a limit could be
+   * reached.
    */
   #postponed: SendEvent[] = [];
   readonly #polls = new Polls();
@@ -109,8 +111,8 @@ export class StormLimit implements TraceSink {
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
   /**
-   * Like `#repeats`, but ignores services. A node that stores each repeat keeps sending new values, which
-   * would reset the count.
+   * Like `#repeats`, but ignores service messages. A node may store every repeat in a service. Those writes
+   * all differ, and would keep resetting the count.
    */
   #repeatsBetweenNodes = new Repeats();
 
@@ -135,7 +137,7 @@ export class StormLimit implements TraceSink {
     return this.#controller.signal;
   }
 
-  /** Why the limit has ended the run, in words that follow "the run was". Null if it has not. */
+  /** Why the run was stopped, or null. The text completes the sentence "the run was …". */
   get stopReason(): string | null {
     return this.signal.aborted ? String(this.signal.reason) : null;
   }
@@ -161,7 +163,7 @@ export class StormLimit implements TraceSink {
       this.#crashLoops.attach({ clock, network });
       return;
     }
-    // Skip the experiment on a slow network, where every hop counts as a pause, as in virtual time.
+    // Skip the experiment on a slow network. This matches virtual time, where every slow hop ends a burst.
     if (this.#latencyMs > EXTRA_TEST_LATENCY_MS) return;
     const gate = new RepeatGate(clock, {
       isComparing: () => this.#messages > UNCOMPARED_MESSAGES,
@@ -192,8 +194,8 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Returns whether the latest message counts as a repeat because it is in a loop. A single loop does not
-   * count while the clock advances, because a token ring is a correct design whose traffic does not grow.
+   * Whether the latest message is in a forwarding loop and counts as a repeat. A single loop is allowed while
+   * the clock advances. It may be a token ring, a correct design with constant traffic.
    */
   #isLooping({ at }: SendEvent): boolean {
     return this.#loops.catchUp() && (this.#loops.hasConcurrentLoops || at === this.#burstStart);
@@ -251,8 +253,8 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Whether the gap before a message ends the burst. A reply may come one hop later, because the round trips
-   * of a long wait take time even without latency.
+   * Whether the gap before a message ends the burst. A reply always gets one hop of slack: when a node waits
+   * for long, its round trips take time even at zero latency.
    */
   #followsPause(event: SendEvent): boolean {
     const gap = event.at - this.#lastSentAt;
@@ -261,7 +263,8 @@ export class StormLimit implements TraceSink {
 
   /**
    * Whether a preemption explains the gap before a message. The simulator caused such a gap, so it must not
-   * end the burst. Otherwise we would miss a loop between two nodes, which every preemption pauses.
+   * end the burst. Otherwise every preemption would interrupt a two-node loop, and we would never detect the
+   * loop.
    *
    * For a request, only a preemption of its own sender counts. In a large cluster some node is always
    * preempted, so periodic gossip would otherwise look like one endless burst.
@@ -290,8 +293,8 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Returns the most messages, including replies, that catching up after a partition can explain. These may
-   * be identical without being a storm: a node may forward each "add 1" that its peers missed.
+   * Returns how many messages, including replies, nodes may need to catch up after a partition. These may be
+   * identical without being a storm: a node may forward each "add 1" that its peers missed.
    */
   #countBacklogMessages(): number {
     const maxRequests = this.#operations * this.#nodeCount * BACKLOG_PER_OPERATION_AND_NODE;

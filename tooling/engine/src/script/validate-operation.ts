@@ -1,4 +1,4 @@
-/** Validates a scripted operation by comparing its value with an example, which the error then shows. */
+/** Checks that a scripted operation's value has the shape of an example. Error messages show that example. */
 import { type Datum, isVector, Keyword, printEdn, readEdn } from "@gossip-glomers/history";
 import { InvalidValue } from "../options/parsers.ts";
 
@@ -29,7 +29,8 @@ function hasShapeOf(value: Datum, example: Datum): boolean {
   if (!isVector(example) || !isVector(value)) {
     return typeof value === typeof example && (value === null) === (example === null);
   }
-  // An example whose items all have one type stands for a list of any length. Any other is a tuple.
+  // If all the example's items have the same type, accept a list of any length. Otherwise treat the example
+  // as a tuple.
   const isList = example.every((item) => item !== null && typeof item === typeof example[0]);
   if (isList) return value.every((item) => example.some((exampleItem) => hasShapeOf(item, exampleItem)));
   if (value.length !== example.length) return false;

@@ -30,7 +30,7 @@ export function inferWorkload(
   return workload === "lin-kv" && clientOps.some(isCollectionRead) ? null : workload;
 }
 
-/** Decides by the first write in a transaction. Kafka's micro-operations have other names. */
+/** Infers the workload from the first `append` or `w` micro-operation. Kafka uses neither name. */
 function inferTxnWorkload(ops: readonly Operation[]): WorkloadName | null {
   for (const { value } of ops) {
     for (const microOp of itemsOf(value) ?? []) {
@@ -44,8 +44,8 @@ function inferTxnWorkload(ops: readonly Operation[]): WorkloadName | null {
 }
 
 /**
- * Detects tests that write rows and read a whole table, which use the same function names as a register.
- * Excludes pairs, which may be `[key value]`.
+ * Whether a read returns a collection. Tests that write rows and read a whole table otherwise look like
+ * register tests. A pair does not count, because it may be `[key value]`.
  */
 function isCollectionRead({ f, value }: Operation): boolean {
   if (f !== "read") return false;

@@ -45,8 +45,9 @@ export function matchOperationMessages(
   const calls = groupCallsByProcess(history.filter(({ f }) => requestTypes.has(f)));
   const clients = groupRequestsByClient(requests);
 
-  // The journal and the history have different clocks. The first request gives a rough offset, since it
-  // belongs to the first operation. But that operation is slow, so match again with the median offset.
+  // The journal and the history use different clocks. Estimate their offset from the first request and the
+  // first operation. That operation is unusually slow, so then match again with the median offset of all
+  // matches.
   const firstInvocationTime = calls.values().next().value?.[0]?.invocation.time ?? 0;
   const roughOffset = (requests[0]?.at ?? 0) - firstInvocationTime;
   const offsets = matchAll(calls, clients, nodes, roughOffset)
@@ -61,7 +62,8 @@ export function matchOperationMessages(
     if (isClient(dest) && isExactRecord(body))
       getOrAdd(replies, `${dest} ${body.in_reply_to}`, () => message);
   }
-  // An operation that did not succeed may have timed out, or may have ended with an error or a malformed reply.
+  // Even an unsuccessful operation may have received a reply before its timeout: an error, or a malformed
+  // reply.
   function wasInTime(reply: SendEvent, { completion }: Call): boolean {
     if (completion === undefined) return false;
     return (
@@ -82,8 +84,9 @@ function matchAll(
   nodes: readonly string[],
   clockOffset: Nanoseconds,
 ): readonly Match[] {
-  // A workload reuses either all of its clients after a crash, or none. Try both assumptions, and keep the
-  // one that matches more operations. The wrong one may pair a short-lived process with another's client.
+  // A workload reuses either all of its clients after a crash, or none. Try both assumptions, and keep
+  // whichever matches more operations. Even the wrong assumption may match a short-lived process, by using
+  // another process's client.
   const byProcess = matchGroups(processes, clients, nodes, clockOffset);
   const threads = groupCallsByThread(processes, inferThreadCount(processes));
   if (threads.size === processes.size) return byProcess;
@@ -112,7 +115,7 @@ function matchGroups(
   return matches;
 }
 
-/** A request that is this far from an invocation belongs to another operation. */
+/** A request matches an invocation only if their times differ by less than this. */
 const MAX_SKEW_NS: Nanoseconds = 1e9;
 
 /** Returns the client that is closest in time, among those that sent exactly these calls to `node`. */
@@ -139,7 +142,7 @@ function findClosestClient(
   return closest;
 }
 
-/** Returns the largest time between a request and the invocation at the same position. */
+/** Pairs requests with invocations in order, and returns the largest time difference. */
 function maxSkew(
   requests: readonly SendEvent[],
   calls: readonly Call[],
@@ -180,7 +183,10 @@ function groupCallsByProcess(history: readonly Operation[]): CallsByProcess {
   return processes;
 }
 
-/** With c threads, process p + c replaces process p after a crash. Returns the smallest c that fits. */
+/**
+ * Returns the smallest thread count c that is consistent with the history. After a crash, process p + c
+ * replaces process p.
+ */
 function inferThreadCount(processes: CallsByProcess): number {
   function replacesCrashedProcess(process: number, threadCount: number): boolean {
     const lastCall = processes.get(process - threadCount)?.at(-1);

@@ -17,12 +17,12 @@ import { isTransactional } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import { WRONG_WORKLOAD_ADVICE } from "./workload-errors.ts";
 
-/** The reason why a history cannot be checked, and the field of the operation that shows it. */
+/** Why a history cannot be checked, and which operation and field are at fault. */
 export interface HistoryProblem {
   readonly position: number;
   readonly field: string;
   readonly message: string;
-  /** The remedy, if correcting that line is not the answer. */
+  /** How to fix the problem, if editing the reported line would not help. */
   readonly advice?: string;
 }
 
@@ -98,8 +98,8 @@ export function findWorkloadProblem(
 }
 
 /**
- * Finds an operation that the workload does not define. A checker would skip it, or mistake a lock for a
- * register.
+ * Finds an operation that the workload does not define. Without this check, a checker would skip the
+ * operation, or judge a lock's history as a register's.
  */
 function findUnknownFunction(history: readonly Operation[], workload: Workload): HistoryProblem | null {
   const known = workload.functions;

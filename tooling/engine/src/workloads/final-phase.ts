@@ -41,8 +41,8 @@ export function computePatience(recoverySeconds: number): Nanoseconds {
 export type Ask = OpSpec | Question["createOp"];
 
 /**
- * Creates a stage in which clients ask their questions. A client that gave up in an earlier stage is skipped,
- * because it would only wait as long again.
+ * Creates a stage in which clients send their final requests. Skips clients that gave up in an earlier stage,
+ * because they would only time out again.
  *
  * @param listAsks - returns the questions of each client. Client i belongs to node i mod n.
  */

@@ -11,7 +11,8 @@ import { readProcessState } from "./process-state.ts";
 import { type Effect, ProtocolError, type Reply, readNumber } from "./protocol.ts";
 
 /**
- * Stops a program that loops forever because its runner did not load, before the step timeout blames a node.
+ * The CPU limit for startup. A program may loop forever if its runner did not load. This limit stops it
+ * before the step timeout blames a node.
  */
 const MAX_START_CPU_MS = 3_000;
 
@@ -29,7 +30,7 @@ export interface Identity {
   readonly pid: number;
 }
 
-/** The server has not started, or has stopped forking. The message is a clause. */
+/** The server failed to start or to fork. Callers embed the message in a longer sentence. */
 export class ServerFailed extends Error {
   override readonly name: string = "ServerFailed";
 }

@@ -1,5 +1,6 @@
 /**
- * Loads the modules that a server's build leaves to Node.js: packages, and imports with computed specifiers.
+ * Uses Node.js to load the modules that are missing from a server's build: packages, and imports with
+ * computed specifiers.
  */
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";

@@ -26,12 +26,12 @@ const MEMORY_ADDRESS = /\b0x[0-9a-f]{5,16}\b/g;
 const readClockMs = performance.now.bind(performance);
 
 export interface RecordingRequest {
-  /** The ids of the messages whose handlers and senders are wanted. */
+  /** Record the handlers and senders of these message ids. */
   readonly messages: ReadonlySet<number>;
-  /** The ids of those messages whose values are to be followed back to the lines that stored them. */
+  /** Trace the values in these messages back to the lines that stored them. */
   readonly followed: ReadonlySet<number>;
   readonly subject: FailureSubject;
-  /** The executions of these lines are wanted, too. */
+  /** Also record the executions of these lines. */
   readonly visits: readonly Visit[];
   /** Also record the line at which the node was blocked during this wait. */
   readonly wait?: Wait | undefined;
@@ -76,7 +76,10 @@ export function digestRun(events: readonly TraceEvent[], until: Nanoseconds): st
   return hash.digest("hex");
 }
 
-/** Strips error text, which may quote code ("x.y is not a function") that instrumentation changes. */
+/**
+ * Strips the text from errors. It may quote code ("x.y is not a function"), and instrumentation changes that
+ * code.
+ */
 function withoutErrorText(event: SendEvent): SendEvent {
   const { body } = event;
   return isExactRecord(body) && body.type === "error" ? { ...event, body: { ...body, text: null } } : event;

@@ -12,7 +12,10 @@ import { type Datum, isRecord, isVector } from "../datum.ts";
 
 export const CRASH_SIDES = ["before", "after"] as const;
 
-/** The ways in which state leaves a process. A write is any change to the disk, such as a rename. */
+/**
+ * The events that can trigger a kill. Each makes state visible outside the process. `write` covers any disk
+ * change, including a rename.
+ */
 export const CRASH_EVENTS = ["send", "write", "sync"] as const;
 
 /** The event at which a process is killed. */
@@ -22,27 +25,27 @@ export type CrashPoint = {
   /** The type of the message that is sent. Null stands for any. */
   readonly type: string | null;
   /**
-   * Which matching event triggers the kill, counting from 1. A script counts from the fault's start. A
-   * history counts only events with the same timestamp.
+   * The kill happens at the nth matching event, starting at 1. In a script, counting begins when the fault
+   * starts. In a history, only events at the kill's timestamp count.
    */
   readonly occurrence: number;
 };
 
 /** A change to the disk that had not been synced, and did not survive a power loss. */
 export type LostWrite =
-  /** The last `count` writes to a file. If `isTorn`, the beginning of the first of them has survived. */
+  /** The last `count` writes to a file. If `isTorn`, a prefix of the earliest lost write survived. */
   | { readonly kind: "data"; readonly path: string; readonly count: number; readonly isTorn: boolean }
   /** The creation, renaming or removal of a file or directory. */
   | { readonly kind: "entry"; readonly path: string };
 
 export type Crash = {
-  /** Null if the process was killed while it waited. */
+  /** Null if the process was idle when it was killed. */
   readonly point: CrashPoint | null;
   /** Null unless the machine lost power. */
   readonly lost: readonly LostWrite[] | null;
 };
 
-/** The error of a wall clock: it jumps by `offsetMs`, and then gains `driftPercent` of the time that passes. */
+/** A skewed wall clock jumps by `offsetMs`, and then runs fast by `driftPercent`. */
 export type ClockSkew = { readonly offsetMs: number; readonly driftPercent: number };
 
 /**

@@ -11,7 +11,10 @@ const PARTIAL_GLOBAL = /^(global(This)?\??\.)?(console|crypto|performance|proces
 
 const NULLISH_COMPARISON = /^(null|undefined)\s*[!=]=|[!=]=\s*(null|undefined)$/;
 
-/** Whether `node` is a missing global that the code tests for, or an object whose member it tests for. */
+/**
+ * Whether `node` is the subject of a feature test, like `Buffer` in `typeof Buffer`, or `process` in
+ * `process.versions?.node`.
+ */
 export function isSubjectOfFeatureTest(node: SyntaxNode, source: string): boolean {
   if (node.name !== "VariableName" && node.name !== "MemberExpression") return false;
   const text = readText(node, source);

@@ -11,8 +11,8 @@ export function findBaselineSource(stepId: string, code: string): string | null 
   const limit = getOfficialLimits(stepId).find((requirement) => "lessThanPart" in requirement);
   if (limit === undefined) return null;
   const baseline = getStep(limit.lessThanPart);
-  // If the code is one of our 5b solutions, compare it with itself. An earlier release's 5b sends fewer
-  // messages than the current one, but must not pass 5c.
+  // If the code is one of our 5b solutions, use it as its own baseline. Otherwise an earlier release's 5b
+  // would pass 5c, because it sends fewer messages than the current 5b.
   const ourSolution = isSolution(baseline, code) ? code : getSolution(baseline);
   return loadCode("solved", baseline.id) ?? ourSolution;
 }

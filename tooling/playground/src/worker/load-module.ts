@@ -12,8 +12,8 @@ import { type CodeObserver, observeNode } from "./observe-node.ts";
 import { SOURCE_FILE } from "./stack.ts";
 
 /**
- * Browser globals that a node would not have under Node.js, or could not use to reach other nodes. Hiding them
- * is not the sandbox: `main.ts` describes that.
+ * Browser globals to hide from nodes. They either do not exist in Node.js, or cannot reach other nodes there.
+ * This is not the sandbox; see `main.ts` for that.
  */
 const HIDDEN_GLOBALS = ["self", "window", "postMessage", "onmessage", "close", "fetch", "importScripts"];
 
@@ -45,7 +45,7 @@ export function loadServer(code: string, observer: CodeObserver): (node: Node) =
 function createGlobalObject(globals: object): object {
   const globalObject: object = new Proxy(Object.assign(Object.create(null), globals), {
     get: (own, name) => (name in own ? own[name] : Reflect.get(globalThis, name)),
-    // `"Buffer" in globalThis` is a feature test.
+    // Hide placeholders, so that a feature test such as `"Buffer" in globalThis` returns false.
     has: (own, name) => name in own && !isPlaceholder(own[name]),
   });
   return Object.assign(globalObject, { globalThis: globalObject, global: globalObject });
@@ -75,7 +75,10 @@ function createProbes(node: Node, observer: CodeObserver): Readonly<Record<strin
   };
 }
 
-/** Runs `code` with the fields of `scope` as its variables. The slower `with` only resolves other names. */
+/**
+ * Runs `code` with the fields of `scope` as local variables. Other names are looked up in `globalObject`,
+ * through a slower `with` statement.
+ */
 function evaluate(code: string, globalObject: object, scope: Readonly<Record<string, unknown>>): void {
   // The wrapper shares the code's first line, so that stack traces show the user's line numbers. The inner
   // function lets the code shadow a name from the scope, as in `const process = …`.

@@ -20,9 +20,9 @@ export interface SimulateRequest {
   readonly challengeId: string | null;
   /** The compiled node to compare with, if a limit is relative to another step. */
   readonly baselineCode: string | null;
-  /** A grading run may be longer than a short run, and returns no trace if it is valid. */
+  /** Grading runs are allowed to take longer. A valid grading run returns no trace. */
   readonly isGrading: boolean;
-  /** Set if this is one of the challenge's runs. The response then has its evidence. */
+  /** Set if this is one of the challenge's runs. The response then includes `evidence`. */
   readonly planned?: PlannedRun | null;
 }
 

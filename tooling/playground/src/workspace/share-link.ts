@@ -25,7 +25,7 @@ export async function decodeLink(hash: string): Promise<Workspace | null> {
   return decodePayload(step, payload).catch(() => null);
 }
 
-/** Returns the options with which a link's seed gives the run that its author saw. */
+/** Adds the options that an older link needs to reproduce its original run. */
 export function updateLinkOptions(hash: string, options: string): string {
   const [, , version] = LINK_PATTERN.exec(hash) ?? [];
   const words = [options];

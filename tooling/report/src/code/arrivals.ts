@@ -12,8 +12,8 @@ interface PlacedArrival {
 }
 
 /**
- * Returns the arrivals in time order. A reply to a request from an unlisted loop iteration is included only
- * if the story cites the reply and its callback is listed.
+ * Returns the arrivals in time order. If the listing omits the loop iteration that sent a request, the reply
+ * is omitted too. The exception is a cited reply whose callback is listed.
  */
 export function placeArrivals(
   { execution, lines, ambiguousLines }: Excerpt,
@@ -32,7 +32,8 @@ export function placeArrivals(
     const last = lines[lastIndex];
     if (last === undefined) continue;
     const followsSend = last !== sender && (last.order ?? 0) > arrival.sentOrder;
-    // If no listed line ran between the request and the reply, the sending line already shows the reply.
+    // Skip the arrival if no listed line ran between the request and the reply. The sending line already
+    // shows that reply.
     if (isSenderShown && !followsSend) continue;
     const next = statements.find(({ order = 0 }) => order > arrival.order);
     const startsCallback = next !== undefined && listed.has(next) && next.thread !== sender.thread;
@@ -46,7 +47,10 @@ export function placeArrivals(
   return placed;
 }
 
-/** Detects a line like `reply := <-replies`, which starts before the reply arrives but uses its data. */
+/**
+ * Detects a blocking receive such as `reply := <-replies`. The line starts before the reply arrives, yet uses
+ * the reply's data.
+ */
 function mayHaveReceived({ waited, values, messages }: ExecutedLine): boolean {
   return waited !== undefined && values.length > 0 && messages.length === 0;
 }

@@ -65,7 +65,10 @@ function layOutDiagram(
   };
 }
 
-/** Puts each node right below its sender, to keep arrows short. The top lane's receiver goes above it. */
+/**
+ * Puts each node right below its sender, to keep arrows short. If the sender is the topmost of several lanes,
+ * the node goes above it instead.
+ */
 function orderLanes(arrivals: readonly Arrival[], nodes: readonly string[]): readonly string[] {
   const reached: string[] = [];
   for (const { node, message } of arrivals) {

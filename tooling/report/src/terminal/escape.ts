@@ -77,7 +77,7 @@ export function escapeWorkflowCommands(text: string, before: string = ""): strin
   return escaped.slice(before.length);
 }
 
-/** @param isUnfinished - whether the text that is printed next may continue the name */
+/** @param isUnfinished - whether `name` may be just a prefix, with the rest in the next write */
 function mayNameCommand(name: string, isUnfinished: boolean): boolean {
   return COMMAND_NAMES.some((command) => (isUnfinished ? command.startsWith(name) : command === name));
 }

@@ -49,7 +49,7 @@ export interface RunReportOptions {
   readonly againLabel?: string | undefined;
   /** The command that runs the faulty node under a debugger. */
   readonly debugCommand?: string | null;
-  /** The code behind the findings, if the run is that of a whole program in virtual time. */
+  /** The recorded code for the findings. Available only when a whole program ran in virtual time. */
   readonly code?: RunCode | null;
   /** A one-line hint on when to use real time, or on how to run the program in virtual time. */
   readonly timeNote?: string | null;
@@ -60,7 +60,7 @@ export function renderRunReport(judged: RunResult, options: RunReportOptions): s
   const challenge = renderPartVerdict(judged, palette);
   const ending =
     judged.interrupted === null ? challenge.lines.flatMap((line) => wrapText(line, columns)) : [];
-  // After a missed limit, "Everything looks good!" would be wrong. The reason for the miss comes last.
+  // After a missed limit, "Everything looks good!" would be wrong. End with the reason for the miss instead.
   if (!challenge.missedLimit) ending.push(renderClosingLine(judged, palette));
   return addEnding(renderRunDetails(judged, options), ending, judged, options);
 }
@@ -184,8 +184,8 @@ export function renderRunVerdict(
   const style = createStyle(colours, columns);
   if (interrupted !== null) {
     const summary = `${describeCluster(header)} was ${interrupted} after ${formatSeconds(duration)}`;
-    // Show findings only up to a message flood, which is certain and may have ended the run. Others may be
-    // artifacts of the interruption.
+    // Findings may be artifacts of the interruption. But a message flood is certain, and may have ended the
+    // run. Show only the flood and the findings before it.
     const flood = findLeadingFlood(findings);
     const warnings = flood === undefined ? [] : findings.slice(0, findings.indexOf(flood) + 1);
     const verdict = renderVerdict("unknown", `${summary}, so there is no verdict`, [], style);
@@ -196,7 +196,7 @@ export function renderRunVerdict(
   );
 }
 
-/** Renders the line that precedes a verdict if the machine was too busy for the run, or no line. */
+/** Renders a warning to print above the verdict. Empty unless the machine was too busy for the run. */
 export function renderBusyNote(judged: RunResult, style: Style): readonly string[] {
   return renderOverload(explainOverload(judged, summarizeLatencies(judged.run)), style);
 }
@@ -247,7 +247,7 @@ export function renderRunLocation(
   return `${renderField("Store", store)}\n${renderCommand(againLabel, again, commandColumns)}`;
 }
 
-/** `echo on 1 node: all 50 operations succeeded in 10.0 s` */
+/** Returns a summary such as `echo on 1 node: all 50 operations succeeded in 10.0 s`. */
 function summarizeRun({ header, results, duration }: RunResult): string {
   const clock = header.clock === "virtual" ? " of virtual time" : "";
   return `${describeCluster(header)}: ${describeOperations(results)} in ${formatSeconds(duration)}${clock}`;

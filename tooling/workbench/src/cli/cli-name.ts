@@ -39,7 +39,10 @@ export function getCliNameIn(folder: string, { directory, entryPoint, env }: Sur
   return detectCliName(entryPoint, resolve(directory, folder), env.PATH ?? "");
 }
 
-/** Replaces `glomers` in the usage line and the examples of a help text. A `cd` lasts until the next blank line. */
+/**
+ * Replaces `glomers` in a help text's usage line and examples. After a `cd` example, uses that folder's CLI
+ * name until the next blank line.
+ */
 export function applyCliName(help: string, surroundings: Surroundings): string {
   const lines: string[] = [];
   let name = cliName;
@@ -124,8 +127,8 @@ function resolvesTo(bin: string, entryPoint: string): boolean {
 }
 
 /**
- * Maps `clone-bin.js`, which npm links, to the `dist/bin.js` that the clone's script runs. Both start the
- * same copy.
+ * Maps `clone-bin.js` to `dist/bin.js`, because both start the same copy. npm links to the first, and the
+ * clone's `glomers` script runs the second.
  */
 function skipCloneBin(script: string): string {
   return basename(script) === "clone-bin.js" ? join(dirname(script), "dist", "bin.js") : script;

@@ -17,7 +17,7 @@ const DEFAULT_COLUMNS = 100;
 /** Also clears the scrollback, into which many terminals move the old screen. */
 const CLEAR_SCREEN = "\u001b[2J\u001b[3J\u001b[H";
 
-/** Guards both streams against workflow commands, whoever writes to them. */
+/** Patches both streams to escape GitHub Actions workflow commands, even when other code writes to them. */
 export function createProcessOutput(sharedStdout: NodeJS.WriteStream, stderr: NodeJS.WriteStream): Output {
   guardStream(sharedStdout);
   const writeCommand = guardStream(stderr);

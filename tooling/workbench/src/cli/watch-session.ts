@@ -1,10 +1,10 @@
-/** The state that a watch's runner keeps from one round to the next. */
+/** The runner's state that persists between rounds of `--watch`. */
 import { type GuestPool, GuestWorker, type WorkerOptions } from "@gossip-glomers/guests/node";
 
 export class WatchSession {
   /**
-   * Set this once the user's JavaScript has been resolved, because Node caches modules and their paths until
-   * it exits.
+   * Set this after resolving the user's JavaScript. Node caches modules and their paths until it exits, so
+   * later rounds would see stale code.
    */
   hasStaleModules = false;
 

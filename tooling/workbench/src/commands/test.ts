@@ -146,8 +146,7 @@ async function testSeeds(
     );
   }
   const resolving = resolveProgram(program, null, context);
-  // If the program has a build step, omit the advice about choosing another program. A failed build is an
-  // error in the user's code.
+  // Do not suggest another program if the build fails, because that is an error in the user's code.
   const hasBuild = toProcess(program.subject, directory).build !== undefined;
   const built = await (hasBuild ? resolving : resolving.catch(addAdvice));
   const options = { ...given, subject: built.subject };

@@ -27,7 +27,7 @@ export function isPipe(path: string): boolean {
 }
 
 /**
- * Returns the size of the whole history, or of the first part that exceeds `max`.
+ * Returns the history's size. Once `max` is exceeded, stops reading and returns the size so far.
  *
  * @throws {Error} if the file cannot be read or decompressed
  */

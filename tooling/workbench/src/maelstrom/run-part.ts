@@ -150,7 +150,8 @@ function describeAttempt(
   const decided = { kind: "decided", verdict, falseStart: null } as const;
   const report = { ...EMPTY_REPORT, status: evidence.status, store };
   if (verdict.outcome === "passed") {
-    // Even a passing run may have had a node that Maelstrom stopped reading, or partitions without effect.
+    // Even a passing run may need warnings: Maelstrom may have stopped reading a node, or the partitions may
+    // have had no effect.
     const notes = rechecked === null ? [] : listRunWarnings(rechecked);
     return { ...decided, report: addWarning({ ...report, notes }, describeNarrowPass(verdict.narrowPass)) };
   }

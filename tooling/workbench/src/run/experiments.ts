@@ -1,7 +1,9 @@
 /**
- * Finds out what a failure in virtual time depends on, by repeating the run with its faults turned off, and
- * with preemption turned off. If Maelstrom would mute a node, a further repeat with muting finds Maelstrom's
- * verdict. Runs to which none of this applies are not repeated.
+ * Finds out what a failure in virtual time depends on. Where applicable, it repeats the run:
+ *
+ * - without faults;
+ * - without preemption;
+ * - with muting, to find Maelstrom's verdict if Maelstrom would stop reading a node's output.
  */
 import {
   applyExperiments,
@@ -38,7 +40,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   const controls = { signal, baseline, omitsSourceLines: true, mutesOutput: true };
   const runVariant = (variant: TestOptions) => runForVerdict(vary(run, { options: variant }), controls);
   const tryVariant: TryVariant = async (variant) => classify(await runVariant(variant), run);
-  // Start the first repeat now, so that the worker runs it while this thread computes the findings.
+  // Start the fault-free rerun now, so that the worker runs it while this thread computes the findings.
   const faultlessTrial = faults.length === 0 ? null : runVariant(withoutFaults(options, faults));
   const isExplained = judged.findings[0]?.severity === "error";
   const faultlessRun = await faultlessTrial;
@@ -86,15 +88,15 @@ async function findNeededFaults(
 }
 
 /**
- * Used when no one kind of fault is necessary by itself. If all the faults are unofficial, returns them all,
- * because the failure must then depend on at least one. Otherwise returns none.
+ * Used when the failure needs no single kind of fault. Returns all the faults if none can occur in an
+ * official test, because the failure must then depend on an unofficial fault. Otherwise returns none.
  */
 function findJointlyNeeded(options: TestOptions, faults: readonly FaultName[]): readonly FaultName[] {
   return selectUnofficial(options, faults).length === faults.length ? faults : [];
 }
 
 function classify(trial: CompletedRun, original: CompletedRun): Trial {
-  // A repeat that fails only for a data race has not reproduced a wrong result.
+  // If the rerun's only error is a data race, it has not reproduced the original wrong result.
   if (failsOnlyForRace(trial) && !failsOnlyForRace(original)) return "raced";
   const { outcome } = trial;
   if (outcome.kind === "crashed") return "undecided";

@@ -1,4 +1,7 @@
-/** Writes and reads the code behind a run's findings, in the run's folder. A report works without it. */
+/**
+ * Writes and reads `code.json` in a run's folder. This optional file holds the recorded code for the run's
+ * findings.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isRunCode } from "@gossip-glomers/engine/stored";

@@ -11,7 +11,10 @@ export class OwnRuns {
   readonly #folders = new Set<string>();
   #latestCompleted: readonly string[] = [];
 
-  /** Keeps this round's runs, and those of the latest round that was not cancelled, whose page may be open. */
+  /**
+   * Deletes old runs. Keeps this round's runs. Also keeps the last completed round's runs, because the user
+   * may have its report open.
+   */
   addRound(folders: readonly string[], { isCancelled }: { readonly isCancelled: boolean }): void {
     // Keep the earlier runs if this round stored none, for example after a compile error.
     if (folders.length === 0) return;

@@ -28,15 +28,15 @@ export async function loadInvariants(file: string | null, directory: string): Pr
 }
 
 /**
- * Wraps each invariant, so that the watchdogs can stop an endless loop in it, and blame the invariant rather
- * than a node.
+ * Wraps each invariant for the watchdogs. They can then stop an invariant that loops forever, and blame it
+ * rather than a node.
  */
 function watchInvariants(invariants: Invariants, locate: Locate): Invariants {
   const entries = Object.entries(invariants).map(([name, start]): [string, Invariants[string]] => {
     const caller = new UserFunction(locate, [name], "invariants file");
     const startWatched: Invariants[string] = () => {
       const monitor = caller.watch(start);
-      // The engine reports a result that is not a function.
+      // Return an invalid monitor unchanged, so that the engine reports the error.
       if (typeof monitor !== "function") return monitor;
       return (event) => caller.watch(() => monitor(event));
     };

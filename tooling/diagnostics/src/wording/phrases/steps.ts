@@ -81,7 +81,7 @@ interface NodeReply {
 /** A message without a type is shown as abbreviated JSON. */
 type BodySummary = { readonly type: string } | { readonly json: string };
 
-/** The links on which one node no longer receives. */
+/** The senders that can no longer reach `receiver`. */
 interface CutLinks {
   readonly receiver: string;
   readonly senders: readonly string[];
@@ -91,7 +91,7 @@ interface ServiceAccess {
   readonly node: string;
   readonly service: string;
   readonly serviceKey: BodyValue;
-  /** The clients' key that the story is about. A long object is abbreviated to that field. */
+  /** The workload key that the story is about. If a stored object is long, only this key's field is shown. */
   readonly key: string | null;
 }
 
@@ -118,7 +118,7 @@ interface Conjugation {
 /** With more receivers, the list of cut links would not fit on a line. */
 const MAX_LISTED_RECEIVERS = 3;
 
-/** More would not fit the line that counts touched messages. */
+/** These limits keep the summary of fault-affected messages on one line. */
 const MAX_LISTED_TYPES = 3;
 const MAX_LISTED_LINKS = 2;
 
@@ -313,7 +313,7 @@ function formatValue(value: Operand, renderer: Renderer): string {
   return formatOperand(value, renderer, MAX_STEP_VALUE_CHARS);
 }
 
-/** `, 53 with c5` */
+/** Formats the count of other clients' repeats, such as `, 53 with c5`. */
 function formatOtherClients(others: readonly ClientCount[]): string {
   const [first] = others;
   if (first === undefined) return "";

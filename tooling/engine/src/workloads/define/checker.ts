@@ -41,8 +41,8 @@ export function createChecker(definition: Definition): Checker {
 }
 
 /**
- * Ignores a call only if the predicate returns exactly `true`, so that a careless predicate cannot fail a
- * correct node.
+ * Ignores a call only if the user's predicate returns exactly `true`. An accidental truthy result could
+ * otherwise fail a correct node.
  */
 function adaptCanIgnore(
   canIgnore: UncheckedFunction,

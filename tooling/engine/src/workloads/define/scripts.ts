@@ -1,4 +1,7 @@
-/** The operations of a defined workload in the notation of scripts, for `--at` and `glomers explore`. */
+/**
+ * Validates and generates scripted operations for `defineWorkload` workloads. Used by `--at` and
+ * `glomers explore`.
+ */
 import { type Datum, isRecord, printEdn } from "@gossip-glomers/history";
 import { type OpSpec, Random } from "@gossip-glomers/simulator/workloads";
 import { InvalidValue } from "../../options/parsers.ts";
@@ -21,8 +24,8 @@ export function validateOperation({ name, messages }: Definition, f: string, val
 }
 
 /**
- * Whether the value has fields that the request lacks. A history may have those, but in a script they are a
- * typo.
+ * Whether the value has fields that the request type does not declare. Extra fields are allowed in a history,
+ * but indicate a typo in a script.
  */
 function hasSurplus({ request, reply }: Message, value: Datum): boolean {
   if (Object.keys(request).length === 0) return value !== null;
@@ -35,13 +38,14 @@ function sketch(message: Message): string {
   return hasFields ? `${message.type} ${sketchValue(message, message.request)}` : message.type;
 }
 
-/** Each further operation multiplies the orders to explore. */
+/** Kept small, because each extra operation multiplies the number of orderings to explore. */
 const MAX_PAIRS = 3;
 const MAX_DRAWS = 200;
 
 /**
- * Generates a pair of conflicting operations for each request type that `generate` returns for a client with
- * no earlier calls. To make them conflict, the two operations share a seed, and all pairs use the same key.
+ * Generates two conflicting operations per request type. It finds the types by calling `generate` for a
+ * client with no earlier calls. To force conflicts, both operations share a seed, and all pairs use the same
+ * key.
  */
 export function listConflictingOperations(definition: Definition, nodeCount: number): readonly string[] {
   const pairs = new Map<string, readonly OpSpec[]>();

@@ -7,7 +7,7 @@ export default defineWorkload({
     enqueue: { request: { value: t.json } },
     dequeue: { reply: { value: t.json }, errors: { empty: 22 } },
   },
-  // Dequeues are the more frequent, because every waiting value multiplies the orders to check.
+  // Favour dequeues, because every queued value multiplies the number of orderings to check.
   generate: ({ random, index }) =>
     random.float() < 0.4 ? { type: "enqueue", value: index } : { type: "dequeue" },
   // A lost value shows only when the queue is drained.
@@ -19,7 +19,7 @@ export default defineWorkload({
   },
   model: {
     initial: [] as readonly Json[],
-    // If nobody got the value of an unanswered enqueue, every order also works without that enqueue.
+    // An unanswered enqueue cannot affect the verdict if its value was never dequeued.
     canIgnore(call, history) {
       if (call.type !== "enqueue" || typeof call.request.value === "object") return false;
       return !history.some((other) => other.type === "dequeue" && other.reply?.value === call.request.value);

@@ -10,7 +10,7 @@ import { LockstepChannel } from "./lockstep-channel.ts";
 import type { ProcessSystem } from "./process-system.ts";
 import type { Command, SystemCall, ThreadData } from "./threaded-guest.ts";
 
-/** Never returns. The simulator's thread ends this one. */
+/** Never returns. The simulator terminates this thread. */
 export async function runProcessThread(data: ThreadData): Promise<never> {
   const channel = new LockstepChannel<SystemCall, Command>(data.channel);
   const system = new RemoteSystem(data, channel);
@@ -40,8 +40,8 @@ class RemoteSystem implements ProcessSystem {
     this.node = node;
     this.random = Random.fromSeed(seed);
     this.#channel = channel;
-    // The proxy target only supplies the type. Calls go to the simulator's thread, because the disk must
-    // outlive this one.
+    // Forward file calls to the simulator's thread, because the disk must outlive this thread. The proxy
+    // target only supplies the type.
     this.files = new Proxy(new ProcessFiles(new MemoryDisk(() => 0)), {
       get:
         (_, method) =>

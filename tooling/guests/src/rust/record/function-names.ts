@@ -9,8 +9,8 @@ const CRATE_HASH = /\[[\da-f]+\]/g;
 const TOKEN = /->|::<|[<>]|\w+|./g;
 
 /**
- * Removes the crates' hashes and the generic arguments, which name types that have no part in the call. For example,
- * `<std[1f]::sync::Mutex<u64>>::lock` becomes `<std::sync::Mutex>::lock`.
+ * Removes crate hashes and generic arguments. The types in those arguments are irrelevant to the call. For
+ * example, `<std[1f]::sync::Mutex<u64>>::lock` becomes `<std::sync::Mutex>::lock`.
  */
 export function simplifyName(name: string): string {
   let path = "";

@@ -1,4 +1,7 @@
-/** Runs an unchanged Rust program as a guest: each node is a process, forked from one that has loaded the shim. */
+/**
+ * Runs an unmodified Rust program as a guest. A fork server loads the shim, and then forks one process per
+ * node.
+ */
 import type { CreateGuest } from "../../host/guest.ts";
 import type { ForkServer, ServerCommand } from "../../process/fork-server.ts";
 import { createIdentities } from "../../process/identities.ts";
@@ -26,8 +29,8 @@ type Detail = "none" | "senders" | "blocks";
 export function loadRust(program: RustProgram): LoadedRust {
   const { directory } = program;
   const servers = new ServerPool();
-  // A separate server resolves addresses and pins runs. It forks no nodes, so its allocations cannot affect
-  // their memory.
+  // A separate server resolves addresses and pins runs to a CPU core. It never forks nodes, so its
+  // allocations cannot affect node memory.
   const getSideServer = (): ForkServer => servers.get("side", () => describeServer(program, "none"));
   const frames = new FrameTable(program, (offset) => describeOffset(getSideServer(), offset));
   const reader = new SourceReader(program.sources.values());
@@ -60,7 +63,7 @@ function chooseDetail(omitsSourceLines: boolean, recorder: Recorder | undefined)
   return omitsSourceLines ? "none" : "senders";
 }
 
-/** The shim's `settings.rs` reads its variables, and hides them from the program. */
+/** The shim reads its environment variables in `settings.rs`, and hides them from the program. */
 function describeServer(program: RustProgram, detail: Detail): ServerCommand {
   const { executable, args } = program;
   const env = {

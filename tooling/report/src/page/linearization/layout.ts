@@ -35,7 +35,7 @@ export interface Gap {
 
 export type Line = Row | Gap;
 
-/** An operation's interval and its point, in pixels from the top of the first line. */
+/** An operation's interval and linearization point, in pixels from the top of the first line. */
 export interface Bar {
   readonly row: OperationRow;
   readonly x: number;

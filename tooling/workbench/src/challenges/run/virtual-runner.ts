@@ -29,8 +29,8 @@ const SPACING_NS = milliseconds(200);
 const MAX_SPACED_OPERATIONS = 200;
 
 /**
- * @param ahead - a run to simulate in parallel with the extra tests, on its own worker. Simulated runs are
- * deterministic, so this overlap needs no retry rule.
+ * @param ahead - a run to simulate on a separate worker during the extra tests. Simulated runs are
+ * deterministic, so running them in parallel never requires a retry.
  */
 export function createVirtualRunner(
   part: Part,
@@ -83,7 +83,10 @@ export function createVirtualRunner(
   };
 }
 
-/** Whether a node has caught the error of a call that only a process can make, such as one that opens a connection. */
+/**
+ * Whether a node caught the error from a call that virtual time does not support, such as opening a
+ * connection.
+ */
 export function hasRefusedCall({ outcome }: CompletedRun): boolean {
   return outcome.events.some((event) => event.kind === "fault" && event.fault.fault === "unsupported");
 }
@@ -104,14 +107,17 @@ async function runControl(
   }
   const calmTest = withoutFaultsOrPreemption(run);
   if (control === "other seed") return checkForCrash(vary(calmTest, { seed: chooseOtherSeed(run) }), signal);
-  // Replay the original message latencies and client order, so that the control cannot pass through a luckier
-  // schedule.
+  // Replay the original message latencies and client order. Otherwise the control run might pass just because
+  // its schedule was luckier.
   const { events } = run.outcome;
   const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
   return checkForCrash(calmTest, signal, { baseline });
 }
 
-/** Repeats the first operations of a run with another seed, without faults, and so far apart that none overlap. */
+/**
+ * Repeats a run's first operations with another seed and without faults. The operations are spaced out so
+ * that they never overlap.
+ */
 async function repeatOneAtATime(
   part: Part,
   { planned, run, signs }: MadeAttempt,
@@ -124,7 +130,7 @@ async function repeatOneAtATime(
   const options = {
     ...scripted,
     concurrency: run.options.concurrency,
-    // The final phase asks all nodes at once, so it is left out if the failure came before it.
+    // Skip the final phase if the run failed earlier, because that phase queries all nodes concurrently.
     finalPhase: scripted.finalPhase && signs.failedAfter === undefined,
     latencyMs: 1,
     latencyDistribution: "constant",

@@ -30,7 +30,7 @@ export function listRememberedPrograms(place: Place): readonly RememberedProgram
   }
 }
 
-/** Returns the record after an addition. Each part has one program, and the latest comes first. */
+/** Prepends `added` to the record, and drops older entries for the same parts. */
 export function addToRecord(
   added: readonly RememberedProgram[],
   record: readonly RememberedProgram[],

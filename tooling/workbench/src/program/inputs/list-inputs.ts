@@ -43,19 +43,20 @@ const MAX_SOURCES = 1_000;
 /** All paths are absolute. */
 export interface Inputs {
   readonly files: readonly string[];
-  /** The files that the code or the command names, apart from logs. */
+  /** The files mentioned in the code or the command, excluding logs. */
   readonly namedFiles: readonly string[];
   /** Each `tsconfig.json` that applies to the code, and the files that it extends. */
   readonly compilerFiles: readonly string[];
-  /** The mentions in the command and in each code file. */
+  /** The results of `findMentions` for the command and each code file. */
   readonly mentions: readonly Mentions[];
   /** The folders whose entire contents are inputs. */
   readonly folders: readonly string[];
   /**
-   * The entry files of the project's other nodes. `files` includes only those that this program may import.
+   * The entry files of the project's other nodes. Such a file is also in `files` only if this program may
+   * import it.
    */
   readonly otherEntries: readonly string[];
-  /** False if there are too many files to know them all. The list then has those nearest to the program. */
+  /** False if there were too many files to list. `files` then contains the ones nearest to the program. */
   readonly isComplete: boolean;
 }
 
@@ -91,7 +92,7 @@ class InputSearch {
   /** Other nodes' entry files that nothing has referenced yet. */
   readonly #otherEntries = new Map<string, ImportSigns | null>();
   readonly #files = new Set<string>();
-  /** The files whose mentions are followed. */
+  /** The files to scan for references to other files. */
   readonly #texts = new Set<string>();
   readonly #namedPaths = new Set<string>();
   readonly #compilerFiles = new Set<string>();
@@ -200,7 +201,7 @@ class InputSearch {
     const stats = statIfPresent(path);
     if (stats?.isFile()) {
       this.#addFile(path, !NOTES.test(path));
-      // An executable may load the libraries beside it.
+      // Add an executable's sibling files, because it may load them as libraries.
       if (isOutput && isWithin(path, directory) && !TOOL_FOLDERS.test(path)) this.#addSiblings(path);
     } else if (stats?.isDirectory()) {
       if (isWithin(root, path) || isWithin(path, store) || TOOL_FOLDERS.test(path)) return;

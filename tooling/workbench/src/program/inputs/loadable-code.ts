@@ -28,7 +28,7 @@ type Group = Language | `module ${string}` | "pyproject.toml";
 const PYTHON_IMPORT = /\b(?:from|import)\b(?:\([^)]*\)|\\\r?\n|.)*/g;
 const PYTHON_LOADERS = /\b(importlib|__import__|pkgutil|runpy|subprocess|exec)\b/;
 
-/** Returns the language of a source, or the language whose tools read a manifest. */
+/** Returns the language of a source file, or of a manifest such as `go.mod`. */
 function getLanguage(path: string): Language {
   if (/(\.go|\/go\.(mod|work))$/.test(path)) return "go";
   if (/(\.[cm]?[jt]sx?|\/(package|tsconfig)\.json)$/.test(path)) return "javascript";
@@ -40,7 +40,10 @@ function getPythonModuleName(path: string): string {
   return basename(path) === "__init__.py" ? basename(dirname(path)) : getStem(path);
 }
 
-/** Returns the languages that are loadable before any code is read. A command such as `npm start` may run anything. */
+/**
+ * Returns the languages that the program may load, judging by its command alone. A command such as
+ * `npm start` may run anything.
+ */
 export function listStartLanguages({ subject, directory, path }: InputScope): readonly Language[] {
   if (subject.build !== undefined) return LANGUAGES;
   if (subject.kind === "module" && statIfPresent(path) !== undefined && isGoProgram(path)) return ["go"];
@@ -53,7 +56,7 @@ export class LoadableCode {
   readonly #scope: InputScope;
   readonly #disk: DiskCache;
   readonly #loadableGroups: Set<Group>;
-  /** The files that nothing loads so far. */
+  /** Files that the code read so far does not load. */
   readonly #dormantFiles = new Map<Group, string[]>();
 
   constructor(scope: InputScope, disk: DiskCache, languages: readonly Language[]) {
@@ -63,8 +66,8 @@ export class LoadableCode {
   }
 
   /**
-   * Whether the code read so far may load this file. If not, remembers it, and `follow` returns it once it
-   * becomes loadable.
+   * Whether the code read so far may load this file. If not, the file is remembered, and a later `follow`
+   * call returns it when it becomes loadable.
    */
   offer(file: string): boolean {
     const groups: Group[] = [getLanguage(file)];
@@ -76,8 +79,8 @@ export class LoadableCode {
   }
 
   /**
-   * Returns the files that `file` imports by path, and the files from earlier `offer` calls that it makes
-   * loadable.
+   * Returns the files that `file` may load. `imported` lists its imports by path. `offered` lists files from
+   * earlier `offer` calls that have now become loadable.
    */
   follow(file: string): { readonly imported: readonly string[]; readonly offered: readonly string[] } {
     const imported = this.#resolveImports(file);

@@ -1,4 +1,7 @@
-/** A plain program in JavaScript or TypeScript, which reads stdin and writes stdout. `server.ts` has the other kind. */
+/**
+ * The runtime for JavaScript or TypeScript programs that use stdin and stdout. For server modules, see
+ * `server.ts`.
+ */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { InvalidValue, type Subject } from "@gossip-glomers/engine";
@@ -110,7 +113,7 @@ async function buildProcess(guest: LocatedGuest, directory: string): Promise<Sub
   const { subject, path } = guest;
   const otherRuntime = await findProcessRuntime(path, directory);
   if (otherRuntime !== null) return planOtherProcess(guest, otherRuntime, directory);
-  // A shebang may give Node flags that the program needs.
+  // Execute the file directly if possible, because its shebang may pass required flags to Node.
   const startsItself = !TYPESCRIPT.test(path) && hasShebang(path) && hasExecuteBit(path);
   if (!startsItself) return startWithRunningNode(guest, directory);
   return { ...subject, kind: "bin", file: toOperand(displayPath(path, directory)) };

@@ -17,8 +17,8 @@ import type { Loader } from "./runtime.ts";
 import { startTrial } from "./trial-start.ts";
 
 /**
- * Matches the import that redirects the console to stderr. If it comes first, we need not start the program
- * to check.
+ * Matches the import that redirects the console to stderr. If this is the program's first import, we skip the
+ * trial run.
  */
 const EARLY_REDIRECT = /^import\s*["'][^"']*\/console-to-stderr["']/;
 
@@ -29,7 +29,10 @@ const MAX_QUOTED_CHARS = 60;
 
 const CONSEQUENCE = "Maelstrom ignores a node after such a line. Print with console.error instead.";
 
-/** Returns the warning, or null if there is no program beside the server, or its stdout has only messages. */
+/**
+ * Returns a warning if the `bin` program next to the server prints anything but messages to stdout. Otherwise
+ * returns null.
+ */
 export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): Promise<string | null> {
   const { path } = loader.guest;
   const bin = join(dirname(path), `bin${extname(path)}`);

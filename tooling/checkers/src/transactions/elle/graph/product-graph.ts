@@ -7,7 +7,10 @@ import { cyclicComponents } from "./components.ts";
 import { type Edge, edgeTo, type Graph, relationsOf, targetOf } from "./graph.ts";
 import { RW, WW } from "./relation.ts";
 
-/** The product graph of the rw edges and those in `relations`. The latter all become WW. */
+/**
+ * Builds the product graph from the rw edges and the edges in `relations`. Edges in `relations` are
+ * relabelled as WW.
+ */
 export function withoutAdjacentRw(graph: Graph, relations: number): Graph {
   return graph.flatMap((edges): Graph => {
     const all: Edge[] = [];

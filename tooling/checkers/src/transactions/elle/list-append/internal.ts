@@ -9,9 +9,9 @@ import { isPrefix } from "./key-history.ts";
 
 /** The value that the next read of a key must return, given the earlier steps of its transaction. */
 interface Expectation {
-  /** Null after a read of nil, which Elle takes to mean that nothing is known. */
+  /** Null after a read of nil, because Elle then treats the list as unknown. */
   readonly elements: readonly Datum[] | null;
-  /** Whether `elements` is the whole list. Before the first read it is only the list's end. */
+  /** Whether `elements` is the whole list. Before the first read, only the appended suffix is known. */
   readonly isWholeList: boolean;
   /** The latest step on the key. */
   readonly step: MicroOperation;

@@ -6,18 +6,21 @@ import type { CodeSigns } from "./code-signs.ts";
 /** The values of `--bin` or `--module`, and of `--build`. */
 export type ProgramOptions = Omit<Subject, "args">;
 
-/** A build that we planned. It runs without a shell, because its arguments come from the repository. */
+/**
+ * A build command that we generated. It runs without a shell, because its arguments come from an untrusted
+ * repository.
+ */
 export interface Build {
   readonly words: readonly string[];
   /** Where it runs, relative to the working directory. */
   readonly folder: string;
-  /** Set for Cargo builds, which report the path of this binary. */
+  /** The binary's name, for Cargo builds only. Cargo reports the binary's path. */
   readonly cargoBinary?: string;
 }
 
 /** A way to build a program, and a way to start it. */
 export interface Launch {
-  /** The options by which a user selects it. A program that we build is named by its source. */
+  /** The CLI options that select this launch. If we build the program, they name its source file. */
   readonly options: ProgramOptions;
   /** The executable or module that is started after the build. */
   readonly start: Pick<Subject, "kind" | "file">;
@@ -32,9 +35,9 @@ export interface Candidate extends CodeSigns {
   /** The other way to run it, such as a process in place of virtual time. */
   readonly fallback: Launch | null;
   /**
-   * The virtual-time launch that `glomers challenges` uses for Python, Rust, Deno and Bun programs. These may
-   * need files or sockets, in which case a challenge moves to real time. `test` and `sweep` cannot do that,
-   * so by default they use `launch`, which runs in real time.
+   * How `glomers challenges` runs Python, Rust, Deno and Bun programs in virtual time. If the program needs
+   * files or sockets, the challenge falls back to real time. `test` and `sweep` have no such fallback, so
+   * they default to the real-time `launch`.
    */
   readonly challengeLaunch?: Launch;
   /** The names that the user's build may give the executable. */
@@ -65,8 +68,8 @@ export function forChallenge(candidate: Candidate): Candidate {
 }
 
 /**
- * If the user's `--build` replaces our Cargo build, runs their executable rather than building one for
- * virtual time.
+ * Normally returns `launch`. If the user's `--build` replaces our Cargo build, returns `fallback` to run
+ * their executable instead of a virtual-time build.
  */
 export function selectLaunch({ launch, fallback }: Candidate, ownBuild: string | null): Launch {
   return ownBuild !== null && fallback?.build?.cargoBinary !== undefined ? fallback : launch;
@@ -82,7 +85,7 @@ export function listParentFolders(file: string): readonly string[] {
   return folders;
 }
 
-/** Lists the folders at and above a file that have a manifest of this name, from the nearest to the root. */
+/** Lists the file's ancestor folders that contain the given manifest, nearest first. */
 export function listProjectFolders(
   { manifests }: SourceTree,
   file: string,
@@ -91,7 +94,10 @@ export function listProjectFolders(
   return listParentFolders(file).filter((folder) => manifests.includes(join(folder, manifest)));
 }
 
-/** Joins the words of a command line. Double quotes stay readable inside the single ones of `--bin '…'`. */
+/**
+ * Joins the words of a command line. Uses double quotes, so that the result stays readable inside
+ * `--bin '…'`.
+ */
 export function joinWords(words: readonly string[]): string {
   const quote = (word: string): string =>
     /^[\w@%+=:,./-]+$/.test(word) ? word : `"${word.replace(/["\\$`]/g, "\\$&")}"`;

@@ -28,8 +28,8 @@ export type Evidence =
    */
   | { readonly kind: "name" | "name alone" | "messages" }
   /**
-   * No program is named for this part, but this program is named for the latest part before it. It runs only
-   * if the user, or a rule such as `test-3e`, asks for this part.
+   * No program's name matches this part, so this is the program for the closest earlier part. It runs only if
+   * the user, or a rule such as `test-3e`, asks for this part.
    */
   | { readonly kind: "earlier part" };
 
@@ -107,8 +107,8 @@ interface TemplateProject {
 }
 
 /**
- * A template's node hides the other programs in its folder, unless a user's command runs one of them on this
- * part.
+ * Ranks programs when there are `glomers new` projects. Only each project's generated node is considered,
+ * unless a user's command runs another program on this part.
  */
 function rankAmongTemplates(
   contents: FolderContents,
@@ -126,14 +126,15 @@ function rankAmongTemplates(
   const commanded = rankCommandedNodes(contents, templateNodes, goal);
   const commandedEntry = commanded[0]?.candidate.entry;
   if (!hasEntry(templateNodes, best.candidate.entry)) {
-    // No template node won, so keep the ranking, unless it excluded the node that the user's command runs.
+    // The best program is not a template node. Keep the ranking, unless the user's command runs a node that
+    // we excluded.
     const isCommandedHidden = commandedEntry !== undefined && !hasEntry(visible, commandedEntry);
     return isCommandedHidden ? commanded : ranked;
   }
   if (commandedEntry !== undefined && commandedEntry !== best.candidate.entry) return commanded;
 
-  // Report a hidden program that is named for this part, so that the user does not assume that it was the one
-  // tested.
+  // If an excluded program is named for this part, report it. The user might otherwise assume that we tested
+  // that program.
   const hidden = contents.candidates.filter((candidate) => candidate.isNode && !visible.includes(candidate));
   const rival = weighEvidence(hidden, contents.targets, goal).find(({ isForThisPart }) => isForThisPart);
   const evidence: Evidence = { kind: "template", rival: rival?.candidate.entry ?? null };
@@ -169,7 +170,7 @@ function rankCommandedNodes(
   return weighEvidence([...nodes], commanded, goal).filter(({ score }) => score.hasPartCommand);
 }
 
-/** Whether a command that matches another program may have been written for a template's node. */
+/** Whether the user may have meant a template's node, although the command matches another program. */
 function mayMeanTemplateNode(
   { command, candidate }: CommandTarget,
   targets: readonly CommandTarget[],
@@ -179,14 +180,15 @@ function mayMeanTemplateNode(
   // `--bin node.mjs` matches both the template's node and a copy such as `3c/node.mjs`.
   const programs = targets.filter((target) => target.command === command).map((target) => target.candidate);
   if (programs.some((program) => templateNodes.includes(program))) return true;
-  // A half-written template is not recognised as a node, so its command may wrongly match a copy.
+  // A half-written template is not recognised as a node. A command meant for it may then match a copy
+  // instead.
   const isHalfWritten = templateNodes.some(({ isNode }) => !isNode);
   return isHalfWritten && !command.bin.endsWith(candidate.entry);
 }
 
 /**
- * Lists the template projects for a workload. Trusts the code over the title, because the node may have been
- * rewritten.
+ * Lists the template projects for a workload. If a node's code and title suggest different workloads, the
+ * code wins, because the user may have rewritten it.
  */
 function listTemplateProjects({ candidates, templates }: FolderContents, { workload }: Goal) {
   const projects: TemplateProject[] = [];
@@ -211,8 +213,8 @@ function weighEvidence(
   const liveTargets = omitOutdatedComments(targets, candidates, goal);
   const ranked = candidates.flatMap((candidate) => {
     const fit = rateCandidate(candidate, goal);
-    // If another program is named for this part, ignore commands that run a program named for a different
-    // part. The user may have copied that script from the previous part.
+    // Ignore a 3c command that runs a program named `3b`, for example, if a program named `3c` exists. The
+    // user may have copied the script from the previous part.
     if (fit === "another part" && hasNamedProgram) return [rankProgram(candidate, fit, [], goal)];
     const ownCommands = liveTargets
       .filter((target) => target.candidate.entry === candidate.entry)
@@ -241,8 +243,8 @@ function weighEvidence(
 }
 
 /**
- * Drops a commented-out command if an active command covers the same parts, or another node's name fits at
- * least as well.
+ * Drops a commented-out command if an active command covers the same parts. Also drops it if another node's
+ * name matches the goal at least as well.
  */
 function omitOutdatedComments(
   targets: FolderContents["targets"],
@@ -266,8 +268,8 @@ function omitOutdatedComments(
 }
 
 /**
- * Returns the highest part letter in the user's commands and file names, if it comes before the goal's
- * letter. Otherwise returns null.
+ * Finds the highest part letter (such as the `c` of 3c) in the user's commands and file names. Returns null
+ * unless it precedes the goal's letter.
  */
 export function findFinalLetterBefore(
   ranked: readonly Pick<RankedProgram, "letters">[],
@@ -282,8 +284,8 @@ export function findFinalLetterBefore(
 
 function claimsEarlierPart(candidate: Candidate, goal: Goal): boolean {
   const claim = readCandidateClaim(candidate);
-  // Ignore names that claim part `a`. If a folder contains `kafka-single-node` and `kafka`, the latter is for
-  // the multi-node parts.
+  // Ignore names for part `a`, because they leave no doubt: next to `kafka-single-node`, a plain `kafka` is
+  // for the multi-node parts.
   const lastLetter = claim?.letters.at(-1) ?? "a";
   return (
     claim?.workload === goal.workload && lastLetter > "a" && lastLetter < (getPartLetter(goal.part) ?? "")
@@ -306,8 +308,8 @@ export function isTemplateProgram({ entry }: Candidate): boolean {
 
 function readCandidateClaim({ entry, workloads, binaryNames }: Candidate) {
   const assumedWorkload = workloads.length === 1 ? workloads[0] : undefined;
-  // Use the binary name as evidence only for Cargo, where it is specific to the program. A root Go package is
-  // just named after the checkout folder.
+  // Use binary names as evidence only for Cargo, where each program has its own name. A root Go package's
+  // binary is just named after the checkout folder.
   const declaredNames = entry.endsWith(".rs") && !entry.endsWith("src/main.rs") ? binaryNames : [];
   const claims = [entry, ...declaredNames].map((name) => readClaim(name, assumedWorkload));
   return claims.find((claim) => claim !== null) ?? null;
@@ -368,7 +370,7 @@ function rankProgram(
       // A command for 3e alone beats one that could be for 3d or 3e.
       commandPrecision: letter === "" ? 0 : -(partCommand?.letters.length ?? 0),
       nameFit: FIT_SCORES[isTemplate && fit === "unknown" ? "this challenge" : fit],
-      // `efficient-2` fits 3e better than `efficient`, which may be 3d.
+      // Prefer specific names. `efficient-2` means 3e, while `efficient` may also mean 3d.
       namePrecision: fit === "this part" ? -(claim?.letters.length ?? 0) : 0,
       hasCommand: commands.length > 0,
       isLatest: false,

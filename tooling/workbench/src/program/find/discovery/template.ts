@@ -11,12 +11,12 @@ import { readSource } from "../../files/source-tree.ts";
 /** The title of the README in every release, and of most nodes. */
 const TITLE = /A node for Maelstrom's workload `?([\w-]+)/;
 
-/** The title of an `--empty` node, which avoids mentioning Maelstrom to beginners. */
+/** The title of an `--empty` node. It is meant for beginners, so it does not mention Maelstrom. */
 const EMPTY_NODE_TITLE = /A node for ([\w-]+), made by glomers new\./;
 
 /**
- * The openings of the support files, which identify a template even after the user rewrites the node and the
- * README.
+ * The first words of each support file. They identify a template even after the user rewrites the node and
+ * the README.
  */
 const SUPPORT_FILE_OPENINGS = [
   TEMPLATE_LIBRARY_OPENING,
@@ -31,11 +31,11 @@ export interface Template {
   readonly readme: string;
   /** The node and its support files. */
   readonly files: readonly string[];
-  /** The workload for which it was created. Null if no file says so any longer. */
+  /** The project's original workload. Null if the user has removed the titles that named it. */
   readonly workload: string | null;
 }
 
-/** Returns the project whose node is `entry`, or null. */
+/** Returns the `glomers new` project that has `entry` as its node, or null. */
 export function identifyTemplate(root: string, entry: string): Template | null {
   const language = TEMPLATES.find(({ source }) => `/${entry}`.endsWith(`/${source}`));
   if (language === undefined || !existsSync(join(root, entry))) return null;
