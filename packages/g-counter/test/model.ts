@@ -10,7 +10,7 @@ import type { Request } from "./scenario.ts";
 
 const BASE = 3;
 
-/** The sum of more powers would not be exact. */
+/** With more adds, the sum of their deltas could exceed `Number.MAX_SAFE_INTEGER`. */
 const MAX_ADDS = 33;
 
 const TIME_LIMIT_MS = 4_500;
@@ -30,7 +30,7 @@ export interface Operation {
   reply?: { readonly at: number; readonly error: number | undefined; readonly value: number };
 }
 
-/** Returns the delta of the next add. Once the powers have run out, it is 0. */
+/** Returns the next add's delta: the next power of three, or 0 after `MAX_ADDS` adds. */
 export function chooseDelta(history: readonly Operation[]): number {
   const addCount = history.filter(({ delta }) => delta > 0).length;
   return addCount < MAX_ADDS ? BASE ** addCount : 0;
@@ -59,7 +59,7 @@ export function checkHistory(history: readonly Operation[], maxStaleMs: number):
         add,
         read,
       );
-      // This also covers an add without a reply: once it has counted, it stays.
+      // Once a read has included an add, the add must stay visible, even if it got no reply.
       const earlierRead = reads.find((other) => isDue(other) && countIn(other, add) > 0);
       ensure(
         earlierRead === undefined,

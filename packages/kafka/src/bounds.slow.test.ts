@@ -16,7 +16,7 @@ const SETTLE_MS = 15_000;
 
 const LAST_MESSAGE = "the last message";
 
-/** A node that is recovering refuses the send, which a history allows. */
+/** Sends a message. A recovering node refuses the send, and the random histories tolerate that. */
 function write({ node }: Cluster, nodeId: string, msg: Json): Promise<unknown> {
   return node(nodeId).request("c1", { type: "send", key: "k", msg });
 }

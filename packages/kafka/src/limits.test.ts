@@ -1,4 +1,7 @@
-/** The guarantees just past the limits of a page, a message and a compaction, which the model's short logs stay below. */
+/**
+ * Tests logs that just exceed the page size, the message size and the compaction threshold. The model test's
+ * logs are too short for that.
+ */
 import { type KafkaEntry, kafka } from "@gossip-glomers/protocol";
 import type { TestNode } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";

@@ -60,7 +60,7 @@ test.each([0, 1, 20])("a node that has missed %d slots wastes about as many read
 
 test("a catch-up goes on past its largest window, with at most 1,024 reads in flight", async () => {
   const { world, settle, reader, delivered } = await setUp();
-  // The windows from 1 to 1,024 hold 2,047 slots, and one more of the largest leaves a slot over.
+  // Windows double from 1 to 1,024, covering 2,047 slots. Add another full window, and one more slot.
   const keys = Array.from({ length: 2_047 + 1_024 + 1 }, (_, index) => `kafka/slot/${index}`);
   const decidedKeys = new Set<unknown>(keys);
   const readCountsByTime = new Map<number, number>();
@@ -75,7 +75,7 @@ test("a catch-up goes on past its largest window, with at most 1,024 reads in fl
 
 test.each([1, 10, 100])("%d concurrent catch-ups read a backlog once, plus one slot each", async (count) => {
   const { node, advance, settle, writer, reader } = await setUp({ loses: isBetweenNodes });
-  // The windows from 1 to 64 hold 127 slots, so the last one just reaches past the end.
+  // Windows double from 1 to 64, covering 127 slots. The last window thus reads one missing slot.
   const slotCount = 126;
   for (let index = 0; index < slotCount; index += 1) await settle(writer.claimNext("a"));
   const lengths: Promise<number>[] = [];
@@ -108,7 +108,7 @@ test("catch-ups that wait for the same window each time out at their own deadlin
   });
   for (const value of ["a", "b", "c"]) await settle(writer.claimNext(value));
   const durationsMs: number[] = [];
-  // The first two begin before the window, and the third while it is in flight.
+  // Two catch-ups start before the window's reads are sent. The third starts while they are in flight.
   for (let count = 0; count < 3; count += 1) {
     const startedAt = world.now;
     reader.catchUp().catch(() => durationsMs.push(world.now - startedAt));

@@ -1,6 +1,6 @@
 /** The record of a scenario, which `play.ts` writes and `model.ts` checks. All times are virtual. */
 
-/** One key's share of a client's request. */
+/** A client request, restricted to one of its keys. */
 export interface Operation {
   readonly nodeId: string;
   readonly key: string;
@@ -31,7 +31,7 @@ export interface List extends Operation {
 
 export interface Restart {
   readonly at: number;
-  /** The nodes that may not have caught up since their restart, including this one. */
+  /** How many restarted nodes may still be catching up, including the node that restarts now. */
   readonly downCount: number;
 }
 

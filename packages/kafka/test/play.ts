@@ -1,4 +1,4 @@
-/** Plays a scenario on a cluster in virtual time, and ends it with a calm. */
+/** Plays a scenario on a cluster in virtual time, followed by a period without faults. */
 import { CALM_MS, FaultyNetwork } from "@gossip-glomers/config/scenarios";
 import { type SentMessage, TestRuntime } from "@gossip-glomers/protocol/testing";
 import { createServer } from "../src/index.ts";
@@ -33,7 +33,10 @@ export async function play(scenario: KafkaScenario): Promise<History> {
     requests.push(client.request({ kind: "list", nodeId, keys }, 0));
   }
 
-  /** A stale list is likeliest just after a commit, before the other nodes have heard of it. */
+  /**
+   * Lists the committed offsets on every node right after a commit. Stale replies are likeliest then, because
+   * the commit has not spread yet.
+   */
   async function listEverywhereAfter(commit: Promise<void>): Promise<void> {
     await commit;
     await client.sleep(1);

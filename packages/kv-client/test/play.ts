@@ -10,7 +10,7 @@ import { WatchedServices } from "./watched-services.ts";
 
 const DEFAULT_DEADLINE_MS = 4_000;
 
-/** Longer than any deadline, and than any message takes. */
+/** Long enough for every deadline to expire and every message to arrive. */
 const SETTLE_MS = 15_000;
 
 const ABORT_REASON = new Error("aborted");
@@ -72,7 +72,7 @@ export async function play(scenario: KvScenario): Promise<History> {
       key,
       value,
       expected: method === "cas" ? casFrom : undefined,
-      // A write that is applied twice brings back an old value.
+      // Never retry when values must be unique, because a write that is applied twice restores an old value.
       retry: mayResend && !areValuesUnique && method === "write",
       distinct: mayResend && areValuesUnique && method !== "write" && store !== "lww-kv",
       startedAt: world.now,
@@ -118,7 +118,8 @@ export async function play(scenario: KvScenario): Promise<History> {
       await node(event.nodeId).restart();
     } else {
       await world.advanceUntil(() => nodeIds.some(isIdle), SETTLE_MS);
-      // To wait for a busy node would keep the other nodes from interfering with its call.
+      // If the chosen node is busy, use an idle node. Waiting would prevent other calls from racing with the
+      // busy node's call.
       const nodeId = [event.nodeId, ...nodeIds].find(isIdle);
       if (nodeId !== undefined) start({ ...event, nodeId });
     }

@@ -66,7 +66,8 @@ export class WatchedServices {
     if (!isAccepted || !isEqual(request.key, key)) return reply;
     const stored = request.type === "write" ? request.value : request.to;
     call.effects.push({ at: now, previous: this.getLatest(key), stored });
-    // seq-kv accepts a write without applying it if a stale state has its value.
+    // Read the value back, because seq-kv may acknowledge a write but skip it when a stale state already
+    // holds that value.
     const content = this.#scenario.store === "seq-kv" ? this.#readLatest(key) : stored;
     this.#history.versions.push({ key, content, since: now });
     return reply;

@@ -46,7 +46,7 @@ const anySettings = fc.record({
   burst: fc.oneof({ weight: 5, arbitrary: fc.constant(undefined) }, anyBurst),
 });
 
-/** A scenario without restarts leaves an `OffsetLog` more time to append. */
+/** Some scenarios have no restarts, so that an `OffsetLog` has more time to append. */
 const shapes = fc.record({
   nodeIds: fc.constantFrom(1, 2, 2, 3, 3, 3, 3, 4, 5).map(listNodeIds),
   restartWeight: fc.constantFrom(0, 2, 2, 4),

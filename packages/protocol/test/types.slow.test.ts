@@ -7,7 +7,7 @@ const FOLDER = fileURLToPath(new URL("types/", import.meta.url));
 const SCRATCH = fileURLToPath(new URL("../node_modules/.rejected/", import.meta.url));
 
 test("every mistake is a compile error that names it", { timeout: 60_000 }, () => {
-  // The compiler prints no error that is expected, so it gets a copy without the directives.
+  // Compile a copy without the directives, because they suppress the error messages that we check.
   const source = readFileSync(`${FOLDER}rejected.ts`, "utf8").replaceAll("@ts-expect-error", "error:");
   mkdirSync(SCRATCH, { recursive: true });
   writeFileSync(`${SCRATCH}rejected.mts`, source);

@@ -27,7 +27,10 @@ export class Model {
     return this.#commits.length;
   }
 
-  /** A restarted node has forgotten everything. A commit that no other node had to show may be lost. */
+  /**
+   * Clears the commits that the node must show. Those commits may now be lost, unless another node must show
+   * them.
+   */
   restart(nodeId: string): void {
     this.#dueByNode.delete(nodeId);
   }
@@ -75,7 +78,10 @@ export class Model {
     }
   }
 
-  /** No dirty or fractured reads: a read returns the final write of the last commit among those it saw. */
+  /**
+   * Rules out dirty and fractured reads. A read must return the final value that the latest visible commit
+   * wrote to the key.
+   */
   #checkRead(name: string, value: Json, seen: ReadonlySet<number>): void {
     const writers = this.#commits.filter(({ id, writes }) => seen.has(id) && writes.has(name));
     const text = JSON.stringify(value);
@@ -96,7 +102,10 @@ export class Model {
     }
   }
 
-  /** A write beats those that its node had seen. Else the clocks decide, alike for all nodes and keys. */
+  /**
+   * Whether `rival` must win over `commit`. A commit wins over every commit that it saw. Otherwise the clocks
+   * decide, and all nodes and keys must agree on the order.
+   */
   #mustBeat(rival: Commit, commit: Commit): boolean {
     if (this.#haveClocksAgreed) return rival.id > commit.id;
     return rival.causes.has(commit.id) || this.#preferences.has(`${rival.id}>${commit.id}`);

@@ -8,7 +8,10 @@ const SOURCE = join(import.meta.dirname, "../src");
 
 type ImportGraph = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** Imports between the entries of a folder, type imports included. A folder counts with all its subfolders. */
+/**
+ * Builds the import graph of a folder's top-level files and subfolders, including type imports. Each
+ * subfolder's whole tree is one vertex.
+ */
 function readImportGraph(folder: string): ImportGraph {
   const topLevelEntry = (path: string): string => path.split(sep)[0] ?? path;
   const graph = new Map<string, Set<string>>();

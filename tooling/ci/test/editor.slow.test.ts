@@ -1,4 +1,4 @@
-/** Asks TypeScript's language server what an editor would, with only one file open. */
+/** Queries TypeScript's language server like an editor that has only one file open. */
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";

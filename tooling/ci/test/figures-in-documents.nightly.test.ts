@@ -1,4 +1,7 @@
-/** Repeats the runs behind the write-ups' tables and pictures. `--update` writes what they give now. */
+/**
+ * Regenerates the write-ups' tables and pictures from fresh runs, and compares them. `--update` saves the new
+ * versions.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";

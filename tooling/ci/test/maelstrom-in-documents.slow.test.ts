@@ -16,7 +16,7 @@ cd /
 echo '{"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}' | "$bin"
 `;
 
-// The PATH has none of our bins, as after `start`.
+// Keep our executables off the PATH, because the `start` script does not add them either.
 const PATH = mkdtempSync(join(tmpdir(), "glomers-fake-maelstrom-"));
 afterAll(() => rmSync(PATH, { recursive: true }));
 writeFileSync(join(PATH, "maelstrom"), FAKE_LAUNCHER, { mode: 0o755 });
@@ -37,7 +37,8 @@ test.each([
 
   const { code, stdout, output } = await runProgram("/bin/sh", ["-ec", commands], {
     cwd: root,
-    // The Raft creates a temporary folder, which is then removed with the launcher.
+    // The Raft example creates a temporary folder. Put it beside the launcher, so that `afterAll` removes
+    // both.
     env: { PATH, TMPDIR: PATH },
   });
   expect(code, output).toBe(0);

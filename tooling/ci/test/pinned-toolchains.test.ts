@@ -1,4 +1,7 @@
-/** No release of a toolchain, and no new image of GitHub's, may decide whether a commit passes or is published. */
+/**
+ * Toolchains and GitHub runner images must be pinned, so that a new version cannot affect whether a commit
+ * passes or is published.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
@@ -31,7 +34,7 @@ const jobs = workflows.flatMap((path) =>
 );
 const action: Job = parse(readText(`${TOOLCHAINS}/action.yml`)).runs;
 
-/** Lists the versions that a job may install, unless it is asked for the newest. */
+/** Lists the toolchain versions that a job may install. Ignores the versions for the input `newest`. */
 function listVersions({ strategy, steps = [] }: Job): readonly string[] {
   const settings = steps.flatMap((step) => Object.entries({ ...step.with, ...step.env }));
   const values = settings.filter(([name]) => /[-_]version$/i.test(name)).map(([, value]) => String(value));

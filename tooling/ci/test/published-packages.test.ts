@@ -16,7 +16,8 @@ const glomersBins = Object.keys(readManifest(join(root, "tooling/glomers/package
 describe.each(packages)("$name", ({ name, manifest, folder }) => {
   const page = removeUnpublishedNote(readFileSync(join(folder, "README.md"), "utf8"));
 
-  // A dependency on protocol brings a second `Node` class. One on kv-client makes npm refuse to upgrade protocol.
+  // A regular dependency on protocol would install a second `Node` class. A regular dependency on kv-client
+  // would stop npm from upgrading protocol.
   test("has our libraries in peerDependencies and devDependencies, and not in dependencies", () => {
     const dependencies = Object.keys(manifest.dependencies ?? {});
     expect(dependencies.filter((dependency) => dependency.startsWith("@gossip-glomers/"))).toEqual([]);

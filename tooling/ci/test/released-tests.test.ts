@@ -1,4 +1,7 @@
-/** The tests of released behaviour are filed by subject, so only their first lines say since when they hold. */
+/**
+ * Each test of released behaviour must name its release on its first line, because its path gives only the
+ * subject.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";

@@ -62,7 +62,8 @@ export function createReadersProject(): Project {
     // Colours and annotations would end up in the samples.
     FORCE_COLOR: undefined,
     GITHUB_ACTIONS: undefined,
-    // A reader's pass includes the process run, which no load may fail.
+    // Allow real time, because a passing part also runs as a process for readers. That run must pass under
+    // any machine load.
     GLOMERS_TEST_FORBID_REAL_TIME: undefined,
     XDG_STATE_HOME: join(scratch, "state"),
     PATH: `${bins}:${process.env.PATH}`,
@@ -74,7 +75,10 @@ export function createReadersProject(): Project {
   return { scratch, env };
 }
 
-/** A failed `glomers` command reports its exit code on descriptor 3, past any pipe, and the page goes on. */
+/**
+ * When `glomers` fails, the script prints the exit code and continues. It prints to descriptor 3 to bypass
+ * any pipe.
+ */
 const PRELUDE = `
 exec 2>&1 3>&1
 npx() { "$@"; }
@@ -110,7 +114,10 @@ export const pages: readonly Page[] = documents
 
 const COPIED_ENTRIES = ["attempts", "dist", "examples", "package.json", "src"];
 
-/** Through a link, reports would show the clone's path, whose length changes how they wrap. */
+/**
+ * Copies the packages. With a symlink, reports would show the clone's path, and line wrapping would depend on
+ * that path's length.
+ */
 function copyPackages(folder: string): void {
   const source = join(root, "packages");
   cpSync(source, join(folder, "packages"), {
@@ -131,7 +138,8 @@ export async function checkPage(
   const script = PRELUDE + steps.map(renderStep).join("\n");
   const folder = join(scratch, path.replaceAll("/", "-"));
   mkdirSync(folder);
-  // Beside the solutions, `challenges` would test them in place of the page's own program.
+  // Copy our solutions only if the page uses them. Otherwise `challenges` would test them instead of the
+  // page's program.
   if (script.includes("packages/")) copyPackages(folder);
   for (const [name, source] of Object.entries(extractExamples(text))) {
     writeFileSync(join(folder, name), source);

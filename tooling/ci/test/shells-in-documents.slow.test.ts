@@ -15,7 +15,10 @@ const PROGRAMS =
   `./glomers ./maelstrom bash cat cd chmod cp cut find gh git glomers go grep gzip head jq mkdir node npm npx
   maelstrom mv my-node/node.py pnpm rm sed seq tail`.split(/\s+/);
 
-/** The reader's files that a shell looks for itself: for a redirection, or to match a pattern. */
+/**
+ * These files must exist, because the docs use them in redirections or globs, which the shell resolves
+ * itself.
+ */
 const EXISTING_FILES = [
   "Counter/test.sh",
   "gossip-glomers-protocol-0.tgz",

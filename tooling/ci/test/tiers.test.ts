@@ -1,4 +1,7 @@
-/** A test's file name says its tier, and only a script of its package runs that tier. */
+/**
+ * A test's file name gives its tier, such as `slow`. The test runs only if its package has a script for that
+ * tier.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";

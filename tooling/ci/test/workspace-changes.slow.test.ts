@@ -1,4 +1,7 @@
-/** What follows from a change to the workspace, in a copy that has only its manifests and its lockfile. */
+/**
+ * Tests the effects of changing the workspace. Works on a copy that contains only the manifests and the
+ * lockfile.
+ */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

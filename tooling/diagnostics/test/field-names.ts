@@ -1,7 +1,10 @@
 import { isExactRecord, type SendEvent } from "@gossip-glomers/history";
 import type { FieldPath, FieldPaths } from "../src/evidence/field-paths.ts";
 
-/** Field paths have no names. This maps each path with a number to the top-level field that contains it. */
+/**
+ * Field paths have no names, so this names each path after its top-level field. Covers only paths that hold a
+ * number.
+ */
 export function nameFieldPaths(paths: FieldPaths, message: SendEvent): ReadonlyMap<FieldPath, string> {
   const found = new Map<FieldPath, string>();
   const { type = "", ...fields } = isExactRecord(message.body) ? message.body : {};

@@ -11,7 +11,7 @@ const OPTIONS =
   "--node-count 3 --time-limit 6 --rate 20 --concurrency 2n --latency 30 --latency-dist exponential --nemesis partition --nemesis-interval 2 " +
   "--faults kill,pause --loss 0.05 --duplicate 0.05 --reorder 20 --recovery 2";
 
-/** By workload, the trace as the store keeps it, the results and the findings. */
+/** Returns each workload's serialized trace, results and findings. */
 export async function runEveryWorkload(): Promise<{ readonly [workload: string]: readonly string[] }> {
   const runs: { [workload: string]: readonly string[] } = {};
   for (const workload of workloadNames) {

@@ -17,7 +17,10 @@ const SHARED = [
   "process",
 ];
 
-/** A module that exports `server` is JavaScript, so it is built and loaded by that runtime's code. */
+/**
+ * `server` is grouped with `javascript`, because the JavaScript runtime builds and loads modules that export
+ * `server`.
+ */
 const RUNTIMES = [["go"], ["javascript", "server"], ["python"], ["rust"]];
 
 /** The entries that choose among the runtimes. */

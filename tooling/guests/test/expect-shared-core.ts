@@ -5,10 +5,10 @@ import { SharedCore, TURNS_PER_INTERVAL, UNPINNED_TURNS } from "../src/process/s
 
 export const canPin: boolean = process.platform === "linux" && availableParallelism() > 1;
 
-/** The options of a run with more turns than an interval has. */
+/** Options for a run that takes more than `TURNS_PER_INTERVAL` turns. */
 export const LONG_RUN = "--node-count 3 --rate 1000 --time-limit 3";
 
-/** Checks the cores on which this thread and the nodes may run: during both phases of an interval, and afterwards. */
+/** Checks the CPU affinity of this thread and the nodes while pinned, while unpinned, and after the run. */
 export async function expectSharedCore(run: () => Promise<unknown>): Promise<void> {
   const allCores = readCores("/proc/thread-self");
   const { noteTurn } = SharedCore.prototype;
@@ -34,7 +34,10 @@ function listThreadFolders(pid: number): string[] {
   return readdirSync(`/proc/${pid}/task`).map((thread) => `/proc/${pid}/task/${thread}`);
 }
 
-/** Returns a list such as `0-3`. A thread that has just ended has the cores of this one. */
+/**
+ * Returns a thread's allowed cores, such as `0-3`. If the thread has just exited, returns the current
+ * thread's cores.
+ */
 function readCores(threadFolder: string): string {
   try {
     return /^Cpus_allowed_list:\s+(.*)$/m.exec(readFileSync(`${threadFolder}/status`, "utf8"))?.[1] ?? "";

@@ -1,4 +1,4 @@
-/** A release of Go that changes its standard library must not silently take a check away. */
+/** Changes to the standard library in a new Go release must not silently disable any of our checks. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,9 +1,12 @@
-/** Reads from a recording where a node stood while a request waited. */
+/** Uses a recording to find the lines where a node was stuck while a request waited. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Recorder } from "../src/record/recorder.ts";
 
-/** Returns the text of each line at which n0 stood between the seconds 2 and 3, or after which its reader had ended. */
+/**
+ * Returns the source lines where n0 was stuck between 2 s and 3 s. Also includes a line if the reader thread
+ * exited after it.
+ */
 export function listStalledLines(recorder: Recorder, root: string): string[] {
   const wait = { node: "n0", from: 2e9, to: 3e9 };
   const executions = recorder.select({ messages: new Set(), visits: [], wait });

@@ -98,7 +98,10 @@ export const SEND_ONCE: readonly Edit[] = [
   [/const resending.*/, ""],
 ];
 
-/** Lets a timeout escape from the helper of step 3c. The node ignores the timeout of an RPC that nothing awaits. */
+/**
+ * Makes the helper of step 3c throw an uncaught timeout. The `await` is needed, because the node ignores
+ * timeouts of unawaited RPCs.
+ */
 export const AWAIT_WITHOUT_CATCH: Edit = [
   /function sendUntilAcknowledged.*?\n {2}\}/s,
   `async function sendUntilAcknowledged(neighbour, message) {
@@ -106,7 +109,10 @@ export const AWAIT_WITHOUT_CATCH: Edit = [
   }`,
 ];
 
-/** Turns the star of step 3e into a full mesh. That passes too, but close to the limit, so slips exceed it. */
+/**
+ * Turns the star of step 3e into a full mesh. The mesh barely passes, so a small mistake pushes it over the
+ * limit.
+ */
 export const FULL_MESH: readonly Edit[] = [
   ["node.id === hub ? node.peers : [hub]", "node.peers"],
   ["values) receive(value, src)", "values) seen.add(value)"],

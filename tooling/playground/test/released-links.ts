@@ -1,4 +1,7 @@
-/** Links that an earlier release made of its own nodes, in JavaScript. Never change an entry; only add. */
+/**
+ * Share links that an earlier release created for its built-in JavaScript nodes. You may add entries, but
+ * never change one.
+ */
 export const RELEASED_LINKS = {
   starterOf3c:
     "#3c=1.bVLNbqMwEH6VT1zqSJh2W7WHRpX6DnsMObhmIJZgJrKHdKOId18BhVLt3mzP9ztwyEJ3lqi44SOKq7xLigF1lA5l9t5ISuFsm1Y6iun-HEXFS1tm-5JLpj8Tte7ZaxBGonihaFgq2uFWMuCFkyIRMd7A9InfpGa3H0ctKZhCc_qQPia84XCcRAGXruy_VZXa1oieKOboKCXXLOrAaFUk4moBrCWK9ZTjtvAwzN7DbPTFjhcyW_Qsvb6YLX2ZAqGGGYsVJ5fMkmuHSNpH3i-oCeGqakWsk1oizLyfKTuk3uxj99_aX-Qhn_MDkVxlNqFm9-_C6RWHoijGFEcM_9BVztJKczW39fij44_vsyAO09pCddzIYd7sUHKWZ_Zz8y9Zq6Ej24YuKH49wNrolPAMa1unxP6Kx-mVvFwoXqfJ6GC99KzT1SnuHu1Lgu8V_AB-usvyp-Nf",

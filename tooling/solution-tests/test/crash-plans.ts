@@ -24,7 +24,7 @@ export interface Guarantee {
   readonly maxDown: number;
   /** How long the cluster needs after a restart or a partition, for a given latency. */
   readonly getCatchUpMs: (latencyMs: number) => number;
-  /** Whether a write needs that time too, before its node may crash. */
+  /** Whether a node must stay up for `getCatchUpMs` after a write, so that the write can replicate. */
   readonly acksBeforeReplicating: boolean;
   /** Returns a client's operations, as in a script. `value` is unique, and counts from 1. */
   readonly listOperations: (value: number) => readonly string[];
@@ -62,7 +62,8 @@ function drawCrashPlan(guarantee: Guarantee, seed: number): CrashPlan {
     pick(() => fc.shuffledSubarray(nodes, { minLength, maxLength: Math.min(maxLength, nodes.length) }));
   const latencyMs = choose(0, 10, 100, 500, 1_000);
   const catchUpMs = guarantee.getCatchUpMs(latencyMs);
-  // Any request may prompt a recovery that should have begun by itself, so some clusters stay quiet.
+  // Some plans send no requests around crashes. A request could trigger recovery, and hide that the node does
+  // not recover by itself.
   const isQuiet = choose(true, false, false);
 
   const script = new Script(guarantee);
@@ -81,7 +82,7 @@ function drawCrashPlan(guarantee: Guarantee, seed: number): CrashPlan {
     }
   };
 
-  // The first request meets a cluster that is up and running, so that there is always something to lose.
+  // Send the first request once the cluster has started, so that a crash always has some data to lose.
   const startedAtMs = 100 + 6 * latencyMs;
   script.addRequest(startedAtMs, choose(...nodes));
   let nowMs = startedAtMs + catchUpMs;
@@ -115,7 +116,7 @@ function drawCrashPlan(guarantee: Guarantee, seed: number): CrashPlan {
     latency: 0,
     timeLimit: Math.ceil(nowMs / 1_000) + 1,
     script: script.listLines(),
-    // The plan has left the time to catch up, so the run needs no recovery period.
+    // The script already ends with time to catch up, so the run needs no recovery period.
     options: "--recovery 0",
   };
 }

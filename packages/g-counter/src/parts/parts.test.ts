@@ -1,4 +1,4 @@
-/** Tests the guarantees of each solution, and those that it leaves to the next. */
+/** Tests what each solution guarantees, and which guarantees only the next solution adds. */
 import { attachService, seqKvInMemory } from "@gossip-glomers/kv-client/testing";
 import { gCounter, type NodeSetup } from "@gossip-glomers/protocol";
 import { cluster } from "@gossip-glomers/protocol/testing";
@@ -7,7 +7,7 @@ import { server as compareAndSet } from "../../attempts/compare-and-set.ts";
 import { server as readAndWrite } from "../../attempts/read-and-write.ts";
 import { createServer } from "../index.ts";
 
-/** Longer than the final solution caches a total. */
+/** Long enough for the final solution's cached total to expire. */
 const SETTLE_MS = 5_000;
 
 /** Starts three nodes, and a seq-kv that serves the stalest state that sequential consistency allows. */

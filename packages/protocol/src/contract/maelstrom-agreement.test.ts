@@ -112,7 +112,10 @@ const contracts: { readonly [protocol: string]: Contract } = {
 
 const trickyKeys = ["__proto__", "constructor", "toString", "hasOwnProperty", "extra", "msg_id", ""];
 
-/** Generates single mutations of an example, as JSON text: only parsing creates an own key `__proto__`. */
+/**
+ * Generates variants of an example with one mutation each. They are JSON text, because only parsing makes
+ * `__proto__` an own key.
+ */
 function mutate(example: unknown): fc.Arbitrary<string> {
   const value = fc.oneof(
     fc.constantFrom<unknown>(null, 0, -1, 1.5, "", "r", true, [], {}, [[]], [null], { a: null }),

@@ -172,7 +172,10 @@ test("a node that reaches the hub only through a follower keeps following that f
   for (const id of ["n0", "n1", "n2"]) expect(cluster.node(id).values.toSorted()).toEqual([1, 2]);
 });
 
-/** Creates a quiet cluster with long rounds, so that every message of the next four seconds has another cause. */
+/**
+ * Creates an idle cluster whose next gossip round is over four seconds away, so no periodic messages disturb
+ * the test.
+ */
 async function startBetweenRounds(nodes: number | readonly string[]): Promise<LogCluster> {
   const cluster = await createLogCluster(nodes, { intervalMs: 5_000, batchDelayMs: 100 });
   await cluster.advance(5_500);

@@ -7,7 +7,7 @@ import type { Json, Node } from "../index.ts";
 import { cluster, type SentMessage, type TestNode, TestRuntime } from "../testing/index.ts";
 import { GossipLog, OffsetLog } from "./index.ts";
 
-/** The bound on convergence allows a round per node. Recovery and the watermarks each take as many again. */
+/** Convergence may take one round per node. Recovery and the watermarks each need another round per node. */
 const CALM_ROUNDS_PER_NODE = 3;
 
 type LogName = "GossipLog" | "OffsetLog";

@@ -1,4 +1,4 @@
-/** An echo node that calls `runNode` as a program in JavaScript may. */
+/** An echo node that omits the second argument of `runNode`, as untyped JavaScript can. */
 import { echo, type Node } from "@gossip-glomers/protocol";
 import { runNode } from "@gossip-glomers/protocol/stdio";
 

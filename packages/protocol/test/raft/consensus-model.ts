@@ -1,9 +1,9 @@
 /**
  * Checks Raft's safety properties (Figure 3 of the paper) against what the nodes save and send.
  *
- * The model derives the committed log from the disks alone: an entry, with all before it, is committed once a
- * majority has saved it during the entry's own term. So a node that commits too early fails at once, without the
- * rare series of faults that would lose the entry.
+ * The model derives the committed log from the disks alone. An entry and its predecessors are committed once
+ * a majority has saved the entry in the term that created it. A premature commit therefore fails the test
+ * immediately, even if no fault goes on to lose the entry.
  */
 import assert from "node:assert/strict";
 import type { SentMessage } from "@gossip-glomers/protocol/testing";
@@ -23,9 +23,9 @@ export class ConsensusModel {
   readonly #nodeCount: number;
   readonly #onCommit: (command: Command) => void;
   readonly #states = new Map<string, SavedState>();
-  /** The voters for each candidacy, and the nodes that saved each entry in its own term. */
+  /** Maps each candidacy to its voters, and each entry to the nodes that saved it during the entry's term. */
   readonly #supporters = new Map<string, Set<string>>();
-  /** The sender's log, as far as each request vouches for it. */
+  /** For each request, the log prefix that its sender claims to have. */
   readonly #logsByRequest = new Map<string, readonly Entry[]>();
   readonly #committed: Entry[] = [];
 

@@ -15,7 +15,7 @@ export type Operation =
   | { readonly type: "list_committed_offsets"; readonly keys: readonly string[] }
   | { readonly type: "txn"; readonly txn: readonly TxnStep[] };
 
-// There are few keys and values, so that operations collide, and they are easy to confuse.
+// Use few keys and values, so that operations collide. They are deliberately easy to confuse, like 1 and "1".
 const key = fc.constantFrom<Json>(1, "1", [1]);
 const value = fc.constantFrom<Json>(null, 0, 1, "1", { a: 1 }, { a: 2 });
 const topic = fc.constantFrom("a", "b", "__proto__");
@@ -82,7 +82,7 @@ export class SingleServer {
     }
   }
 
-  /** Lists the replies that a poll would have got at any time so far. */
+  /** Lists this poll's reply for every state of the log so far. */
   listStalePolls(starts: Offsets): AnyBody[] {
     return Array.from({ length: this.#sends.length + 1 }, (_, sendCount) => this.#poll(starts, sendCount));
   }

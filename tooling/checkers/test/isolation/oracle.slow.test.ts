@@ -18,7 +18,7 @@ import {
 } from "./small-histories.ts";
 
 const HISTORY_COUNT = Number(process.env.GLOMERS_ORACLE_HISTORIES ?? 200);
-/** Only a hang should time out, however busy the machine and however many histories. */
+/** Generous, so that only a hang times out, even with many histories on a busy machine. */
 const TIMEOUT_MS = 180_000 + 10 * HISTORY_COUNT;
 const UNLIMITED = { configurations: Number.POSITIVE_INFINITY };
 

@@ -8,9 +8,15 @@ export interface SimulationOptions {
   readonly clients: number;
   /** Values are drawn from 0 to `values` - 1. */
   readonly values: number;
-  /** The share of operations that end as `:info`. A third each take effect in time, late and never. */
+  /**
+   * The share of operations that end as `:info`. Of those, a third take effect on time, a third late, and a
+   * third never.
+   */
   readonly infoShare: number;
-  /** Whether failures carry Maelstrom's error names, which makes them observations. */
+  /**
+   * Whether failures carry Maelstrom's error names. A named error tells the checker something about the
+   * register's state.
+   */
   readonly hasErrorNames: boolean;
 }
 

@@ -18,7 +18,7 @@ import { simulateObject } from "./simulated-object.ts";
 
 type Line = readonly [f: string, input: Datum, type: OperationType, result?: Datum];
 
-/** One operation after the other. The result of a failed one is its error. */
+/** Builds a run whose operations do not overlap. For a failed operation, `result` is the error. */
 function sequential(...lines: readonly Line[]): Run {
   const history = lines.flatMap(([f, input, type, result = null], process): Operation[] => {
     const invocation: Operation = { index: 2 * process, time: 0, type: "invoke", process, f, value: input };
@@ -188,7 +188,7 @@ describe("a mistake of the specification makes the verdict unknown, and is not a
     return analysis.error;
   }
 
-  /** Builds a model as JavaScript allows it, past the types. */
+  /** Builds a model without type checks, as a JavaScript user could. */
   function untyped(initial: unknown, step: (state: never) => unknown): Specification {
     return { model: Object.assign({ ...register }, { initial, step, isReadOnly: () => false }) };
   }
@@ -264,7 +264,8 @@ test("the search returns to a read that it has missed without trying every order
   function record(type: OperationType, process: number, f: string, value: Datum): void {
     history.push({ index: history.length, time: 0, type, process, f, value });
   }
-  // The search tries "a" before "b", which the slow read rules out. Nine appends with 9! orders follow.
+  // The search first tries "a" before "b", but the slow read requires "b" first. Nine concurrent appends
+  // follow, with 9! possible orders.
   const overlapping = [..."cdefghijk"];
   record("invoke", 100, "get", null);
   record("invoke", 101, "append", "a");

@@ -9,7 +9,7 @@ export interface Request {
   readonly input: string | null;
 }
 
-/** A response, and the state after it. States are strings, so that the oracle needs no equality of its own. */
+/** A response and the resulting state. States are strings, so that the oracle can compare them directly. */
 export interface Response {
   readonly next: string;
   readonly output: string | null;

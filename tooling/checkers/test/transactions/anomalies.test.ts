@@ -47,7 +47,7 @@ describe.each([
     });
   });
 
-  // Under read uncommitted, Elle takes dirty reads for evidence of the version order.
+  // Skip read uncommitted, because there Elle infers the version order from dirty reads.
   test("every anomaly that Elle reports from read committed upwards is a violation by brute force", () => {
     const dataType = write === "append" ? "list" : "register";
     const wrongSeeds: number[] = [];
@@ -127,9 +127,10 @@ describe("an indeterminate transaction", () => {
 });
 
 /**
- * Elle puts a transaction's first read of a register before its last write, even if they are the same version
- * (MAELSTROM.md 15.4). Any other reader of that version then both precedes and follows the writer, which
- * makes a component. Within it, the writer's edge to itself is a G1c of length one.
+ * Elle orders a transaction's first read of a register before its last write, even if both are the same
+ * version (MAELSTROM.md 15.4). Any other reader of that version then both precedes and follows the writer, so
+ * the two form a strongly connected component. In that component, Elle reports the writer's self-loop as a
+ * G1c.
  */
 describe("for Maelstrom, a register transaction that reads its own later write", () => {
   const futureRead = "[[:r 1 1] [:w 1 1]]";

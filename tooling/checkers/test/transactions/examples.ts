@@ -237,7 +237,7 @@ export const registerMutations: readonly Mutation[] = [
     broken: serial(ok("[[:w 1 1]]"), ok("[[:r 1 nil]]")),
   },
   {
-    // The real-time edge is also an rw edge, and is explained as that, so the only cycle shown is a G2-item.
+    // The real-time edge coincides with an rw edge. Elle labels it rw, so the only cycle shown is a G2-item.
     kind: "strong-snapshot-isolation-cycle-exists",
     model: "strong-snapshot-isolation",
     valid: serial(ok("[[:r 0 nil] [:w 1 2]]"), ok("[[:r 1 2] [:w 0 3]]")),
@@ -246,8 +246,8 @@ export const registerMutations: readonly Mutation[] = [
 ];
 
 /**
- * A reader misses one write and sees another; a later transaction in the session of the first writer misses
- * the other write. Everything else happens at the same time.
+ * A reader sees write B but misses write A. The session that wrote A then misses B in `laterRead`. Only that
+ * session's two transactions are ordered in time.
  */
 function longForkInSession(laterRead: string): readonly Operation[] {
   return timed(
@@ -258,7 +258,7 @@ function longForkInSession(laterRead: string): readonly Operation[] {
   );
 }
 
-/** A transaction misses a write of a session, which afterwards misses a write of that transaction. */
+/** Transaction T misses a session's write. The session then misses T's write in `laterRead`. */
 function writeSkewInSession(laterRead: string): readonly Operation[] {
   return timed(
     [0, 1, ok("[[:append 1 1]]", { process: 0 })],

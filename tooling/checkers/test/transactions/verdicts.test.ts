@@ -1,4 +1,4 @@
-/** The verdict by the definition, and where it differs from Maelstrom's. */
+/** Tests our verdict, which follows each model's definition, and the cases where Maelstrom disagrees. */
 import { keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkListAppend, checkRwRegister, type TransactionVerdict } from "../../src/transactions/check.ts";

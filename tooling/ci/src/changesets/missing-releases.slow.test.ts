@@ -1,4 +1,4 @@
-/** Each test works on a released copy of this workspace's manifests and its configuration of changesets. */
+/** Each test copies this workspace's manifests and changesets config, and marks the packages as released. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -21,7 +21,8 @@ beforeEach(async () => {
     cpSync(join(root, path), join(copy, path));
   }
   for (const { folder } of publishedPackages(copy)) {
-    // From 1.0.0 on, a caret range admits a patch, so that no dependent is released just for its range.
+    // Use 1.0.0, where a caret range accepts patch releases. No dependent then needs a release just to update
+    // its range.
     const manifest = { ...readManifest(join(folder, "package.json")), version: "1.0.0" };
     writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
     writeFileSync(join(folder, "CHANGELOG.md"), "## 1.0.0\n");
@@ -76,7 +77,8 @@ test("a fix to a solution needs a release of both command lines, and one changes
 test("a change to a private package needs a release of the command line, but of no solution", async () => {
   change("tooling/checkers/src/verdict.ts");
   expect(await listMissing()).toEqual(["glomers", "workbench"]);
-  // The workbench would get the new version of glomers, with a changelog that denies the change.
+  // The workbench shares its version with glomers. Without a changeset for the workbench, its changelog would
+  // say "No changes".
   addChangeset("glomers");
   expect(await listMissing()).toEqual(["workbench"]);
   addChangeset("@gossip-glomers/workbench");

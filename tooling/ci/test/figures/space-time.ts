@@ -6,7 +6,7 @@ import { drawArrow, drawDot, drawLine, drawText, isText, type Point, type Tone, 
 export interface Label {
   readonly text?: string;
   readonly tone: Tone;
-  /** Puts the text beside its arrow, where another arrow is near. */
+  /** Moves the text to one side of its arrow. Use this when another arrow is close. */
   readonly anchor?: "start" | "end";
 }
 
@@ -80,7 +80,7 @@ function drawMessage(
   }
   const arrow = drawArrow(from, to, tone);
   if (text === undefined) return [arrow];
-  // Near the sender, the labels of a request and its reply are at different heights.
+  // Place the label near the sender, so that the labels of a request and its reply get different heights.
   const x = (2 * from.x + to.x) / 3 + { start: 8, middle: 0, end: -8 }[anchor ?? "middle"];
   return [arrow, drawText({ x, y: (2 * from.y + to.y) / 3 + 4 }, text, tone, anchor)];
 }

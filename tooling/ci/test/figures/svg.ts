@@ -9,7 +9,8 @@ export interface Point {
 
 export type Tone = "plain" | "muted" | "accent" | "wrong";
 
-// The background is opaque, because a site's theme need not be the one that the browser reports to an image.
+// The background is opaque, because the image follows the browser's colour scheme, and the surrounding site
+// may use a different theme.
 const STYLE = `
 svg { --paper: #fff; --plain: #1f2328; --muted: #6e7781; --accent: #0969da; --wrong: #cf222e; }
 @media (prefers-color-scheme: dark) {

@@ -1,6 +1,6 @@
 /**
- * Plots messages per operation against latency, over the limits of 3d and 3e: a dot for each part of broadcast,
- * and a curve for each of the final solution's two ways to batch.
+ * Plots messages per operation against latency, with the limits of 3d and 3e in the background. Each
+ * broadcast part is a dot. The final solution has two batching modes, and each is a curve.
  */
 import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";
 import { createFinalServer, PROFILES } from "../../../../packages/broadcast/src/server.ts";

@@ -63,7 +63,7 @@ test("a rare field is unrelated only if the other fields explain all values", ()
     if (value === 0) return { type: "tell", m: value, height: 0 };
     return value === 1 ? { type: "catch-up", all: [value] } : { type: "tell", m: value };
   });
-  // The nodes have the value 1, which `.m` never carried. So some other field did.
+  // The value 1 reached the nodes but never appeared in `.m`, so another field must have carried it.
   expect(roles).toStrictEqual({ m: "carrier", height: "uncertain", all: "uncertain" });
   const explained = inferRoles(20, (value) => ({
     type: "tell",

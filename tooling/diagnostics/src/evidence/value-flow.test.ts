@@ -43,7 +43,7 @@ test("a field that only repeats part of another is not a carrier", () => {
     const pair = [value - (value % 2), value].slice(value % 2 === 0 ? 1 : 0);
     return [{ values: pair, last: value }];
   };
-  // Either field would explain the reads. The late message has the value only in the smaller one.
+  // Both `values` and `last` could explain the reads. The late message contains the value only in `last`.
   const { carriers, isCertain } = findCarriers(encode, [{ values: [], last: LAST }]);
   expect(carriers).toStrictEqual([
     { values: [LAST - 1, LAST], last: LAST },

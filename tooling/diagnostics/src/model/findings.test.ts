@@ -326,7 +326,10 @@ test("a step that throws is reported as the model's mistake, at no node", () => 
 });
 
 describe("with a call of unknown outcome", () => {
-  /** A get shows that the append took effect. The model may refuse an append without a reply. */
+  /**
+   * An append times out, but a get shows that it took effect. With `needsReply`, the model rejects appends
+   * that got no reply.
+   */
   function explainTimeout(needsReply: boolean, text: string): Finding | undefined {
     const model: Model<string> = {
       ...log,

@@ -37,7 +37,7 @@ describe("finds a reply", () => {
   test("that goes to the node itself, or to another client", () => {
     expect(findIds(["c1", "n0", echo(1)], ["n0", "n0", echoOk(1)])).toEqual([[0, 1]]);
     expect(findIds(["c1", "n0", echo(1)], ["n0", "c2", echoOk(1)])).toEqual([[0, 1]]);
-    // As a library sends it: with its own msg_id, which must not make it pass for a request.
+    // Libraries give replies a msg_id too. Such a reply must not be mistaken for a request.
     const numbered = { ...echoOk(1), msg_id: 1 };
     expect(findIds(["c1", "n0", echo(1)], ["n0", "n0", numbered], ["n0", "n0", numbered])).toEqual([[0, 1]]);
   });

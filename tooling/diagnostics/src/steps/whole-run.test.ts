@@ -74,7 +74,7 @@ test("a run that does not fit is not shown in part", () => {
 
 test.each([
   ["n0", "n1"],
-  // The selection of steps has no message of n2, because none leads to the wrong reply.
+  // The selected steps omit n2's messages, because those do not lead to the wrong reply.
   ["n2", "n3"],
 ])("a msg_id that %s used twice is named once", (node, peer) => {
   const story = expand((run) => {

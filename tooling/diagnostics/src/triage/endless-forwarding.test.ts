@@ -28,7 +28,7 @@ const QUIET_STEPS = 300;
 
 interface Behaviour {
   readonly topology: Topology;
-  /** How many receipts of one value a node forwards, to all neighbours but the sender. */
+  /** How many times a node forwards the same value. It forwards to all neighbours except the sender. */
   readonly maxForwards: number;
   /** If set, a node sends all its values to its neighbours after this many steps. */
   readonly tickSteps?: number;

@@ -48,7 +48,7 @@ test.each<[string, NameEntry]>([
     run.callService("n0", { type: "read", key: nameEntry(key, offset) }, { result: { value: offset + 1 } });
   run.poll("n0", [], () => {
     for (const offset of [0, 1, 2, 3, 4]) read("3", offset);
-    // These two calls are for other requests, although each name has a 3.
+    // These two lin-kv calls belong to other requests, although both of their keys contain a 3.
     read("9", 3);
     run.send("n0", { value: 2, offset: 1 }, () =>
       run.callService("n0", { type: "write", key: "count-3", value: 2 }),

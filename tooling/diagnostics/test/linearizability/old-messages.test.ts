@@ -1,4 +1,7 @@
-/** Miniatures of a node that asks its peer before it answers a read, and takes any answer for the new one. */
+/**
+ * Small runs of a node that queries its peer before answering a read, and mistakes an old reply for the
+ * current reply.
+ */
 import { checkLinearizableByKey } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../run-builder.ts";

@@ -12,7 +12,7 @@ export const KAFKA_PROOFS: Proofs = {
 
   "all-polls-empty": (_, raw) => listPolls(raw).every(({ records }) => records.length === 0),
 
-  // Each polled pair, read as [value, offset], agrees with a send, unless another send got that one's offset too.
+  // Each polled pair must match a send when read as [value, offset]. Sends that share an offset are exempt.
   "all-pairs-swapped": (_, raw) =>
     listPolls(raw).every(({ key, records }) =>
       records.every(({ offset, value }) => {
@@ -82,7 +82,7 @@ function listPollsAnsweredBy(raw: RawTrace, fact: { key: string; node: string | 
   return listPolls(raw, fact.key).filter(({ reply }) => reply.src === fact.node);
 }
 
-/** A poll that got its reply still fails if the commit after it does. */
+/** Whether the whole poll operation succeeded. Even an answered poll fails if the following commit fails. */
 function hasSucceeded(raw: RawTrace, poll: RawPoll): boolean {
   return listCompletions(raw).some(({ op, request }) => op.type === "ok" && request === poll.request.id);
 }

@@ -117,7 +117,10 @@ const OUTCOME_PROOFS = {
   stale: isStaleReply,
 };
 
-/** Returns a line for each count that is wrong. "Always" and "never" are read off these counts. */
+/**
+ * Returns an error message for each wrong count. Reports derive their "always" and "never" claims from these
+ * counts.
+ */
 export function verifyConversation(rows: readonly ConversationRow[], raw: RawTrace): readonly string[] {
   return rows.flatMap((row) => {
     const sent = raw.messages.filter(
@@ -129,7 +132,8 @@ export function verifyConversation(rows: readonly ConversationRow[], raw: RawTra
     const requests = sent.filter((message) => isRequest(message) && hasReachedProcess(raw, message));
     const replies = requests.map((request) => listReplies(raw, request));
     const refusalCount = [...row.refused.values()].reduce((sum, count) => sum + count, 0);
-    // A reply to a reused id may be for any request that has it, so the trace only bounds the counts.
+    // If several requests share an id, a reply could belong to any of them. We can therefore check only
+    // bounds on the counts.
     const answered = countDistinct(replies.filter((named) => named.every(isSuccess)));
     const refused = countDistinct(replies.filter((named) => !named.some(isSuccess)));
     const lost = sent.filter((message) => isLost(raw, message)).length;
@@ -198,7 +202,10 @@ function hasReachedProcess(raw: RawTrace, { dest, arrivalPosition }: RawMessage)
   return arrivalPosition < findExit(raw, dest);
 }
 
-/** A node that dies of one message never reads those right behind it. Only its output can show that it did. */
+/**
+ * Whether the node certainly read the message before exiting. A crash may leave queued messages unread, so
+ * those count only if the node's output mentions them.
+ */
 function wasSurelyRead(raw: RawTrace, message: RawMessage): boolean {
   const { dest, body, arrivalPosition } = message;
   const exit = listExits(raw).find(({ node }) => node === dest);

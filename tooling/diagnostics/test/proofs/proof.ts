@@ -5,7 +5,10 @@ import type { RawMessage, RawTrace } from "./raw-trace.ts";
 /** Maps the path of a param to the reason why a fact can stay true if that param changes. */
 type Exemptions = { readonly [path: string]: string };
 
-/** @param shown the messages of the fact's story, among which a reader looks for "the read" or "that request" */
+/**
+ * @param shown the messages in the fact's story. Words such as "the read" or "that request" refer to these
+ * messages.
+ */
 type Predicate<Fact> = (fact: Fact, raw: RawTrace, shown: readonly RawMessage[]) => boolean;
 
 /** Decides whether a fact is true of a trace. */

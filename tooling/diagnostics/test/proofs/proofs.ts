@@ -48,7 +48,9 @@ const REFUTABLE_WORDS = /\b(never|only|all|always|every|no|none|nobody|received|
 /** Holds "id path" for each param that a proof is known to check. Proofs are slow, so once is enough. */
 const checkedParams = new Set<string>();
 
-/** Returns a line if a fact is false, lacks a proof that it needs, or has a param that its proof ignores. */
+/**
+ * Returns an error message if the fact is false, a required proof is missing, or the proof ignores a param.
+ */
 export function verifyFact(
   fact: Phrase,
   raw: RawTrace,
@@ -87,7 +89,10 @@ function runProof<Id extends PhraseId>(
   return unchecked.length === 0 ? undefined : `The proof ignores ${unchecked.join(", ")}`;
 }
 
-/** A word that is also in a param does not count, because a node or a client may have written it. */
+/**
+ * Requires a proof if the fact uses `REFUTABLE_WORDS`. Ignores words inside params, because those may quote a
+ * node or a client.
+ */
 function demandProof(fact: Phrase): string | undefined {
   if (isAdvice(fact) || RESTATEMENTS.has(fact.id)) return undefined;
   const params = JSON.stringify(fact.params, (name, param: unknown) => (name === "id" ? undefined : param));

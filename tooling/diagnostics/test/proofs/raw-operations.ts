@@ -21,7 +21,7 @@ export const listOperations: (raw: RawTrace) => readonly RawOperation[] = cacheP
     const completed = findCompletion(raw, invoked, event.op.process);
     const completion = raw.events[completed];
     const end = completion?.kind === "op" ? completion : event;
-    // Only a completion names its request. Otherwise it is the first that a client sent after the invocation.
+    // Only completions record a request id. Without an id, use the first client message after the invocation.
     const request = raw.messages.find(({ id, src, sendPosition }) =>
       end.request === undefined ? isClient(src) && sendPosition > invoked : id === end.request,
     );

@@ -1,4 +1,7 @@
-/** The operations on registers in a raw trace, with keys and values as the strings that facts have. */
+/**
+ * Extracts register operations from a raw trace. Keys and values become strings, in the format that facts
+ * use.
+ */
 import { type Datum, isVector } from "@gossip-glomers/history";
 import { listOperations, type RawOperation } from "./raw-operations.ts";
 import { cachePerTrace, type RawTrace, toJson } from "./raw-trace.ts";

@@ -1,4 +1,4 @@
-/** The transactions of a raw trace, with keys and values as the strings that facts have. */
+/** Extracts transactions from a raw trace. Keys and values become strings, in the format that facts use. */
 import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
 import type { ReadResult } from "../../src/wording/read-result.ts";
 import { listOperations, type RawOperation } from "./raw-operations.ts";

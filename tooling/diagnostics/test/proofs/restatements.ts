@@ -1,6 +1,9 @@
 import type { PhraseId } from "../../src/wording/phrase.ts";
 
-/** The phrases that have a word such as "no" or "only", but do not search the trace. They need no proof. */
+/**
+ * These phrases contain a word such as "no" or "only", but need no proof. They restate known information
+ * rather than the result of a trace search.
+ */
 export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   // The result of a checker, which has tests of its own
   "both-totals-are-allowed",
@@ -33,7 +36,7 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "search-out-of-budget",
   "too-few-succeeded",
   "too-many-indeterminate-adds",
-  // One message, call or node fault of the model
+  // A description of a single message, call or node fault
   "maelstrom-would-mute",
   "accessed-at-once",
   "error-code-missing",

@@ -77,14 +77,18 @@ export function agreesWithMessage({ id, params }: Phrase, sent: RawMessage): boo
   }
 }
 
-/** The raw trace has parsed the JSON inside strings, so only numbers can be compared with an excerpt. */
+/**
+ * Compares only numbers with the excerpt. Strings cannot be compared, because the raw trace has parsed any
+ * JSON inside them.
+ */
 function mayBeginWith(field: Body, excerpt: string): boolean {
   return typeof field === "number" ? Number(excerpt) === field : field !== undefined;
 }
 
 function isSameJson(part: Body, json: string): boolean {
   const listNumbers = (text: string) => (text.match(/-?\d+/g) ?? []).sort().join();
-  // A string of JSON may be quoted as it is, with the duplicate keys that parsing drops.
+  // Do not compare strings. A step may quote embedded JSON verbatim, including duplicate keys that parsing
+  // drops.
   return json.startsWith('"') ? part !== undefined : listNumbers(toJson(part ?? null)) === listNumbers(json);
 }
 

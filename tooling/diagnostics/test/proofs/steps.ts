@@ -18,7 +18,10 @@ import {
 } from "./raw-trace.ts";
 import { agreesWithMessage } from "./step-values.ts";
 
-/** The phrases that say that something did not happen. Add a new one here if it does not describe a reply. */
+/**
+ * Phrases about something that did not happen. Add any new phrase of this kind here, unless it describes a
+ * reply.
+ */
 const SILENCE_PHRASES: ReadonlySet<PhraseId> = new Set([
   "step-no-reply",
   "step-no-reply-to-follow-up",
@@ -48,7 +51,10 @@ function verifyOrder(steps: readonly StoryStep[], raw: RawTrace): readonly strin
   return problems;
 }
 
-/** A line that is no message has its fault's position. Of several faults in one instant, any may be meant. */
+/**
+ * Returns a step's position in the trace. A printed line that is not a message appears there as a fault. If
+ * several faults are simultaneous, any could match, so use the last.
+ */
 function findPosition({ message, phrase, node, at }: StoryStep, raw: RawTrace): number | undefined {
   if (phrase.id !== "step-prints") return raw.messages.find(({ id }) => id === message)?.sendPosition;
   return raw.events.findLastIndex(
@@ -100,7 +106,10 @@ function wasEverAnswered({ operation }: StoryStep, raw: RawTrace): boolean {
   );
 }
 
-/** No message shows what a goroutine does, so the steps about concurrency are drawn as silences too. */
+/**
+ * Whether a step with the role `silence` may use this phrase. Concurrency steps have that role too, because
+ * no message shows what a goroutine does.
+ */
 function canDescribeSilence({ id }: Phrase): boolean {
   return SILENCE_PHRASES.has(id) || id in CONCURRENCY_WORDING;
 }

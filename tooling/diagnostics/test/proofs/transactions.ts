@@ -1,6 +1,6 @@
 /**
- * Proofs of the facts about transactions. That a history breaks its model is the checker's verdict, which has tests
- * of its own.
+ * Proofs of the facts about transactions. They do not prove that a history violates its consistency model.
+ * The checker decides that, and is tested separately.
  */
 import type { Proofs } from "./proof.ts";
 import { mayHaveExecuted } from "./raw-operations.ts";
@@ -23,7 +23,7 @@ interface ValueAtNode {
   readonly value: string;
 }
 
-/** The reads in a story that the node answered with the value. */
+/** Lists the story's reads for which `fact.node` returned `fact.value`. */
 function listReadsWith(fact: ValueAtNode, raw: RawTrace, shown: readonly RawMessage[]): readonly RawRead[] {
   return listShownTransactions(raw, shown)
     .filter((reader) => mayHaveExecuted(raw, reader, fact.node))

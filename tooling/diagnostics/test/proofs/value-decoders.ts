@@ -23,7 +23,10 @@ export function chooseDecoder(workload: string, events: readonly TraceEvent[]): 
 const VALUE_FIELD =
   /^(value|values|v|x|payload|item|items|entries|message|messages|element|elements|els|set|full_set|state|batch|news|data|rows|part|event|run|have|inventory|known)$/;
 
-/** These types only repeat values. Other types that end in `ok` or `ack` carry values if they have a list. */
+/**
+ * Acknowledgement types that only echo the values they received. Any other type ending in `ok` or `ack`
+ * carries values if its body contains a list.
+ */
 const ACK_TYPE =
   /^(batch|packet|delta|replicat|sync|pass|forward|deliver)(_ok|_ack|_received|ed)$|^(receipt|heard)$/;
 
@@ -50,7 +53,7 @@ function listValueFields(body: ExactRecord): readonly ExactJson[] {
   const nested = isExactRecord(body.world) ? body.world : {};
   const fields: ExactJson[] = [];
   for (const [name, field] of Object.entries({ ...body, ...nested })) {
-    // One node calls its value a number. Others number their messages, or the values in them.
+    // One test node sends its value in the field `number`. Other nodes use that field for sequence numbers.
     const holdsValues = VALUE_FIELD.test(name) || (name === "number" && body.type === "forward");
     if (holdsValues && field !== undefined) fields.push(field);
   }
@@ -70,7 +73,7 @@ function listValues(part: ExactJson = null): readonly number[] {
       /^\d+$/.test(name) ? [Number(name)] : listValues(field),
     );
   }
-  // A string of more digits is a time.
+  // A string of more than nine digits is a timestamp.
   const isValue = typeof part === "number" || /^\d{1,9}$/.test(String(part));
   return isValue ? [Number(part)] : [];
 }

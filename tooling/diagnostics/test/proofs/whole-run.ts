@@ -1,4 +1,7 @@
-/** Verifies that a whole run accounts for each message once, from nothing but its steps and the raw trace. */
+/**
+ * Verifies that the story of a whole run covers each message exactly once. Uses only the story's steps and
+ * the raw trace.
+ */
 import { type ExactRecord, isExactRecord, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
 import type { StoryStep } from "../../src/finding/story.ts";
 import { type Phrase, unnest } from "../../src/wording/phrase.ts";
@@ -57,7 +60,10 @@ function listClaims(step: StoryStep, messages: readonly SendEvent[]): readonly C
   return drawn.map((each) => ({ message: each, repeats, step }));
 }
 
-/** The narrowest claims choose first: those of equal messages, and among them the one that ends soonest. */
+/**
+ * Sorts the most specific claims first, so that they are matched to messages first. Claims of identical
+ * repeats lead, and ties go to the earliest end time.
+ */
 function compareClaims({ repeats: a }: Claim, { repeats: b }: Claim): number {
   const byValues = Number(a?.hasOtherValues ?? false) - Number(b?.hasOtherValues ?? false);
   return byValues || (a?.until ?? 0) - (b?.until ?? 0);
@@ -73,7 +79,8 @@ function listRequiredMessages(
     ...events.flatMap((event) => (event.kind === "op" ? (event.request ?? []) : [])),
   );
   const end = steps.at(-1)?.at ?? 0;
-  // A kill that is aimed at the wrong reply is drawn after it, but the account ends with that reply.
+  // The story covers messages only up to the wrong reply, even if that reply triggers a kill that is drawn
+  // afterwards.
   const failure = steps.findLast(({ at, isWrong }) => isWrong && at === end);
   const lastId = steps.at(-1)?.message ?? failure?.message ?? Number.POSITIVE_INFINITY;
   const isSetup = ({ id, src, dest }: SendEvent) => id < firstRequest && (isClient(src) || isClient(dest));
@@ -93,7 +100,10 @@ function isIdleRead(message: SendEvent, sent: readonly SendEvent[]): boolean {
   );
 }
 
-/** Selects the messages that a count can mean: on the link that it names, up to its time, and equal unless "similar". */
+/**
+ * Selects the messages that a step may count as repeats of `first`. They must use the step's link and be sent
+ * by `until`. They must also equal `first`, unless the step says "similar".
+ */
 function selectRepeats(
   first: SendEvent,
   { count, until, hasOtherValues, otherClients }: Repeats,

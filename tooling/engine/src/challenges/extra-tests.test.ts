@@ -7,7 +7,10 @@ import { CLIENT_TIMEOUT_MS } from "./machine-load.ts";
 
 const parse = (args: readonly string[]) => parseTestArguments([...args, "--bin", "any"]);
 
-/** These options set only the odds: when requests come, which keys and delays they meet, and what is asked in the end. */
+/**
+ * Extra tests may change these options, because they only affect how likely a failure is. They control
+ * request timing, keys, delays and the final requests.
+ */
 const FREE_OPTIONS = [
   "rate",
   "time-limit",
@@ -29,7 +32,7 @@ function listFixedSettings(args: readonly string[]): unknown {
   return [workload, nodes, Object.entries(options).filter(([name]) => !FREE_OPTIONS.includes(name))];
 }
 
-/** The partitions of MAELSTROM.md 6 that cut a link. */
+/** Maelstrom's kinds of partition (MAELSTROM.md 6), omitting any that leave all links intact. */
 const KINDS_BY_NODE_COUNT: { readonly [nodeCount: number]: readonly string[] } = {
   2: ["side of 1"],
   3: ["side of 1", "ring"],
@@ -37,7 +40,10 @@ const KINDS_BY_NODE_COUNT: { readonly [nodeCount: number]: readonly string[] } =
   25: ["side of 1", "side of 8", "side of 12", "ring"],
 };
 
-/** In a ring, every node hears a different bare majority. Links work both ways, but with three nodes none does. */
+/**
+ * Names the kind of partition. In a ring, each node receives from a different minimal majority. A ring's
+ * links are two-way, except that with three nodes they are all one-way.
+ */
 function classifyCut(targets: readonly string[], nodes: readonly string[]): string {
   if (targets.every((target) => nodes.includes(target))) return `side of ${targets.length}`;
   const isCut = (src: string, dest: string) => targets.includes(`${src}->${dest}`);

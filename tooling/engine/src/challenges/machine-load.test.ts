@@ -11,7 +11,9 @@ import type { Requirement } from "./challenges.ts";
 import { ANY_NODE, examineLoad, excuseMisses, excuseStart, wasStartCrowded } from "./machine-load.ts";
 import type { MetricName } from "./metrics.ts";
 
-/** Builds a measurement with a sample for each second. A second without facts had no waits. */
+/**
+ * Builds a measurement with one sample per second. A sample has no waits unless `describeSecond` adds some.
+ */
 function measure(
   seconds: number,
   describeSecond: (second: number) => Partial<LoadSample> = () => ({}),
@@ -23,7 +25,7 @@ function measure(
     nodes: [],
     ...describeSecond(second),
   }));
-  // No processor is ever idle, which by itself excuses nothing.
+  // All processors are always busy. That alone must not excuse a failure.
   return { seconds, latestMs: 0, starvedSeconds: seconds, samples };
 }
 

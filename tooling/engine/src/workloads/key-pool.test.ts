@@ -71,7 +71,8 @@ describe("the key pool", () => {
         const { pool, accesses } = draw(seed, keys, maxWritesPerKey, count);
         const live = pool.map(({ key }) => key);
         expect(new Set(live).size).toBe(keys);
-        // Keys are handed out without gaps, and those that are gone have been written as often as they may be.
+        // Keys are numbered consecutively. Every key that has left the pool must have reached
+        // `maxWritesPerKey`.
         const newest = Math.max(...live);
         for (let key = 0; key <= newest; key++) {
           const writes = accesses.filter((access) => access.key === key && access.value !== null).length;
@@ -92,7 +93,7 @@ describe("the key pool", () => {
   test("reads and writes are equally likely", () => {
     const { accesses } = draw(5, 10, 16, 20_000);
     const writes = accesses.filter(({ value }) => value !== null).length;
-    // A write to a used-up key is redrawn, which costs writes about one in 32.
+    // Writes are slightly rarer, by about one in 32, because a write to an exhausted key is redrawn.
     expect(writes / accesses.length).toBeGreaterThan(0.47);
     expect(writes / accesses.length).toBeLessThan(0.51);
   });

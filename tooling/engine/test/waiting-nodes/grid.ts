@@ -28,7 +28,10 @@ export function testGrid(seeds: readonly number[]): void {
   });
 }
 
-/** Checks the grid's expectations: a node that it calls correct must also pass the part's other runs. */
+/**
+ * Validates the grid itself. If the grid expects a node to pass, that node must also pass the part's other
+ * runs.
+ */
 export function testCorrectNodes(seed: number): void {
   describe.each(PARTITIONED_PARTS)("in all runs of $id, a node that waits", (part) => {
     const runs = planRuns(part).filter(({ kind }) => kind !== "follow-up");
@@ -49,8 +52,9 @@ function isAllowed(part: Part, { duration }: Wait): boolean {
 }
 
 /**
- * These nodes are wrong, but fail only on some seeds. A late reply is an error only once a new client has replaced the
- * old one, so the wait must start in the first second of a long cut. A node of 3c gets about four requests in that time.
+ * Whether the node is incorrect but fails only on some seeds. A late reply is an error only after its client
+ * has been replaced. For that to happen, the wait must start in the first second of a long partition, and a
+ * 3c node gets only about four requests in that second.
  */
 function isUndecided({ id }: Part, { occasion, duration }: Wait): boolean {
   return id === "3c" && occasion === "at each refill" && duration === "without limit";

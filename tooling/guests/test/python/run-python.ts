@@ -20,7 +20,7 @@ type Files = string | Readonly<Record<string, string>>;
 
 type CreateProgram = (files: Files, changes?: Partial<PythonProgram>) => PythonProgram;
 
-/** @param flags - those of `glomers test`, after the ones for one node of unique-ids and one second */
+/** @param flags - extra flags for `glomers test`, appended to `TEST` */
 type Run = (flags?: readonly string[], seed?: number) => Promise<RunOutcome>;
 
 /** Declares a suite for each interpreter, or a skipped test if there is none. */
@@ -79,7 +79,7 @@ export function readReports({ events }: RunOutcome, node = "n0"): Record<string,
   return Object.fromEntries(lines.map((line) => line.split(/: (.*)/s, 2)));
 }
 
-/** Removes the first line if it is empty, and the indentation of the next from all. */
+/** If the text starts with a newline, drops it and strips the first line's indentation from every line. */
 function dedent(text: string): string {
   const indentation = /^\n( *)/.exec(text)?.[1];
   return indentation === undefined ? text : text.slice(1).replace(new RegExp(`^${indentation}`, "gm"), "");

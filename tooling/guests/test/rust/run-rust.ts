@@ -25,14 +25,14 @@ const TEST = "-w unique-ids --node-count 1 --time-limit 1";
 export const canTestRust: boolean =
   process.platform === "linux" && process.arch === "x64" && canTest("cargo");
 
-/** @param flags - those of `glomers test`, after the ones for one node of unique-ids and one second */
+/** @param flags - extra flags for `glomers test`, appended to `TEST` */
 export type Run = (flags?: string, seed?: number, recorder?: Recorder) => Promise<RunOutcome>;
 
 async function execute(command: string, args: readonly string[], cwd: string): Promise<void> {
   await promisify(execFile)(command, args, { cwd });
 }
 
-/** The shim and the hooks come from the user's cache, so the workbench's tests do not compile them again. */
+/** Builds the shim and the hooks in the user's cache, so that the workbench tests can reuse them. */
 async function prepareTools(folder: string): Promise<{ shim: string; hookFlags: readonly string[] }> {
   const toolchain = await findToolchain(folder);
   const hookFlags = await prepareHooks(toolchain);
@@ -48,7 +48,7 @@ export async function compileFixture(name: string, root: string): Promise<RustPr
   return describeFixture(join(root, "main"), root, shim);
 }
 
-/** Builds `fixtures/crates` in an empty folder, with Debian's crates if it has tokio. */
+/** Builds `fixtures/crates` in an empty folder. Uses the installed Debian crates if they include tokio. */
 export async function buildCrates(folder: string): Promise<RustProgram> {
   copyFolder(FIXTURES, folder);
   const root = join(folder, "crates");

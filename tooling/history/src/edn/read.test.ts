@@ -94,7 +94,8 @@ describe("readEdn", () => {
   });
 
   test("keeps apart keywords, strings and vectors that share a cache slot", () => {
-    // These have the same length, and the same first, middle and last byte or the same numbers.
+    // The colliding items have equal lengths. Keywords and strings also share their first, middle and last
+    // bytes, and vectors share their numbers.
     const text = '[:abcde :axcde :abcde "abcde" "axcde" [:r 1] [:w 1] [[1] 2] [[3] 2] [1.5] [1.25] [1]]';
     expect(printEdn(readEdn(text))).toBe(text);
   });

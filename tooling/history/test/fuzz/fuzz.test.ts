@@ -27,7 +27,10 @@ const SAMPLE = join(import.meta.dirname, "../corpus");
 /** Long enough for some events, short enough for thousands of inputs. */
 const MAX_INPUT_LENGTH = 2_048;
 
-/** An optional corpus adds the start of each of its runs. Without it, a seed is reproducible anywhere. */
+/**
+ * If set, the beginning of each run in this corpus is fuzzed too. If unset, a seed gives the same inputs on
+ * every machine.
+ */
 const CORPUS = process.env.GLOMERS_CORPUS;
 const runs = CORPUS === undefined ? [] : findRuns(CORPUS);
 
@@ -156,7 +159,10 @@ function readLines(path: string): readonly string[] {
   return existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
 }
 
-/** Counts values instead of memory, which is exact, and exposes a trusted length just as well. */
+/**
+ * Catches a reader that trusts a corrupt length field. Counting values detects that as well as measuring
+ * memory would, and is exact.
+ */
 function expectAtMostOneValuePerByte(bytes: Uint8Array): void {
   const reader = new FressianReader(bytes);
   try {

@@ -202,7 +202,7 @@ describe("a crashed test", () => {
       errno: 2,
       reason: "No such file or directory",
     });
-    // Another test of Jepsen has no nodes of Maelstrom's.
+    // Without the launch line, the log could come from a Jepsen test other than Maelstrom.
     expect(summarize(crashed(text)).crash?.kind).toBe("other");
   });
 

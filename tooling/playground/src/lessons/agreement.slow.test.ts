@@ -21,9 +21,9 @@ const STEP_IDS = ["1", "3a", "3b", "3c", "4"];
 const directory = mkdtempSync(join(tmpdir(), "glomers-test-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-/** Both return the name of the run that fails, or null. */
+/** Returns the name of the failing run, or null, like `gradeInTerminal`. */
 async function gradeInPlayground(step: string, code: string): Promise<string | null> {
-  // The terminal does not make the lesson's short run, so the solution stands in for that.
+  // Only the playground has the lesson's short run. Use the solution for that run, so that it always passes.
   const execute = ({ planned, options, seed }: GradingRun) =>
     runWorkspace(
       { step, options, seed, code: planned === null ? editSolution(step) : code },

@@ -5,7 +5,10 @@ import { getGuide } from "./guides.ts";
 import { getSolution } from "./sources.ts";
 import { STEPS } from "./steps.ts";
 
-/** The edits that each step's last hint describes, given its code and that of the hint before. */
+/**
+ * For each step, the edits that its last hint describes. `code` comes from the last hint, and `apiCode` from
+ * the previous hint.
+ */
 const EDITS_BY_STEP: Readonly<Record<string, (code: string, apiCode: string) => readonly Edit[]>> = {
   "1": () => [['"hello"', "request.echo"]],
   "2": (code) => [[/return .*/, code]],

@@ -78,7 +78,7 @@ export const server = (node) => new Counter(node);`,
   },
 ])("the build makes a program for Maelstrom of $name", ({ code }) => {
   const project = new Map(unzipProject("3c", code));
-  // As under `glomers`, the initializer of a field can use a parameter property.
+  // A field initializer can use a parameter property under `glomers`, so this build must support that too.
   project.set("counter.ts", "export class Counter { log = this.node.log; constructor(private node) {} }");
   const cwd = writeProject(project);
   const { scripts } = JSON.parse(project.get("package.json") ?? "");

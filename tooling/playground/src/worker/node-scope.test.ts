@@ -1,4 +1,7 @@
-/** The playground runs what the terminal runs, or refuses it by name. */
+/**
+ * Code that runs in the terminal must also run in the playground, or get an error that names the unsupported
+ * feature.
+ */
 import { expect, test } from "vitest";
 import { runCode } from "../../test/run-code.ts";
 

@@ -1,4 +1,7 @@
-/** The tests that run in every browser: each step's verdicts, and the message and line of usual slips. */
+/**
+ * These tests run in every browser. They check each step's verdicts, and the error message and line for
+ * common mistakes.
+ */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { getStep, STEPS } from "../../src/lessons/steps.ts";
 import { encodeLink } from "../../src/workspace/share-link.ts";
@@ -118,7 +121,7 @@ const FINAL_VERDICT = /Solved|Not solved|Failed|Stopped|Valid, but|Unknown/;
 
 export function describeLessons(name: keyof typeof ENGINES): void {
   const engine = ENGINES[name];
-  // Only Linux has drivers for all three, so only there is a missing browser a failure in CI.
+  // A missing browser fails CI only on Linux, because no other platform has drivers for all three browsers.
   const isRequired = process.env.CI !== undefined && process.platform === "linux";
   const isSkipped = !engine.isInstalled && !isRequired;
   if (isSkipped) process.emitWarning(`The tests in ${name} are skipped: apt-get install ${engine.packages}`);

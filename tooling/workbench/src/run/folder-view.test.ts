@@ -1,4 +1,7 @@
-/** A file that is taken for a node's is hidden from a repeat, and can leave a failing part not judged. */
+/**
+ * Other files must not be mistaken for files that a node wrote. A repeated run cannot see such files, so a
+ * failing part could end up "not judged".
+ */
 import { closeSync, openSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";

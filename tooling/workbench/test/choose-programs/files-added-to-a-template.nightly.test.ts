@@ -16,7 +16,7 @@ const BUILD_TIMEOUT_MS = 300_000;
 interface Template {
   readonly flag: string;
   readonly source: string;
-  /** The path of a copy that is named for the part. */
+  /** The path for a backup of `source`, with the part's id in its name. */
   readonly backup: string;
   /** A script that imports the node. */
   readonly importer?: string;
@@ -74,7 +74,8 @@ for (const template of TEMPLATES) {
     let expectedProgram: unknown;
 
     async function testCopy(change: Change) {
-      // Cargo's copies have one path, and so one target folder, in which serde_json is built only once.
+      // With Cargo, reuse one path for all copies. They then share a target folder, so serde_json is built
+      // only once.
       const folder = tool === "cargo" ? join(path, "copy") : createDirectory().path;
       rmSync(folder, { recursive: true, force: true });
       cpSync(join(path, "solved"), folder, { recursive: true });

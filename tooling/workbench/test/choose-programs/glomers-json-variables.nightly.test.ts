@@ -1,4 +1,4 @@
-/** The variables of an entry in `glomers.json`, where the test needs a compiler or real time. */
+/** Tests environment variables in `glomers.json` entries. These cases need a compiler or real time. */
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { describe, expect, it } from "vitest";
 import { glomers, glomersInChild } from "../utils/glomers.ts";

@@ -1,7 +1,7 @@
 /**
- * The guess is finished: each change to it has broken somebody's repository. `recorded-guesses.json` holds
- * its answers for our fixtures, and only grows. It is no snapshot of Vitest's, so that `-u` cannot rewrite
- * it.
+ * The heuristic that guesses each part's program is frozen, because every change to it has broken somebody's
+ * repository. `recorded-guesses.json` holds the guesses for our fixtures, and is append-only. We avoid a
+ * Vitest snapshot, because `-u` could rewrite it.
  */
 
 import { cpSync, readFileSync } from "node:fs";
@@ -14,12 +14,12 @@ import { glomers } from "../utils/glomers.ts";
 interface Fixture {
   /** The options of `glomers new`, if the folder starts as its project. */
   readonly template?: string;
-  /** The path of each copy, by that of the template's file. */
+  /** The template files to copy, as a map from source path to destination path. */
   readonly copies?: Files;
   readonly files?: Files;
-  /** The parts and programs in the table of `challenges --list`. */
+  /** The parts and programs that `challenges --list` prints when no part is specified. */
   readonly unasked: readonly string[];
-  /** The same, if every part is asked for. */
+  /** Like `unasked`, but with every part specified on the command line. */
   readonly asked: readonly string[];
 }
 
@@ -36,7 +36,10 @@ async function createFolder({ template, copies = {}, files = {} }: Fixture): Pro
   return folder;
 }
 
-/** Leaves out the column of reasons, whose wording may change. Where our solutions are meant, there is no table. */
+/**
+ * Returns the rows of `--list` without the reasons, whose wording may change. Returns no rows if the command
+ * selects our solutions.
+ */
 async function listGuesses(folder: string, ...parts: readonly string[]): Promise<readonly string[]> {
   const { code, out } = await glomers(folder, "challenges", ...parts, "--list");
   expect(code).toBe(0);
@@ -45,7 +48,10 @@ async function listGuesses(folder: string, ...parts: readonly string[]): Promise
   return lines.map((line) => line.split(/ {3,}/, 2).join(": "));
 }
 
-/** The answers are from when Python and Rust ran in real time. A challenge now gives the same source to virtual time. */
+/**
+ * Rewrites `--bin` to `--module` for Python and Rust. Both ran in real time when the answers were recorded,
+ * but now run in virtual time.
+ */
 function withPresentClock(answer: string, files: Files): string {
   const isPython = (path: string): boolean => path.endsWith(".py") || /^#!.*python/.test(files[path] ?? "");
   return answer

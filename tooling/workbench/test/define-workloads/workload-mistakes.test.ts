@@ -9,7 +9,10 @@ import {
   MODEL,
 } from "../utils/workload-mistakes.ts";
 
-/** Each case replaces a text of the lock. The mistake is on the first line of the replacement. */
+/**
+ * Each case replaces some text in the lock workload's source. The mistake is on the first line of the
+ * replacement.
+ */
 const MISTAKES: readonly (readonly [title: string, from: string, to: string, message: string])[] = [
   ["a syntax error", 'name: "lock",', 'name: "lock" "service",', "has a syntax error"],
   ["a syntax error that only V8 sees", "if (last?", "let a; let a; if (last?", "has a syntax error"],

@@ -115,7 +115,8 @@ describe.concurrent("debug", () => {
   );
 });
 
-// Not concurrent: during a run in virtual time, the import of the file loader may count as a node's code.
+// Do not run this concurrently. If another test is running in virtual time, importing the file loader may be
+// mistaken for node code.
 describe("debug after a broken invariant", () => {
   it("says that an invariant is not checked again, and does not accuse a fixed node", async () => {
     const folder = createTempDirectory();

@@ -1,4 +1,7 @@
-/** The small run of a report, for further programs, for several parts, and for candidates that hang. */
+/**
+ * Tests automatic shrinking in reports, with more programs, with several parts, and with candidate runs that
+ * hang.
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -30,7 +30,7 @@ const CONSISTENCY_MODELS = ["strict-serializable", "serializable", "read-committ
 /** The duration of a test grows with `CLAIM_RUNS`, so no timeout fits. */
 const NO_TIMEOUT = 0;
 
-/** Deals the runs to the cases in turn, and returns the seeds of one case's runs in the selected part. */
+/** Assigns runs to cases round-robin. Returns the seeds for this case that fall within `CLAIM_PART`. */
 function listSeeds(caseIndex: number): number[] {
   const seeds: number[] = [];
   for (let run = caseIndex; run < RUN_COUNT; run += CASES.length) {
@@ -41,8 +41,8 @@ function listSeeds(caseIndex: number): number[] {
 }
 
 /**
- * Records which values each message really carries. That takes the original field names, so the lookup goes
- * by message id, which a disguised trace keeps.
+ * Records which values each message really carries. Decoding needs the original field names, so decode now
+ * and index by message id. Disguising a trace preserves the ids.
  */
 function indexCarriedValues(workload: WorkloadName, events: readonly TraceEvent[]): ValueDecoder {
   const extractValues = chooseDecoder(workload, events);

@@ -1,4 +1,7 @@
-/** A part's report and its stored run say what a verdict on the run leaves out: a violation, a limit, a log, a timeout. */
+/**
+ * A part's report and its stored run must include what the run's verdict omits, such as a violation, limit,
+ * log or timeout.
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +18,7 @@ import { glomers } from "../utils/glomers.ts";
 import { MAX_ROWS, omitListing } from "../utils/one-screen.ts";
 import { ANY_NUMBER, ANY_TIME, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
 
-/** A pipe gets the verdict early, in a line of its own. */
+/** Piped output has one extra line, which announces the verdict early. */
 const MAX_PIPED_PARTS = MAX_ROWS + 1;
 
 const ADD = phrase("step-requests", {

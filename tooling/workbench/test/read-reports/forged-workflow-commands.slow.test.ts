@@ -1,4 +1,6 @@
-/** Whatever a node or a build prints, GitHub's runner takes orders only from our own annotations. */
+/**
+ * Output from a node or a build must never act as a GitHub workflow command. Only our own annotations may.
+ */
 import { expect, it } from "vitest";
 import { expectOnlyOurOrders, testEcho } from "../utils/forged-workflow-commands.ts";
 

@@ -15,7 +15,10 @@ afterAll(() => directory.remove());
 const MISTAKE_LINE = 8;
 const GOSSIP = 'rpc("n1", { type: "gossip" })';
 
-/** The first message to n1 is lost, and its error is caught. A read follows, before the error of the mistake. */
+/**
+ * Runs a node that contains `mistake`. The node catches the error of its first, lost message to n1. It then
+ * handles a read before the mistake throws.
+ */
 async function runMistake(mistake: string) {
   const code = `import { rpc, seqKv, serve } from "./maelstrom.ts";
 serve({

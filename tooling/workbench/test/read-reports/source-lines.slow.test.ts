@@ -1,4 +1,4 @@
-/** A report names the lines of the author, although most runs take no stacks. */
+/** A report must cite the user's source lines, even though most runs capture no stack traces. */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { writeFiles } from "@gossip-glomers/config/create-project";

@@ -1,4 +1,4 @@
-/** A stored run keeps its clients' turns while it is shrunk. */
+/** Shrinking a stored run must preserve its `--even-turns` setting. */
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { copyRun, findDebugArguments } from "../utils/client-turns.ts";

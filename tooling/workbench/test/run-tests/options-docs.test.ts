@@ -58,7 +58,10 @@ const needsOnlyNames = (heading: string): boolean => /^(Options of test|Accepted
 const formatNames = (options: readonly Entry[]): string =>
   options.map(([flags]) => `\`${flags.replace(/ <.*/, "")}\``).join(", ");
 
-/** @param testOptions - the options of `test`. Another command's option with the same description is only named. */
+/**
+ * @param testOptions - the options of `test`. If another command has an identical option, its section lists
+ * only the name.
+ */
 async function renderSection(command: string, testOptions: readonly Entry[]): Promise<string> {
   const help = await readHelp(command);
   const isRepeated = ([flags, text]: Entry): boolean =>

@@ -43,11 +43,11 @@ it("a save cancels the shrinking of a failure, even within a run that hangs", as
   onTestFinished(() => project.remove());
   const node = join(project.path, "node.mjs");
   const source = readFileSync(fixture("newest-total.mjs"), "utf8");
-  // Without the save, the shrinker would not get past its first run with fewer nodes.
+  // This node hangs in a smaller cluster, so the shrinker stays stuck until the test saves the file.
   const hanging = source.replace("    reply();", "    while (peers.length < 2);\n    reply();");
   writeFileSync(node, hanging);
   const args = "test -w g-counter --node-count 3 --rate 300 --time-limit 1 --latency 10 --seed 1".split(" ");
-  // Only a terminal is told of the shrinking.
+  // Fake a TTY, because the shrinking status is printed only to a terminal.
   const env = { NODE_OPTIONS: "--import=data:text/javascript,process.stdout.isTTY=true" };
   const watch = spawnGlomers(project.path, [...args, "--module", "node.mjs", "--watch"], undefined, env);
   await watch.waitForOutput(SHRINKING);

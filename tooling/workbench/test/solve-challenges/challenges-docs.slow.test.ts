@@ -1,4 +1,4 @@
-/** These tests are not quick only so that an edit of a page does not repeat the quick tests. */
+/** These tests are fast. They are in the slow tier so that editing the docs does not rerun the quick tier. */
 import { readFileSync } from "node:fs";
 import { ATTEMPT_TABLE, PARTS } from "@gossip-glomers/engine/data";
 import { expect, it } from "vitest";

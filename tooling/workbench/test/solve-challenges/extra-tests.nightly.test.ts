@@ -1,4 +1,7 @@
-/** The meaning of a pass of `glomers challenges`: whole parts on many subtle nodes, with their reasons and remarks. */
+/**
+ * Tests what a pass of `glomers challenges` guarantees. Runs whole parts on many nodes with subtle bugs, and
+ * checks the reported reasons and remarks.
+ */
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";

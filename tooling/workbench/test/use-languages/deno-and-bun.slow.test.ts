@@ -65,7 +65,10 @@ it("`challenges` finds the node, and names the line of its mistake", async () =>
   expect(findings[0]).toMatchObject({ file: "echo.ts", line: expect.any(Number) });
 });
 
-/** Each of these nodes meets a gap too, and would be right as a process. A run in real time would throw here. */
+/**
+ * Each node also hits a limitation of virtual time, and would pass as a process. In these tests, starting a
+ * real-time run throws.
+ */
 describe("the real runtime is not asked about a failure that needs", () => {
   const createNode = (handle: string): string => `import { appendFileSync } from "node:fs";
 const send = (src, dest, body) => console.log(JSON.stringify({ src, dest, body }));

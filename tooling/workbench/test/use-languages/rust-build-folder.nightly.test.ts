@@ -9,7 +9,7 @@ import { environment, glomers } from "../utils/glomers.ts";
 
 const MANIFEST = '[package]\nname = "echo"\nversion = "0.1.0"\nedition = "2021"\n';
 
-/** Says that it has started, and exits, so that a part in real time ends at once. */
+/** A program that prints a marker and exits, so that a real-time part ends immediately. */
 const TELLTALE = 'fn main() { eprintln!("fresh build, without echo_ok"); std::process::exit(3) }';
 
 describe.runIf(canTest("cargo"))("a crate", () => {

@@ -1,4 +1,7 @@
-/** A module that exports `server` meets what the same code meets as a program: in transactions, and at the limits. */
+/**
+ * The same code must behave alike as a `server` module and as a standalone program. These tests cover
+ * transactions and limits.
+ */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";

@@ -1,4 +1,7 @@
-/** The verdicts of `glomers maelstrom challenges` on a stand-in for Maelstrom. A busy machine withholds them. */
+/**
+ * Tests the verdicts of `glomers maelstrom challenges` with a fake Maelstrom. On a busy machine, the command
+ * gives no verdict.
+ */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -76,7 +76,8 @@ function describeInstallation(kind: "installed" | "present"): string {
 
 function expectInstalled({ code, out, err }: CliResult): void {
   expect([code, err]).toEqual([0, ""]);
-  // The next line has a command, which begins with another name in a child process.
+  // Compare only the first line. The second line includes the CLI's name, and that name differs in a child
+  // process.
   expect(out).toContain(describeInstallation("installed").split("\n")[0]);
   expect(cached()).toEqual(["9.9.9"]);
 }

@@ -1,4 +1,4 @@
-/** Repeats the stored run of a release whose clients took even turns. */
+/** Helpers to repeat a run stored by an older release, in which clients behaved as with `--even-turns`. */
 import { cpSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";

@@ -87,7 +87,9 @@ const NODES: Readonly<Record<string, TestedNode>> = {
   "a crash as a process": { file: "crashes_as_process.py", style: "python", part: "1", kind: "exited" },
 };
 
-/** The unedited node has a row too, which tells a faulty expectation from a harmful edit. */
+/**
+ * A control case. If the unedited node fails the test too, the expectation is wrong, rather than the edit.
+ */
 const NO_EDIT: (typeof EDITS)[number] = { name: "no edit", apply() {} };
 
 type Row = readonly [node: string, edit: string];

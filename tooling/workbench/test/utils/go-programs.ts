@@ -4,7 +4,7 @@ import { createTestDirectory, glomers } from "./glomers.ts";
 
 export const FIXTURES = join(import.meta.dirname, "../../../guests/test/fixtures");
 
-/** Returns the report, and that of `check` on the stored run. */
+/** Returns two reports: one from `test`, and one from `check` on the stored run. */
 export async function testAndCheck(
   module: string,
   variant: string,

@@ -16,7 +16,10 @@ interface Project {
 interface Edit {
   readonly name: string;
   readonly onlyFor?: Style;
-  /** New messages change the schedule, so the report may tell of another execution. */
+  /**
+   * Set if the edit adds messages. They change the schedule, so the report may describe a different
+   * execution.
+   */
   readonly sendsMessages?: true;
   apply(project: Project): void;
 }

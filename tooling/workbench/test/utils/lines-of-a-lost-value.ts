@@ -1,7 +1,8 @@
 /**
- * The code on a screen is the code that stored, merged or dropped the value, and it has run.
+ * A report must list the code that stored, merged or dropped the value, and only lines that really ran.
  *
- * In the fixtures, `// at: name` marks a mistake, and `// innocent` a line that only reveals one or passes messages on.
+ * In the fixtures, `// at: name` marks a mistake. `// innocent` marks a line that only exposes a mistake or
+ * forwards messages.
  */
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -50,7 +51,10 @@ export async function runFixture(file: string, args: readonly string[], edit = (
   return { ...result, directory, recorded, lines: source.split("\n") };
 }
 
-/** Makes each line within a function log its number, which owes nothing to stacks or to the recorder. */
+/**
+ * Makes each line in a function log its line number. This shows which lines ran, independently of stack
+ * traces and the recorder.
+ */
 function addLogging(source: string, log: string): string {
   const lines = source.split("\n");
   const start = lines.findIndex((line) => line.startsWith("func "));

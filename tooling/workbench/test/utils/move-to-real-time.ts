@@ -80,7 +80,7 @@ export async function runEcho(directory: string, file = "node.mjs", changes: Par
   return { outcome: result.verdict.outcome, moves, notices, report: result.report };
 }
 
-/** Makes a part's runs in virtual time. `loadProcess` stands in for the build for real time. */
+/** Runs a part in virtual time. `loadProcess` replaces the step that builds the program for real time. */
 export async function runBesideStandIn(
   task: PartTask,
   directory: string,
@@ -95,7 +95,10 @@ export const forbidRealTime = () => Promise.reject(new Error("asked for real tim
 
 export const USES_LOCKS = writeEcho('await navigator.locks.request("count", () => {});');
 
-/** Only its first message is large, so that the projection is over the budget, and the run is not. */
+/**
+ * Only this node's first message is large. Its projected traffic exceeds the budget, but its actual traffic
+ * does not.
+ */
 export const STARTS_HEAVILY = writeEcho(
   'if (count === 1) console.log(JSON.stringify({ src: dest, dest, body: { type: "pad", pad: "x".repeat(2 ** 24) } }));',
 );

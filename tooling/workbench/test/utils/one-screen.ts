@@ -4,7 +4,10 @@ import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
 import { fixture, glomers } from "./glomers.ts";
 
-/** A listing is as long as its handler. All else fits a terminal of 35 rows, with the lines of `--watch`. */
+/**
+ * A report must fit a 35-row terminal, together with the `--watch` lines. The code listing does not count,
+ * because its length depends on the handler.
+ */
 export const MAX_ROWS = 32;
 
 export function omitListing(out: string): string {
@@ -13,11 +16,12 @@ export function omitListing(out: string): string {
 
 export async function run(command: string, program: string, ...programArgs: readonly string[]) {
   const folder = createProject({});
-  // Steps name their lines by a path from here, and a user's is short.
+  // Copy the fixture here, so that the report's relative paths are as short as a user's would be.
   copyFileSync(fixture(program), join(folder, program));
   const args = [...command.split(" "), "--module", program, "--seed", "1", "--", ...programArgs];
   const piped = await glomers(folder, ...args);
-  // A pipe gets the verdict ahead of the screen. A terminal has it in its status, which the screen replaces.
+  // Remove the early verdict line of piped output. A terminal shows that verdict in a status line, and the
+  // report overwrites it.
   const out = piped.out.replace(/^ {2}\w+ +✗ .*\n/m, "");
   return { folder, out, rows: omitListing(out).trimEnd().split("\n"), prose: out.replace(/\s+/g, " ") };
 }

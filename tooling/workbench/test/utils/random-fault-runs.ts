@@ -69,7 +69,7 @@ function isNode(address: string): boolean {
 function disguiseField(name: string, seed: number): string {
   if (RESERVED_FIELD.test(name)) return name;
   const prefix = LETTERS[(name.length * 7 + seed) % LETTERS.length];
-  // Drop digits, because the diagnostics take a field with a digit in its name for a numbered one.
+  // Drop digits, because the diagnostics treat all fields with a digit in their name as one field.
   const letters = [...name.replace(/\d/g, "")];
   return `${prefix}${letters.reverse().join("")}`;
 }

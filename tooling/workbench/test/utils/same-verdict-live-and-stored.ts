@@ -90,7 +90,7 @@ function describeFindings(findings: readonly Finding[]) {
   return findings.map(({ kind, severity, story }) => [kind, severity, story.headline, story.because]);
 }
 
-/** Defines the tests of both properties. */
+/** Defines two tests: a stored run gets the live run's verdict, and a repeated run gives the same trace. */
 export function testOneJudge(host: Host): void {
   const createDirectory = useTempDirectories();
 
@@ -113,7 +113,7 @@ export function testOneJudge(host: Host): void {
       );
     });
     await fc.assert(property, parameters);
-    // In real time, the machine has a say in the verdicts.
+    // In real time, the verdicts depend on the machine, so we cannot require both kinds.
     if (!isRealTime) expect([...statuses]).toEqual(expect.arrayContaining(["valid", "invalid"]));
   });
 

@@ -41,7 +41,10 @@ export function applyRealTiming(events: readonly TraceEvent[]): Run {
   return runOfEvents(timed);
 }
 
-/** The offset between Maelstrom's two clocks is estimated from these pairs, and the proofs compare exact times. */
+/**
+ * Gives each invocation the time of its request. These pairs are used to estimate the offset between
+ * Maelstrom's two clocks, and the proofs need exact times.
+ */
 function moveInvocationsToRequests(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const { operationEvents } = runOfEvents(events);
   const invocations = new Map<number, TraceEvent>();

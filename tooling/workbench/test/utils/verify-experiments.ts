@@ -5,7 +5,7 @@ import { listFaultNames, withoutFaults } from "../../src/run/fault-options.ts";
 import { type CompletedRun, runForVerdict } from "../../src/run/run-test.ts";
 import { vary } from "../../src/run/test.ts";
 
-/** Repeats the experiment, and looks for each finding that speaks of its result. */
+/** Repeats the run without faults, to verify claims such as "the same run passes without faults". */
 export async function verifyExperiments(
   run: CompletedRun,
   findings: readonly Finding[],

@@ -1,4 +1,6 @@
-/** Verifies all that a report is made of: its findings, its counts of messages, and a small run in full. */
+/**
+ * Verifies a report's findings and message counts. For a small run, also verifies the story of the whole run.
+ */
 import {
   countConversation,
   describeUnansweredRequests,

@@ -29,7 +29,10 @@ const RUNTIMES: readonly (readonly [Language, Runtime])[] = [
 /** The latest pool for each kind of worker. */
 const pools = new Map<string, GuestPool>();
 
-/** A worker keeps its limits, and the variables that a server has given it. */
+/**
+ * Returns the key for `pools`. It includes the limits and the server's environment variables, because a
+ * reused worker keeps both.
+ */
 function describeWorker(language: Language, { limits }: WorkerOptions, env: object = {}): string {
   return JSON.stringify([language, limits, env]);
 }

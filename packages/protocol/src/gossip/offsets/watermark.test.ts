@@ -60,7 +60,7 @@ test.each(["n1", "n2"])("the replicated watermark follows the peer that is ahead
   expect(watermarks).toEqual([offset, offset, 0, 0]);
 });
 
-// The ID n1 is a prefix of n10 and n11, which must not speak for it.
+// The IDs n10 and n11 start with "n1", but their acks must not count as acks from n1.
 test.each(["n0", "n1", "n11"])(
   "of 12 nodes, %s alone holds back the watermark and the last ack",
   async (id) => {

@@ -11,7 +11,10 @@ const EARLIER_VALUES = [60, 61, 62, 63, 64, 65, 66, 67];
 
 const gossip = (value: number, msgId: number): ExactRecord => ({ type: "gossip", value, msg_id: msgId });
 
-/** n0 is cut off from n1. It tries 71 twice and 70 more often, and handles `meanwhile` after the last try of 71. */
+/**
+ * n0 is cut off from n1. It sends value 71 twice and value 70 more often. `meanwhile` runs after the last
+ * send of 71.
+ */
 function explainLoss(
   meanwhile: (run: RunBuilder) => number | undefined,
   { triesOfOther = 4, otherReceiver = "n1", afterFirstTry = (_run: RunBuilder): unknown => undefined } = {},

@@ -316,7 +316,8 @@ describe("for any signs", () => {
         const replacement = replaced.find((each) => each.failed === failed);
         expect(replacement).toBeDefined();
         if (!replacement?.isExplained) continue;
-        // Only a limit of virtual time, or nodes that were seen to need more time, go without a warning.
+        // A failure may be dropped without a warning only if virtual time hit a limitation, or the nodes
+        // demonstrably needed more time.
         const isMissingTime = replacement.cause === "short recovery" && !failed.signs.hasMissingReply;
         expect(
           isMissingTime || ["unsupported feature", "budget", "stand-in"].includes(replacement.cause),

@@ -42,7 +42,7 @@ describe("the main phase", async () => {
   });
 
   test("a client crashes every 30 s on average, and a crash sends no request", () => {
-    // 4 clients in 20 s: 2.7 on average, of which the first is not drawn.
+    // Four clients average 2.7 crashes in 20 s. The time of the first crash is not random.
     expect(crashes.length).toBeGreaterThanOrEqual(2);
     expect(crashes.length).toBeLessThanOrEqual(7);
     for (const crash of crashes) {
@@ -103,7 +103,7 @@ test("the final phase: on each thread a crash, an assign of all keys from 0, and
   for (const assign of assigns) {
     expect(crashes.map(({ process }) => process)).not.toContain(assign.process);
     const own = final.filter(({ process }) => process === assign.process);
-    // The node shows 12 messages a key at a time, and there are up to 16: two polls reach the end.
+    // A key has up to 16 messages, and a poll returns 12 per key, so two polls reach the end.
     expect(own.map(({ type, f }) => `${type} ${f}`)).toEqual([
       "invoke assign",
       "ok assign",
@@ -164,7 +164,7 @@ describe("the client", () => {
       server: served,
     });
     const asked = new Set(polls(events));
-    // Committed is 100 for key 9, and every poll returns that key up to offset 7.
+    // For key 9, the node reports the committed offset 100, and every poll returns messages up to offset 7.
     expect(asked).toContain('{"9":8}');
     expect([...asked].every((text) => /^\{("\d+":[08],?)*\}$/.test(text))).toBe(true);
     const commits = findRequests(events, "commit_offsets").map((body) => JSON.stringify(body));

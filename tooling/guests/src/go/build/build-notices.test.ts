@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { listBuildNotices, listReleaseNotices } from "./build-notices.ts";
 import type { GoProject } from "./project.ts";
 
-/** No test here has files for one system, so `go` is never run. */
+/** These tests have no platform-specific files, so they never run `go`. */
 function stubGoProject(minorVersion: number): GoProject {
   const toolchain = { version: `go1.${minorVersion}.1`, minorVersion, settings: {} };
   const invocation = { directory: ".", env: {} };

@@ -18,7 +18,9 @@ const RUN: CompletedRun = {
 
 const nextTurn = () => new Promise(setImmediate);
 
-/** Begins a run that ends at once, on a machine whose room the test decides. */
+/**
+ * Queues a run that finishes immediately. The test sets `state.hasRoom` to give the machine spare capacity.
+ */
 function setUp() {
   const state = { hasRoom: false, steps: [] as string[] };
   async function start({ signal, beforeJudging }: BackgroundControls): Promise<CompletedRun> {

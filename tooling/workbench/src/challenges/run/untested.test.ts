@@ -4,7 +4,10 @@ import type { CompletedRun } from "../../run/run-test.ts";
 import { createBuiltInTest } from "../../run/test.ts";
 import { describeUntested } from "./untested.ts";
 
-/** Describes a pass of echo. Its runs have no trace, which only the remark on the load would need. */
+/**
+ * Describes what a passing echo part left untested. The trace is empty, because only the remark about load
+ * reads it.
+ */
 function describePass(subjectArgs: readonly string[], unconfirmed: string | null = null): string | null {
   const options = parseTestArguments(["-w", "echo", ...subjectArgs]);
   const run: CompletedRun = {

@@ -35,7 +35,8 @@ const SUBJECTS = {
 async function watch(subject: Subject, directory: string): Promise<(change: () => void) => boolean> {
   const watcher = new InputWatcher([await findInputScope(subject, join(directory, "runs"), directory)]);
   return (change) => {
-    // Until its list has settled, the watcher lists the inputs anew, which would hide a blind spot of the polling.
+    // Let the watcher's file list settle first. Until then, every read rescans the inputs, and would catch
+    // changes that polling misses.
     watcher.read();
     watcher.read();
     const before = JSON.stringify(watcher.read());

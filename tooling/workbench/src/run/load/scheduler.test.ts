@@ -41,7 +41,7 @@ it("a node's tree has every thread of its wrappers, orphans and children in othe
     ...describeProcess(20, 1, 20),
     ...describeProcess(30, 2, 30, "docker"),
   });
-  // The first reading takes them all for strangers.
+  // In the first reading, none of the processes is known to belong to a node.
   scheduler.read([]);
   const trees = scheduler.read([10, 30])?.trees;
   expect([...(trees?.get(10)?.threads.keys() ?? [])]).toEqual(["10", "11", "15", "12", "13"]);
