@@ -194,6 +194,6 @@ await measure("copying bodies of many shapes for a receiver", "copies", () => ru
 await measure("  the same by JSON.parse(JSON.stringify())", "copies", () =>
   runCopies((value) => JSON.parse(JSON.stringify(value)), bodies),
 );
-// The baseline is not our code, so it stays the same when the simulator gets faster or slower.
+// Use a JSON copy as the unit of cost, because changes to the simulator do not affect its speed.
 const ratio = (operationMicros / jsonCopyMicros).toFixed(1);
 process.stdout.write(`an operation of the whole test costs as much as ${ratio} of these\n`);

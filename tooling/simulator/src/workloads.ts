@@ -1,6 +1,6 @@
 /**
- * The parts from which workloads are built. A workload also has a checker, so `glomers check` loads it. With this
- * entry point, that does not load the rest of the simulator.
+ * The building blocks of workloads. `glomers check` loads workloads for their checkers, and this separate
+ * entry point saves it from loading the rest of the simulator.
  */
 export type { RefusedRequest } from "./client/failed-requests.ts";
 export { RpcTimeout } from "./client/network-client.ts";

@@ -23,8 +23,8 @@ const RUN = "test -w echo --node-count 2 --concurrency 20 --rate 100 --time-limi
 );
 
 /**
- * Makes the measured process print its total and main-thread CPU time. The main thread's time is subtracted,
- * because it stores and judges the run, which is also necessary in real time.
+ * Makes the measured process print its total and main-thread CPU time. We subtract the main thread's time.
+ * That thread stores and judges the run, and a real-time run has the same cost.
  */
 const PRINT_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify([process.cpuUsage(), process.threadCpuUsage()])))`;
 

@@ -13,7 +13,8 @@ const currentBin = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
 
 /** Returns the wall-clock time in seconds. */
 function timeCheck(bin: string, run: string): number {
-  // The table for several runs has no findings. Use --json, so that explaining is measured, too.
+  // For several runs, `check` prints a table without findings. Pass --json, so that the time includes
+  // explaining the failures.
   const options = findRuns(run).length > 1 ? ["--json"] : [];
   const start = performance.now();
   spawnSync(process.execPath, [bin, "check", ...options, run], { stdio: "ignore" });

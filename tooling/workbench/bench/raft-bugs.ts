@@ -8,7 +8,7 @@ import { type Patch, writePatchedCopy } from "./patched-copy.ts";
 export const RAFT_FOLDER = join(import.meta.dirname, "../../../packages/protocol/examples/raft");
 
 export const RAFT_BUGS = {
-  // §5.2. Other ways to a second vote: https://github.com/camunda/camunda/issues/5356
+  // §5.2. For other bugs that let a node vote twice, see https://github.com/camunda/camunda/issues/5356
   "votes-twice": [["election.ts", " && canVote", ""]],
   // https://github.com/andreev-io/little-raft/issues/44
   "counts-old-votes": [["election.ts", "state.role === candidacy", 'state.role.name === "candidate"']],

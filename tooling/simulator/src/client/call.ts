@@ -14,8 +14,8 @@ import type { Completion, ErrorHandling, Exact, ValidatedReply } from "../run/wo
 import { type NetworkClient, RpcTimeout } from "./network-client.ts";
 
 /**
- * The reply violates its schema, if only by an extra key. Maelstrom treats that as no reply (MAELSTROM.md
- * 7.2).
+ * The reply violates its schema. Even an extra key is a violation. Maelstrom treats a malformed reply as no
+ * reply (MAELSTROM.md 7.2).
  */
 export class MalformedReply extends Error {
   override readonly name: string = "MalformedReply";

@@ -7,13 +7,13 @@ interface FailedRequest {
   readonly body: ExactRecord;
 }
 
-/** The last request of its type that has timed out at its node. */
+/** The most recent request that timed out, for one node and request type. */
 export interface HungRequest extends FailedRequest {
   /** Whether the node has answered a request of the same type since the timeout. */
   readonly isTypeAnsweredSince: boolean;
 }
 
-/** A request that got an error, which is its node's last reply to a request of this type. */
+/** A request that a node answered with an error. The node has not replied to this request type since. */
 export interface RefusedRequest extends FailedRequest {
   readonly reply: ExactRecord;
 }

@@ -14,8 +14,8 @@ export interface Clock {
   now(): Nanoseconds;
 
   /**
-   * Only in virtual time. Constant during an event and its microtasks, and changes before any other code
-   * runs.
+   * Counts macrotasks, in virtual time only. The count stays the same during an event and its microtasks, and
+   * increases before any other code runs.
    */
   readonly macrotaskCount?: number;
 

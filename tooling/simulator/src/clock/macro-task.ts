@@ -18,10 +18,12 @@ export interface Channel {
 }
 
 /**
- * In Chromium, each message leaves hundreds of bytes that only a full garbage collection frees, and a long run has a
- * million tasks. So one message has many listeners, and each runs a task: a browser drains the microtasks after
- * each listener ("clean up after running script" in the HTML standard). Where a runtime does not, the next task
- * waits for the next message.
+ * Runs many tasks per message to save memory. In Chromium, each message leaves hundreds of bytes that only a
+ * full garbage collection frees, and a long run has a million tasks.
+ *
+ * Each task runs in a separate listener, because a browser drains the microtasks after each listener ("clean
+ * up after running script" in the HTML standard). In a runtime that skips this step, the next task waits for
+ * the next message.
  */
 export function createMessageChannelScheduler({ port1, port2 }: Channel): Scheduler {
   const tasks: (() => void)[] = [];

@@ -72,8 +72,9 @@ export class VirtualClock implements Clock {
         // If an event threw, `work` may still settle later. That must not affect a later run.
         if (isSettled) return;
         isSettled = true;
-        // Settling synchronously would resume the caller among the microtasks of the last event. If that was
-        // a node's, the caller would count as that node and get its simulated time (`node-context.ts`).
+        // Settle in a new macrotask. Otherwise the caller would resume among the last event's microtasks. If
+        // that event ran a node, the caller would be mistaken for the node and see simulated time
+        // (`node-context.ts`).
         macroTask(finish);
       };
       work.then(
@@ -84,7 +85,8 @@ export class VirtualClock implements Clock {
         this.#macrotaskCount += 1;
         if (isSettled) return;
         for (let i = 0; i < MACROTASKS_PER_BATCH; i++) macroTask(runTask);
-        // Other code runs between batches, so the last macrotask has no event.
+        // End the batch with a macrotask that runs no event. It advances `macrotaskCount` before other code
+        // runs between batches.
         macroTask(queueBatch);
       };
       const runTask = (): void => {

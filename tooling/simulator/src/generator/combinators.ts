@@ -66,7 +66,8 @@ export function once(generator: Generator): Generator {
  * Emits operations for `duration`, counted from the first one. Some may still be in flight at the end.
  *
  * Unlike Jepsen's `time-limit`, this does not end early when the next known operation is past the deadline.
- * While all clients are busy, that may be a partition in 15 s, yet a client that becomes free has more to do.
+ * For example, while all clients are busy, the next known operation may be a partition in 15 s. But a client
+ * can become free and start another operation before the deadline.
  *
  * @param deadline - null until the first operation has been emitted
  */
@@ -180,7 +181,7 @@ function runPhase(current: Generator, later: readonly Generator[], hasStarted: b
   });
 }
 
-/** Alternates between two generators, until the one whose turn it is has been exhausted. */
+/** Alternates between two generators. Ends when it reaches an exhausted generator. */
 export function flipFlop(first: Generator, second: Generator): Generator {
   return {
     op(context) {
@@ -198,15 +199,16 @@ export function mix(...generators: readonly Generator[]): Generator {
 }
 
 /**
- * @param chosen - the index of the generator whose turn it is, or null if none has been drawn. A choice holds
- * until that generator emits an operation. Otherwise generators that are never pending would get more than
- * their share.
+ * @param chosen - the index of the generator that goes next, or null if none has been drawn. The mix waits
+ * for the chosen generator to emit an operation. Choosing again on each poll would favour generators that are
+ * always ready.
  */
 function mixWithChoice(chosen: number | null, generators: readonly Generator[]): Generator {
   const self: Generator = {
     op(context) {
       if (generators.length === 0) return exhausted;
-      // Draw even if the choice is made, so that the operation's own draws stay the same (`withRandom`).
+      // Draw even if a generator is already chosen, so that the operation gets the same random numbers on
+      // every poll (see `withRandom`).
       const drawn = context.random.integer(generators.length);
       const index = chosen ?? drawn;
       const generator = generators[index] ?? nothing;

@@ -24,7 +24,9 @@ export interface Context {
   readonly threads: readonly Thread[];
   /** The idle threads among `threads`, least recently used first. */
   readonly free: readonly Thread[];
-  /** The slot at which the search for an idle thread starts (`turns.ts`). Null if turns are even. */
+  /**
+   * The slot at which the search for an idle thread starts (`turns.ts`). Null if `TurnOptions.isEven` is set.
+   */
   readonly cursor: number | null;
   /** The current process of each thread of the test, also outside `threads`. */
   readonly processes: ReadonlyMap<Thread, Process>;

@@ -70,9 +70,11 @@ function measureDuration(attempts: readonly Attempt[]): Nanoseconds {
 }
 
 /**
- * Has the first `threadCount` threads take turns at one question until an attempt settles it. Only one asks
- * at a time, because attempts in lockstep could abort each other forever. Gives up after a round that starts
- * at least `patience` after the first round ended.
+ * Rotates one question through the first `threadCount` threads until an attempt settles it. Only one thread
+ * asks at a time, because simultaneous attempts could abort each other forever.
+ *
+ * `patience` counts from the end of the first round. Once it has elapsed, the next round to start is the
+ * last.
  */
 export function askInTurns(question: Question, threadCount: number, patience: Nanoseconds): Generator {
   function continueFrom(attempts: readonly Attempt[], invocation: Operation | null): Generator {

@@ -226,9 +226,9 @@ function withThreads(
 }
 
 /**
- * Runs an independent copy of `generator` on every thread. As in Jepsen, the cursor plays no part, and threads get
- * equal shares. Jepsen breaks ties at random. Here the least recently used thread wins, so that a script of a
- * run's operations ends with the same final reads as the run.
+ * Runs an independent copy of `generator` on every thread. As in Jepsen, this ignores `Context.cursor`, and
+ * threads get equal shares. Jepsen breaks ties at random, but we pick the least recently used thread. A run
+ * therefore keeps the same final reads when it is replayed from a script.
  */
 export function eachThread(generator: Generator): Generator {
   return eachThreadFrom(generator, new Map());

@@ -12,9 +12,9 @@ export interface TurnOptions {
   /** Whether the least recently used thread goes next, without a cursor. */
   readonly isEven?: boolean;
   /**
-   * For a rerun with different faults, the result of `listNemesisTurns` on the original run. These turns
-   * advance the cursor in place of the rerun's own faults. Otherwise operations would go to other nodes, and
-   * the rerun could pass by luck.
+   * The original run's `listNemesisTurns`, if this is a rerun with different faults. The cursor then follows
+   * the original nemesis operations and ignores the new ones. Otherwise client operations would go to
+   * different nodes, and the rerun could pass by luck.
    */
   readonly nemesisTurns?: readonly number[] | undefined;
 }

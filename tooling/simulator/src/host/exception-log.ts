@@ -9,7 +9,7 @@ import type { HostEvents } from "./host.ts";
 /** Returns a thrown value's stack frames in the user's code, innermost first. */
 export type LocateError = (thrown: unknown) => readonly SourceLocation[];
 
-/** As many as Node.js prints. Endless recursion has thousands. */
+/** Matches Node's stack trace limit. Endless recursion would otherwise log thousands of frames. */
 const MAX_FRAMES = 10;
 
 export interface ExceptionLog {

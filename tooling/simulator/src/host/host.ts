@@ -60,7 +60,10 @@ export interface HostedNode {
 export interface Host {
   /** Whether any node has read its wall clock so far. Absent in real time. */
   readonly hasReadWallClock?: boolean;
-  /** The latest preemption of a thread in each node. It is listed when it begins, long before the trace reports it. */
+  /**
+   * Each node's latest thread preemption. A preemption appears here as soon as it begins, long before it
+   * appears in the trace.
+   */
   readonly latestPreemptions?: ReadonlyMap<string, { readonly from: Nanoseconds; readonly to: Nanoseconds }>;
   /** Starts a node and attaches it to the network. If that fails, the error says how to fix it. */
   start(node: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode>;

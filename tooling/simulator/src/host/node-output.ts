@@ -50,7 +50,10 @@ export function isOutgoingMessageLine(
   return isMessage && !isReceivedMessage(output.message, nodeId, loopbackTypes);
 }
 
-/** A fault quotes at most this much of a line, or a 10 MB message would make the report unreadable. */
+/**
+ * The length limit for a line quoted in a fault. Quoting a whole 10 MB message would make the report
+ * unreadable.
+ */
 const MAX_QUOTED_CHARS = 10_000;
 
 /** Truncates a line for inclusion in a fault. */
@@ -67,9 +70,9 @@ export function quotePrefix(prefix: string): string {
 /**
  * Classifies a line that exceeded `maxLength`, by its prefix.
  *
- * On stdout, a line that cannot be a message is the same fault as a short one. A line that begins like a
- * message may be valid, and Maelstrom might deliver it. That limit is ours, so it gives only the warning
- * `flood`, as does a long line on stderr.
+ * A line on stdout that cannot be a message is a `not-json` fault, whatever its length. A line that begins
+ * like a message gets only a `flood` warning: the length limit is ours, and Maelstrom might deliver the
+ * message. A long line on stderr also gets a `flood` warning.
  */
 export function classifyOverlongLine(
   stream: "stdout" | "stderr",
@@ -149,8 +152,8 @@ export function sendOutputLine(
 }
 
 /**
- * Classifies a failed send. Maelstrom sees a closed client as an unknown address, which we report as a late
- * reply. A message to a killed node is lost without a fault.
+ * Classifies a failed send. We report a message to a closed client as a late reply, whereas Maelstrom reports
+ * an unknown address. A message to a killed node is lost without a fault.
  */
 function toAddressFault(
   { address, role, isGone }: UnknownAddressError,
@@ -169,9 +172,9 @@ function toAddressFault(
 }
 
 /**
- * Classifies the output that lacks its newline at the end of a run. It is a fault only if it holds a whole
- * reply to a client, which has given up by then. Anything else may be a message that the node is just
- * writing.
+ * Classifies a line that still has no newline when the run ends. A complete reply to a client is a fault,
+ * because the client has given up by then. Any other text is ignored, because the node may still be writing
+ * it.
  */
 export function classifyUnfinishedLine(line: string): NodeFault | null {
   const output = parseOutputLine(line);

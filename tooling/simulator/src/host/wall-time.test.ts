@@ -9,7 +9,7 @@ test("a skewed clock jumps, drifts from then on, and jumps back, while the other
     toUnixMs(clocks.read("n0", seconds(at))) - toUnixMs(clocks.read("n1", seconds(at)));
   clocks.skew("n0", { offsetMs: -5_000.5, driftPercent: 10 }, seconds(1));
   expect([measureErrorMs(1), measureErrorMs(3)]).toEqual([-5_000.5, -4_800.5]);
-  // Go takes the remainder as unsigned, also for a time before the run began.
+  // Go reads the remainder as unsigned, so it must be non-negative even for a time before the run began.
   expect(clocks.read("n0", seconds(1))[1]).toBe(500_000);
   clocks.skew("n0", null, seconds(4));
   expect(measureErrorMs(4)).toBe(0);

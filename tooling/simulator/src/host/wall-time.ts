@@ -41,7 +41,7 @@ export class WallClocks {
     return [this.#startMs + wholeMs, shown - wholeMs * NS_PER_MS];
   }
 
-  /** @param skew - null corrects the clock, which is another jump */
+  /** @param skew - null makes the clock jump back to the correct time */
   skew(node: string, skew: ClockSkew | null, since: Nanoseconds): void {
     if (skew === null) this.#skews.delete(node);
     else this.#skews.set(node, { ...skew, since });

@@ -1,4 +1,7 @@
-/** An experiment changes one thing: a run without one kind of fault keeps the rest of its baseline. */
+/**
+ * Tests that a rerun without one kind of fault matches the original run (its baseline) in every other
+ * respect.
+ */
 import { involvesClient, type TraceEvent } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -70,12 +73,15 @@ test("a repeat that changes nothing has the trace of its baseline", async () => 
   await fc.assert(property, options);
 });
 
-/** The nemesis records which faults it starts, so its operations differ from the beginning. */
+/**
+ * Omits operations. Nemesis operations list the enabled faults, so they differ between the two runs from the
+ * start.
+ */
 function listMessageEvents(trace: readonly TraceEvent[], before: number): readonly TraceEvent[] {
   return trace.filter(({ kind, at }) => kind !== "op" && at < before);
 }
 
-/** Returns the time at which the first message was sent that the fault has lost or duplicated. */
+/** Returns the send time of the first message that `fault` affected. */
 function findFirstEffect(trace: readonly TraceEvent[], fault: "loss" | "duplicate"): number {
   const send = listBaselineSends(trace).find(({ id }) => {
     const fates = trace.filter(
@@ -104,7 +110,10 @@ test("until the first message is lost or duplicated, a repeat without that fault
   expect(comparedCount).toBeGreaterThan(100);
 });
 
-/** Sends one message each second, so that none waits behind another. Returns the delays of each one's copies. */
+/**
+ * Sends one message per second, so that messages never queue. For each message, returns the delay of every
+ * delivered copy.
+ */
 async function measureDelays(seed: number, isSent: readonly boolean[], sends?: Baseline["sends"]) {
   const clock = new VirtualClock();
   const trace: TraceEvent[] = [];

@@ -18,7 +18,7 @@ export interface BaselineSend extends Omit<Envelope, "body"> {
 export interface Baseline {
   /** In the order of sending. The baseline must have had the same seed and the same latency. */
   readonly sends: readonly BaselineSend[];
-  /** Returns the current time, counted as in `sends`. */
+  /** Returns the current time, measured from the same origin as the timestamps in `sends`. */
   readonly now: () => Nanoseconds;
 }
 

@@ -1,10 +1,10 @@
 /**
  * Keeps messages in order although their latencies vary.
  *
- * With a constant latency, Maelstrom's queue of each receiver is first in, first out (MAELSTROM.md section 5).
- * A node may rely on that, also across senders: a write that n0 sends to lin-kv before it tells n1 is there
- * when n1 reads. So a message waits for all that were sent earlier to its receiver. The delay of a fault, such
- * as a slow node, holds up only its own link.
+ * With a constant latency, Maelstrom delivers each receiver's messages in send order (MAELSTROM.md section
+ * 5). Nodes may rely on this order even across senders. For example, if n0 sends a write to lin-kv and then
+ * notifies n1, a read by n1 sees the write. So each message waits for all earlier messages to the same
+ * receiver. A delay caused by a fault, such as a slow node, holds up only the affected link.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { OutgoingMessage } from "./message.ts";
@@ -15,7 +15,8 @@ export class FifoOrder {
   readonly #lastByLink = new Map<string, Nanoseconds>();
 
   /**
-   * Returns the time at which a message arrives. Messages with equal times must arrive in the order of the calls.
+   * Returns a message's arrival time. If several messages get the same time, the caller must deliver them in
+   * the order in which it reserved them.
    *
    * @param dueAt - the time of sending plus the latency
    * @param delay - the extra delay of faults

@@ -20,7 +20,7 @@ import type { Delays, Envelope, Route } from "./message.ts";
 /** Two messages that were sent further apart than this are not counterparts. */
 export const PIN_REACH_NS: Nanoseconds = milliseconds(50);
 
-/** Smaller differences in time only serve to order the deliveries of one instant. */
+/** Time differences below this threshold are only tie-breakers between simultaneous deliveries. */
 const TIE_BREAK_NS = 1_000;
 
 /** A message of the earlier run. */
@@ -53,7 +53,7 @@ export class PinMatcher {
   readonly #unused: ReadonlyMap<string, Pin[]>;
   #current: Pin | undefined;
 
-  /** @param now - returns the current time, counted as in the pins */
+  /** @param now - returns the current time, measured from the same origin as `Pin.at` */
   constructor(network: PinnedNetwork, now: () => Nanoseconds) {
     this.#network = network;
     this.#now = now;
@@ -75,7 +75,8 @@ export class PinMatcher {
   }
 
   /**
-   * Makes the earlier run's draws in advance, and returns a sampler that gives each message its counterpart's.
+   * Repeats the earlier run's random draws in advance. The returned sampler gives each message the value
+   * drawn for its counterpart.
    *
    * @param sample - a sampler from which nothing has been drawn yet
    * @param firstId - the id of the first message that the sampler applies to, which is the same in both runs
@@ -93,7 +94,8 @@ export class PinMatcher {
   findDelays(route: Route): Delays | null {
     if (this.#network.kind !== "arrivals" || involvesClient(route)) return null;
     if (this.#current?.delays === undefined) return [this.#network.defaultDelayMs];
-    // If the message is sent a few nanoseconds off its counterpart, keep the arrival time, and thus the order.
+    // The send time may differ from the counterpart's by a few nanoseconds. Compensate, so that the arrival
+    // time and the delivery order stay the same.
     const offset = this.#now() - this.#current.at;
     const correctionMs = Math.abs(offset) < TIE_BREAK_NS ? offset / NS_PER_MS : 0;
     return this.#current.delays.map((delayMs) => Math.max(0, delayMs - correctionMs));

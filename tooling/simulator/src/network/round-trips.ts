@@ -19,15 +19,15 @@ const MAX_INSTANT_REPLIES = 1_000;
 const ROUND_TRIP_MS = 0.2;
 
 /**
- * This many round trips outlast a challenge. Beyond this limit the clock freezes again, which ends the run
- * before it exhausts memory.
+ * After this many replies, round trips take no time again. The clock then freezes, and the run ends before it
+ * exhausts memory. Reaching the limit takes longer than a whole challenge.
  */
 const MAX_REPLIES = 200_000;
 
-/** A series of replies to one node, with no pause other than that of its round trips. */
+/** A series of back-to-back round trips by one node. */
 interface Wait {
   replies: number;
-  /** A later message does not belong to the series. */
+  /** The latest time at which a message still belongs to the series. */
   until: Nanoseconds;
 }
 
@@ -44,8 +44,8 @@ export class RoundTrips {
       else receiver.replies += 1;
       return 0;
     }
-    // An incoming request resets the count, because nodes that forward a message in a loop also get replies
-    // without waiting for them.
+    // Reset the count when the node receives a request. Nodes that forward a message in a loop also receive
+    // many replies, but they are not waiting for those replies.
     if (receiver !== undefined && receiver.replies <= MAX_INSTANT_REPLIES) receiver.replies = 0;
 
     const sender = this.#findWait(src, now);

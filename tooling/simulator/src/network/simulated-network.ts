@@ -49,7 +49,10 @@ const BLOCK_CAUSES: readonly BlockCause[] = ["partition", "one-way"];
 /** Sees each message before and after it is sent. Returns false if the sender has been halted. */
 type SendWatcher = (when: CrashPoint["when"], message: Envelope) => boolean;
 
-/** Gets each message that is due, and calls `deliver` once, at once or later. */
+/**
+ * Intercepts each message when it is due. The gate must call `deliver` exactly once, either immediately or
+ * later.
+ */
 type DeliveryGate = (message: Envelope, deliver: () => void) => void;
 
 /** The source or destination of a message is not attached to the network. */
@@ -77,11 +80,14 @@ export interface SimulatedNetworkOptions {
   readonly random: Random;
   readonly trace: TraceSink;
   readonly scheduler?: MessageScheduler;
-  /** Whether no message may overtake an earlier one on its link. */
+  /** Whether each link delivers its messages in send order. */
   readonly isFifo?: boolean;
-  /** The run that this one repeats with a change. Messages of both runs keep their latencies and faults. */
+  /**
+   * The original run, if this is a modified rerun. A message that occurs in both runs gets the same latency
+   * and faults.
+   */
   readonly baseline?: Baseline;
-  /** Like `baseline`, but for a run that is being shrunk, whose messages may be sent earlier or later. */
+  /** Like `baseline`, but tolerates shifts in send times. Used while shrinking a run. */
   readonly pins?: PinMatcher;
 }
 
@@ -95,7 +101,7 @@ export class SimulatedNetwork {
   readonly #baseline: Baseline | undefined;
   readonly #pins: PinMatcher | undefined;
   readonly #fifoOrder: FifoOrder | null;
-  /** Null if the network has a latency, which lets time pass by itself. */
+  /** Null if the latency is above 0, because round trips then take time anyway. */
   readonly #roundTrips: RoundTrips | null;
   readonly #mailboxes = new Map<string, Mailbox>();
   /** Addresses that were detached. */
@@ -109,7 +115,10 @@ export class SimulatedNetwork {
   };
   /** Samples the faults of a message. Null while the network is not impaired. */
   #sampleDelays: ((message: OutgoingMessage) => Delays) | null = null;
-  /** Scripted faults and stragglers start and end independently. `#linkFaults` has both. */
+  /**
+   * Keeps scripted link faults separate from random delays (stragglers.ts), because they start and end
+   * independently. `#linkFaults` is the combined list.
+   */
   readonly #linkFaultsByCause = new Map<"links" | "straggle", readonly LinkFault[]>();
   #linkFaults: readonly LinkFault[] = [];
   #sendWatcher: SendWatcher | null = null;
@@ -170,8 +179,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Marks a killed node as down. Its address stays valid, but messages that arrive before it restarts are
-   * dropped. One that is still on its way then reaches the new process.
+   * Marks a killed node as down. Its address stays valid, but messages that arrive before the restart are
+   * dropped. Messages that arrive after the restart reach the new process.
    */
   takeDown(address: string): void {
     const mailbox = this.#mailboxes.get(address);
@@ -198,7 +207,7 @@ export class SimulatedNetwork {
     return this.#mailboxes.has(address);
   }
 
-  /** Whether a message that is on its way to `address` is due now, besides one that is being delivered. */
+  /** Whether a message to `address` is due now. Ignores a message that is already being delivered. */
   hasDueMessage(address: string): boolean {
     return this.#mailboxes.get(address)?.hasDueMessage === true;
   }
@@ -269,8 +278,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Lowers the latency for the rest of the run, so that it cannot prevent a correct cluster from electing a
-   * leader.
+   * Lowers the latency for the rest of the run. High latency could prevent even a correct cluster from
+   * electing a leader.
    */
   calm(): void {
     this.#calmSince = this.#clock.now();
@@ -286,7 +295,10 @@ export class SimulatedNetwork {
     return this.#baseline === undefined ? sample : replayDraws(sample, this.#baseline, this.#nextId);
   }
 
-  /** The cap falls more slowly than time passes, so that a link with constant latency keeps its order. */
+  /**
+   * After `calm`, lowers the latency gradually. A sudden drop would reorder messages on a link with constant
+   * latency.
+   */
   #capLatency(latencyMs: number): number {
     if (this.#calmSince === null) return latencyMs;
     const elapsedMs = (this.#clock.now() - this.#calmSince) / NS_PER_MS;
@@ -348,7 +360,7 @@ export class SimulatedNetwork {
   }
 }
 
-/** Only the last copy is held back, so a message that arrives twice also arrives on time. */
+/** Adds `extraMs` only to the last copy. If a message is duplicated, the first copy still arrives on time. */
 function applyLinkFault(delay: number, extraMs: number, copies: number): Delays {
   return Array.from({ length: copies }, (_, copy) => (copy === copies - 1 ? delay + extraMs : delay));
 }

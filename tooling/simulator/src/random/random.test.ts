@@ -144,7 +144,8 @@ describe("draws", () => {
     );
   });
 
-  // With a plain remainder, 3/4 of 2^32 as the bound would make the lower third twice as likely as the rest.
+  // With this bound, a plain remainder would make each value in the lowest third twice as likely as any
+  // other.
   test("integer has no modulo bias", () => {
     const random = Random.fromSeed(3);
     const bound = 0.75 * 2 ** 32;

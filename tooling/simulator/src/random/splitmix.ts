@@ -45,7 +45,8 @@ export function fnv1a64(text: string): Word64 {
   let low = 0x84222325;
   for (const byte of encodeUtf8(text)) {
     low = (low ^ byte) >>> 0;
-    // Multiply by the FNV prime, 2^40 + 0x1b3. As 0x1b3 has 9 bits, its product with a half is exact.
+    // Multiply by the FNV prime, 2^40 + 0x1b3. `low * 0x1b3` needs at most 32 + 9 bits, so a double holds it
+    // exactly.
     const product = low * 0x1b3;
     high = (Math.imul(high, 0x1b3) + Math.floor(product / 2 ** 32) + (low << 8)) >>> 0;
     low = product >>> 0;

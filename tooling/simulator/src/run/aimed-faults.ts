@@ -17,17 +17,20 @@ export type AimedKind = Exclude<FaultKind, "clock"> | "partition";
 export interface AimOptions extends StraggleOptions {
   readonly triggers: Triggers;
   readonly nodes: readonly string[];
-  /** The mean time between two faults of a kind. Also their mean duration, except for quick restarts and stalls. */
+  /**
+   * The mean time between two faults of the same kind. Faults also last this long on average, except for
+   * quick restarts and stalls.
+   */
   readonly interval: Nanoseconds;
 }
 
 /**
- * The delay from an event to its fault. It falls between event timestamps, so that a script with the same
- * time reproduces the order.
+ * The delay between an event and the fault that it triggers. The odd value avoids ties with other events, so
+ * a script can reproduce their order from timestamps alone.
  */
 export const REACTION_NS: Nanoseconds = 1_001;
 
-/** The peers of a node that restarts this quickly are still in the same step of their protocol. */
+/** A downtime so short that the node's peers are still in the same protocol step when it returns. */
 export const QUICK_RESTART_NS: Nanoseconds = milliseconds(1);
 
 /** Injects faults of one kind until the triggers are cleared. */
@@ -73,7 +76,8 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
  */
 function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, random }: AimOptions): void {
   const restartIfDue = (event: NodeEvent): boolean => {
-    // Fire only half the time, so that the first of a phase's several new types does not get every restart.
+    // Fire only half the time. A phase may introduce several message types, and otherwise the first type
+    // would trigger every restart.
     const isDue = event.sincePrevious >= interval && random.float() < 0.5;
     if (!isDue || !triggers.crash(verb, event, QUICK_RESTART_NS)) return false;
     triggers.runAfter(interval, arm);
@@ -84,9 +88,9 @@ function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, ran
 }
 
 /**
- * Lists the event kinds that a fault may target. Half of the crashes target disk events, whose four kinds
- * would otherwise be outnumbered by message types. Omits "before a send", which to peers and the disk is the
- * same as after the previous event.
+ * Lists the event kinds that a fault may target. Half of the crashes target disk events, because message
+ * types would otherwise outnumber the four kinds of disk event. Omits "before a send": to peers and the disk,
+ * a fault there looks the same as a fault after the previous event.
  */
 function listCandidates(isCrash: boolean, { triggers, random }: AimOptions): readonly [string, EventKind][] {
   const seen = [...triggers.seenKinds];
@@ -104,7 +108,8 @@ export function drawEventKind(isCrash: boolean, options: AimOptions): EventKind 
   let winner: EventKind | undefined;
   let shortestWait = Number.POSITIVE_INFINITY;
   for (const [name, kind] of listCandidates(isCrash, options)) {
-    // Weighted sampling: each exponential wait is the shortest with a probability proportional to its rate.
+    // Weighted sampling: each kind draws an exponential wait, with its weight as the rate. The shortest wait
+    // wins, so the odds are proportional to the weights.
     const wait = random.exponential(1 / random.split(name).exponential(1));
     if (wait >= shortestWait) continue;
     shortestWait = wait;
@@ -137,7 +142,7 @@ function drawFault(
   }
 }
 
-/** Whole milliseconds keep a script short. */
+/** Rounds to whole milliseconds, so that the duration has few digits in a script. */
 function drawDuration({ interval, random }: AimOptions): Nanoseconds {
   return milliseconds(1 + Math.floor((random.float() * 2 * interval) / 1e6));
 }

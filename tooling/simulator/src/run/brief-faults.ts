@@ -27,7 +27,7 @@ const DELAY_LIMITS_MS = [200, 800, 3000];
 /** The mean number of successful client requests between two restarts. Each run picks one. */
 const REPLIES_PER_RESTART = [3, 10];
 
-/** The share of restarts that interrupt a node while it sends one type of message to several nodes. */
+/** The share of restarts that interrupt a broadcast (one message type sent to several nodes). */
 const BROADCAST_SHARE = 0.3;
 
 const BEFORE_ANY_SEND: EventKind = { when: "before", event: "send", type: null };

@@ -72,9 +72,9 @@ export class ClientThreads {
   }
 
   /**
-   * Returns the thread's client, or opens one for a new process. The old client is closed only now, not when
-   * its process was retired. So a late reply is harmless before the thread's next operation, and a fault
-   * after it (MAELSTROM.md 7.4, 4.2).
+   * Returns the thread's client, or opens a client if the thread has a new process. A retired process's
+   * client stays open until the thread starts its next operation. A late reply is harmless until then, and
+   * counts as a fault afterwards (MAELSTROM.md 7.4, 4.2).
    */
   #getOrOpenClient(thread: number, process: Process): OpenClient {
     const current = this.#clients.get(thread);

@@ -31,7 +31,7 @@ export class SetupError extends Error {
   override readonly name: string = "SetupError";
   readonly failure: SetupFailure;
 
-  /** @param hints - what only the host knows, as whole sentences */
+  /** @param hints - complete sentences with details that only the host knows */
   constructor(failure: SetupFailure, description: string, hints: readonly string[]) {
     super([`${failure.node} ${description}`, ...hints].join("\n"));
     this.failure = failure;

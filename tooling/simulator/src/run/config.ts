@@ -43,7 +43,10 @@ export interface SimulationConfig {
   readonly isCutMoving?: boolean;
   /** Whether random stragglers, kills and power losses last only a moment. See brief-faults.ts. */
   readonly hasBriefFaults?: boolean;
-  /** The most nodes that may be down at once. A kill beyond that spares its node. Defaults to all. */
+  /**
+   * The maximum number of nodes that may be down at once. Further kills are skipped. By default, there is no
+   * limit.
+   */
   readonly maxDown?: number;
   /** Random message faults, active from the first operation until the recovery phase. */
   readonly impairment?: Impairment;
@@ -56,8 +59,8 @@ export interface SimulationConfig {
   /** Ends the recovery early, once it returns true. */
   readonly recoveryProbe?: RecoveryProbe;
   /**
-   * Replaces the workload's own final operations. Each stage starts when the one before it has ended, and the
-   * network is calm from the recovery on, unless `keepsLatency` is set.
+   * Replaces the workload's final operations. The stages run in sequence. Setting this also lowers the
+   * network's latency from the recovery phase on, unless `keepsLatency` is set.
    */
   readonly finalPhase?: readonly FinalStage[];
   readonly keepsLatency?: boolean;
@@ -68,11 +71,11 @@ export interface SimulationConfig {
   readonly random: Random;
   /** Receives operations, logs and node faults as they happen. The network writes its own events. */
   readonly trace: TraceSink;
-  /** Receives the whole log of each node that prints more than the trace keeps. */
+  /** Receives a node's full log if the log is too long for the trace. */
   readonly writeLogFile?: WriteLogFile | undefined;
   /** Interrupts the run: operations in flight complete as `info`, and the nodes are killed. */
   readonly signal?: AbortSignal;
-  /** Whether a node's fatal mistake ends the run in the same way. See early-end.ts. */
+  /** Whether a node's fatal mistake interrupts the run, just like `signal`. See early-end.ts. */
   readonly endsAtFatalMistake?: boolean;
   readonly observer?: Observer;
   /**
@@ -110,6 +113,6 @@ export interface SimulationResult {
   readonly faults: readonly NodeFaultEvent[];
   /** Whether the abort signal ended the run. */
   readonly interrupted: boolean;
-  /** Set if a node's mistake has ended the run instead. */
+  /** Set if the run ended early because of a node's mistake. */
   readonly fatalMistake?: FatalMistake;
 }

@@ -12,7 +12,7 @@ export type FatalMistake = "exit" | "broken handler";
 
 export class EarlyEnd {
   readonly #controller = new AbortController();
-  /** The number of malformed or `not-supported` replies for each function. */
+  /** The number of malformed or `not-supported` replies, keyed by the operation's `f`. */
   readonly #failureCounts = new Map<string, number>();
   #mistake: FatalMistake | null = null;
 
@@ -37,8 +37,8 @@ export class EarlyEnd {
   }
 
   /**
-   * Ends the run if a handler was broken for every request. This waits for the whole main phase, because a
-   * single success can leave the history valid, and the verdict then needs the full run.
+   * Ends the run if a handler was broken for every request. We cannot decide this before the main phase ends.
+   * A single success can leave the history valid, and the verdict then needs the full run.
    */
   noteEndOfMainPhase(history: readonly Operation[]): void {
     for (const [failed, failureCount] of this.#failureCounts) {

@@ -110,9 +110,9 @@ export const ONE_WAY_KINDS = ["deaf", "mute", "link"] as const;
 export type OneWayKind = (typeof ONE_WAY_KINDS)[number];
 
 /**
- * Draws links that fail in one direction only. A single node has none. A node that receives but cannot send
- * looks dead to its peers. Among Maelstrom's partitions, only `majorities-ring` has such links, and only in
- * small clusters.
+ * Draws links that fail in one direction only. For example, a node that receives but cannot send looks dead
+ * to its peers. Returns no links for a single-node cluster. Among Maelstrom's partitions, only
+ * `majorities-ring` has one-way links, and only in small clusters.
  */
 export function drawOneWayGrudge(kind: OneWayKind, nodes: readonly string[], random: Random): Grudge {
   const [target, ...others] = random.shuffle(nodes);

@@ -9,7 +9,7 @@ import type { Invocation } from "../generator/generator.ts";
 export interface OperationResult {
   readonly outcome: Outcome;
   readonly rpc: OperationRpc | null;
-  /** The client's exception, if that has decided the outcome. */
+  /** Set if the client threw an error. `outcome` is then derived from that error. */
   readonly error?: unknown;
 }
 

@@ -12,7 +12,7 @@ const DEFAULT_MAX_BYTES = 16 * MEGABYTE;
 /** How much of the start and the end of each node's log is kept, whatever other nodes have printed. */
 const KEPT_BYTES_PER_END = 64 * 1024;
 
-/** The event of even an empty line takes about this much memory. */
+/** The approximate memory that a log event takes, even if its line is empty. */
 const MIN_BYTES_PER_LINE = 64;
 
 class NodeLog {
@@ -43,8 +43,8 @@ export class LogTrimmer {
   }
 
   /**
-   * Returns whether a line of the node has been left out since it started.
-   * @param thrown - is dropped if the line is held back, because the line then loses its time
+   * Adds a line. Returns whether the node's log has lost any lines since the node started.
+   * @param thrown - discarded if the line is buffered, because a buffered line loses its timestamp
    */
   add(node: string, line: string, thrown?: ThrownException): boolean {
     const log = getOrAdd(this.#logs, node, () => new NodeLog());

@@ -11,13 +11,16 @@ import { drawMinorityAround } from "./fault-targets.ts";
 import { type TakeoverSigns, Traffic } from "./traffic.ts";
 import type { NodeEvent } from "./triggers.ts";
 
-/** The time that a node gets after taking over: none, enough for a few round trips, or enough to serve. */
+/**
+ * How long a new leader may run before it is isolated. The values range from no time, through a few round
+ * trips, to enough time to serve requests.
+ */
 const GRACE_PERIODS_MS = [0, 0, 50, 50, 150, 400];
 
 /**
- * Heuristics for detecting a new leader. Each run uses only one, or the earliest would always fire and
- * isolate each candidate before it leads. `beginsMainType` has the most weight, because it marks the moment
- * when a leader starts.
+ * Heuristics for detecting a new leader. Each run uses only one. If they were combined, the earliest sign
+ * would always isolate a candidate before it became leader. `beginsMainType` is listed most often, because it
+ * marks the moment when a leader starts.
  */
 const SIGNS: readonly (keyof TakeoverSigns)[] = [
   "becomesBusiest",
@@ -34,7 +37,7 @@ export function moveCut({ triggers, nodes, interval, random }: AimOptions): void
   const traffic = new Traffic(nodes);
   const sign = random.split("sign").choice(SIGNS);
   let cutOff: readonly string[] = [];
-  /** When the partition last moved. During a grace period, this is in the future. */
+  /** The time of the partition's latest move. During a grace period, the move is still in the future. */
   let movedAt: Nanoseconds | undefined;
 
   function moveTo({ node, at }: NodeEvent): void {

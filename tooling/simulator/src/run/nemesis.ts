@@ -184,7 +184,7 @@ function isGrudge(value: Datum): value is Grudge {
   return value instanceof Map;
 }
 
-/** A plain kill is recorded as in Jepsen. */
+/** Records `:killed`, like Jepsen, unless the kill has a crash point or is a power loss. */
 function toCrashMap(crashes: ReadonlyMap<string, Crash>): Datum {
   const statuses = new Map<string, Datum>();
   for (const [node, crash] of crashes) {

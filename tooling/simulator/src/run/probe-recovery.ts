@@ -51,7 +51,7 @@ export class RecoveryProber {
     for (const { network } of this.#clients) network.close();
   }
 
-  /** Waits for the failures too, because a client may have only one request in flight. */
+  /** Waits for every request even if one fails, because a client may have only one request in flight. */
   readonly #askAll: AskAll = async (ask) => {
     if (this.#isOver) return null;
     const outcomes = await Promise.allSettled(this.#clients.map(({ connection }) => ask(connection)));

@@ -64,7 +64,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     // Start this timer only after the setup, or it would keep a virtual clock from detecting a deadlock
     // there.
     startProgressReports();
-    // An earlier exit is a failed setup, which the cluster reports.
+    // Watch for exits only from now on. The cluster reports any earlier exit as a failed setup.
     if (earlyEnd !== null) {
       for (const node of config.nodes) void nodeRecorder.waitForExit(node).then(() => earlyEnd.noteExit());
     }
@@ -167,7 +167,10 @@ function createComponents(config: SimulationConfig, earlyEnd: EarlyEnd | null) {
 
 class Interrupted extends Error {}
 
-/** A run in a browser has at most one signal, so it needs no `AbortSignal.any`. */
+/**
+ * Calls `AbortSignal.any` only if both signals exist. Browser runs have at most one signal, so they do not
+ * depend on that API.
+ */
 function joinSignals(
   first: AbortSignal | undefined,
   second: AbortSignal | undefined,

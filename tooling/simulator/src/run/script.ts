@@ -35,9 +35,12 @@ export interface ScriptedFault {
   readonly targets: readonly string[];
   /** The extra delay of a `delay` fault, or of the copies that a `repeat` makes. */
   readonly delayMs?: number;
-  /** The event for which a `kill` or a `power-loss` waits. The whole interval is postponed until then. */
+  /**
+   * The event that triggers a `kill` or a `power-loss`. The fault is postponed until the event occurs, and
+   * keeps its duration.
+   */
   readonly point?: CrashPoint;
-  /** The error of a `clock`. */
+  /** The offset and drift of a `clock` fault. */
   readonly skew?: ClockSkew;
 }
 
@@ -70,7 +73,10 @@ export function createScriptGenerator({ faults, operations }: Script, nodes: rea
 const HEAL_LINKS: OpSpec = { f: NEMESIS_OPERATIONS.links.stop, value: null };
 const RESTART_ALL: OpSpec = { f: NEMESIS_OPERATIONS.kill.stop, value: keyword("all") };
 
-/** The operation that ends every fault with a verb, in the order of the recovery phase. */
+/**
+ * Maps each verb to the operation that ends all such faults. The recovery phase runs the operations in this
+ * order.
+ */
 const HEALING_OPS: { readonly [verb in ScriptedFault["verb"]]: OpSpec } = {
   cut: { f: NEMESIS_OPERATIONS.partition.stop, value: null },
   lose: HEAL_LINKS,

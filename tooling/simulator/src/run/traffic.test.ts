@@ -3,7 +3,9 @@ import { type TakeoverSigns, Traffic } from "./traffic.ts";
 
 type Burst = readonly [node: string, type: string, count: number];
 
-/** Returns the messages that give the sign, each with its number in its burst. */
+/**
+ * Returns the messages that trigger `sign`. For example, "n1 beat 7" is the seventh message in n1's burst.
+ */
 function listSigns(sign: keyof TakeoverSigns, ...bursts: Burst[]): string[] {
   const traffic = new Traffic(["n0", "n1", "n2"]);
   const found: string[] = [];

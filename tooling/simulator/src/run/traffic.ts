@@ -15,7 +15,10 @@ export interface TakeoverSigns {
   readonly beginsMainType: boolean;
 }
 
-/** Enough for a few rounds of a protocol, and few enough to notice a change soon. */
+/**
+ * Sizes the window of recent messages. The window covers a few protocol rounds, but is short enough to reveal
+ * a change quickly.
+ */
 const RECENT_SENDS_PER_NODE = 4;
 
 export class Traffic {
@@ -43,7 +46,10 @@ export class Traffic {
     return { becomesBusiest, beginsNewType, beginsMainType };
   }
 
-  /** The main type is the most frequent one so far. A leader usually drives the others with it. */
+  /**
+   * Whether `type` is the most frequent message type so far. That is usually the type that a leader sends to
+   * its followers.
+   */
   isMainType(type: string | null): boolean {
     return this.#countsByType.get(type) === Math.max(...this.#countsByType.values());
   }

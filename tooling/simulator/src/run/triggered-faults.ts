@@ -17,7 +17,10 @@ import { type NodeEvent, Triggers, type TriggersOptions } from "./triggers.ts";
  */
 const NAMEABLE_TYPE = /^[A-Za-z_][\w.:/-]*$/;
 
-/** Call this when the main phase begins. Returns a function that stops the faults, as the time limit does. */
+/**
+ * Call this when the main phase begins. Faults stop being triggered at the time limit, or when the returned
+ * function is called.
+ */
 export function startTriggeredFaults(
   config: SimulationConfig,
   cluster: Cluster,

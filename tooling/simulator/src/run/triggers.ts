@@ -1,9 +1,9 @@
 /**
  * Lets faults wait for an event of a node, such as the sending of a vote, instead of a time.
  *
- * A handler takes no virtual time, so a timed fault cannot strike between its reply and its write. Crash
- * testers therefore stop a process at the calls through which state leaves it (Pillai et al., "All File
- * Systems Are Not Created Equal", OSDI 2014).
+ * A handler takes no virtual time, so a timed fault cannot strike between the handler's reply and its disk
+ * write. Crash testers therefore stop a process at its output calls, such as sends and writes (Pillai et al.,
+ * "All File Systems Are Not Created Equal", OSDI 2014).
  */
 import type { CrashPoint, Datum, Nanoseconds } from "@gossip-glomers/history";
 import { groupBy, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
@@ -14,7 +14,10 @@ import type { Cluster } from "./cluster.ts";
 /** A kind of event, such as "after a send of `vote_ok`". */
 export type EventKind = Omit<CrashPoint, "occurrence">;
 
-/** An operation of the nemesis that follows an event. A fault's list ends with its latest step, a stop. */
+/**
+ * A nemesis operation that runs some time after an event. A fault is a list of steps. The last entry must be
+ * a stop, and must have the longest delay.
+ */
 export interface FaultStep {
   readonly after: Nanoseconds;
   readonly phase: "start" | "stop";
@@ -27,11 +30,11 @@ export interface NodeEvent {
   readonly at: Nanoseconds;
   /** The receiver, if the event is a send. */
   readonly dest: string | null;
-  /** The time since any node last made an event of this kind. Infinity for the first. */
+  /** The time since the previous event of this kind on any node. Infinity if there was none. */
   readonly sincePrevious: Nanoseconds;
 }
 
-/** Gets each event of its kind, and returns true once it has acted, which removes it. */
+/** Called for each matching event. A trigger returns true once it has acted, and is then removed. */
 type Trigger = (event: NodeEvent) => boolean;
 
 export interface TriggersOptions {
@@ -41,7 +44,10 @@ export interface TriggersOptions {
   readonly interject: (op: OpSpec) => void;
 }
 
-/** Enough for a few rounds of a protocol, and few enough to notice soon that another node has taken over. */
+/**
+ * The number of messages that `findBusiestNode` considers. This covers a few protocol rounds, but still
+ * reveals a takeover quickly.
+ */
 const RECENT_SENDS = 32;
 
 export class Triggers {
@@ -58,12 +64,12 @@ export class Triggers {
     this.#options = options;
   }
 
-  /** The kinds of event that have occurred so far, by a name for each. */
+  /** The event kinds seen so far, keyed by a name such as "after send vote_ok". */
   get seenKinds(): ReadonlyMap<string, EventKind> {
     return this.#seenKinds;
   }
 
-  /** Returns the node that has sent the most of the latest messages, such as a leader. */
+  /** Returns the node with the highest count of recent sends. This is often the leader. */
   findBusiestNode(): string | undefined {
     const sendsByNode = [...groupBy(this.#recentSenders, (node) => node)];
     return sendsByNode.sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
@@ -97,8 +103,8 @@ export class Triggers {
   }
 
   /**
-   * Kills a node at the event that is being noticed, and restarts it after `downtime`. Returns false if the
-   * node cannot be killed now.
+   * Kills a node at the event that `notice` is currently reporting, and restarts the node after `downtime`.
+   * Returns false if the node cannot be killed now.
    */
   crash(verb: "kill" | "power-loss", { node, kind }: NodeEvent, downtime: Nanoseconds): boolean {
     const alike = this.#eventsOfInstant.filter((event) => event.node === node && matches(kind, event.kind));

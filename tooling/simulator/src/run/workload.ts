@@ -74,7 +74,10 @@ export interface GeneratorOptions {
   readonly concurrency: number;
 }
 
-/** Generates some of the operations after recovery, from the history and the failed requests up to then. */
+/**
+ * Generates one stage of the final operations, after recovery. Receives the history and the failed requests
+ * so far.
+ */
 export type FinalStage = (history: readonly Operation[], failedRequests?: FailedRequests) => Generator;
 
 /** Asks all nodes at once. Returns their answers, or null if one gave none. */
@@ -82,7 +85,7 @@ export type AskAll = <Answer>(
   ask: (connection: Connection) => Promise<Answer>,
 ) => Promise<readonly Answer[] | null>;
 
-/** Finds out whether the nodes have recovered from the main phase, whose history it gets. */
+/** Checks whether the nodes have recovered. `history` contains the main phase's operations. */
 export type RecoveryProbe = (askAll: AskAll, history: readonly Operation[]) => Promise<boolean>;
 
 export interface Workload {

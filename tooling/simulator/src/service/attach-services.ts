@@ -27,7 +27,7 @@ export interface ServiceOptions {
   readonly network: SimulatedNetwork;
   /** The parent of each service's random stream. */
   readonly random: Random;
-  /** The past state from which seq-kv answers. Defaults to `clamped`. */
+  /** The policy for choosing which past state seq-kv reads from. Defaults to `clamped`. */
   readonly lostStates?: SeqKvPolicy;
   /** Whether the replicas of lww-kv stay apart, as Maelstrom's do. */
   readonly discardsMerges?: boolean;

@@ -1,9 +1,9 @@
 /**
- * Reads from a run when each message arrived, so that a network without latency can repeat the run.
+ * Extracts each message's arrival time from a run, so that a zero-latency network can replay the run.
  *
- * With latency, messages queue at their receiver, and a partition spares those that are already on their way.
- * Without latency, neither happens. So the script is adjusted too: an operation starts when its request
- * arrived, and a partition starts when the last message has crossed it.
+ * With latency, messages queue at their receiver, and messages already in flight can cross a new partition.
+ * Neither happens without latency, so we also adjust the script. Each operation moves to the arrival time of
+ * its request. Each partition starts just after the last message that crossed it.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
 import { getOrAdd, involvesClient, type Nanoseconds, NS_PER_MS, type Run } from "@gossip-glomers/history";
@@ -98,7 +98,10 @@ function computeDelays(run: Run, { pin, arrivals }: Transit, active: readonly Sc
   return copies.map((at) => Math.max(0, (at - pin.at) / NS_PER_MS - scriptedMs));
 }
 
-/** Starts a partition after the last delivery that it failed to prevent. Other faults stay as they are. */
+/**
+ * Postpones a partition until the in-flight messages that crossed it have arrived. Returns other faults
+ * unchanged.
+ */
 function postponeCut(
   fault: ScriptedFault,
   transits: readonly Transit[],
@@ -138,7 +141,8 @@ function findEndOfMainPhase(run: Run, options: TestOptions): Nanoseconds {
   const completions = run.history
     .filter(({ process }) => process !== "nemesis")
     .slice(0, 2 * operations.length);
-  // A pinned loss can occur after the last operation, if later operations have been removed.
+  // Include the last lost message. Once operations have been removed, a pinned network may lose a message
+  // after the last remaining operation.
   const lastLoss = [...run.drops.values()].findLast(({ reason }) => reason === "loss");
   const faultEnds = faults.map(({ to }) => to).filter(Number.isFinite);
   return Math.max(completions.at(-1)?.time ?? 0, lastLoss?.at ?? 0, ...faultEnds);

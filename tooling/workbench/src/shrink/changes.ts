@@ -49,7 +49,10 @@ export function withScript(options: TestOptions, script: Script): TestOptions {
   };
 }
 
-/** A script with operations ends by itself. Any other run lasts until its time limit. */
+/**
+ * A run with scripted operations ends after the script's last event. Any other run lasts until its time
+ * limit.
+ */
 function measureDurationSeconds(options: TestOptions): number {
   if (getScript(options).operations.length === 0) return options.timeLimitSeconds;
   return Math.floor((listEventTimes(options).at(-1) ?? 0) / 1e9) + 1;

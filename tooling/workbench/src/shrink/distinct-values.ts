@@ -1,6 +1,7 @@
 /**
  * Gives a script's operations distinct values that are easy to follow. Generators count from 0 for each key,
- * so a small run is full of zeros and ones, and losing an add of 0 is invisible.
+ * so a small run is full of zeros and ones. A zero can also hide a lost update, because adding 0 changes
+ * nothing.
  */
 import type { TestOptions } from "@gossip-glomers/engine";
 import { type Datum, isVector, toName } from "@gossip-glomers/history";
@@ -23,7 +24,7 @@ const WRITING_MICRO_OPS: ReadonlySet<unknown> = new Set(["w", "append", "send"])
  */
 type Rename = (value: number, owner: Datum) => number;
 
-/** Changes nothing if the values are distinct and not zero already, or if a workload file defines their meaning. */
+/** Keeps the values if they are already distinct and nonzero, or if a workload file defines their meaning. */
 export function withDistinctValues(options: TestOptions): TestOptions {
   const { faults, operations } = getScript(options);
   const isCounter = options.workload.endsWith("counter");

@@ -32,8 +32,8 @@ export type Edit = (options: TestOptions) => TestOptions;
 const END_FRACTIONS = [1 / 16, 1 / 8, 1 / 4, 1 / 2];
 
 /**
- * How many of the operations that the finding does not cite to keep, as fractions. We keep the latest ones,
- * because a failure often depends on the operations just before it.
+ * The fractions of operations to keep, apart from those that the finding cites. We keep the latest
+ * operations, because a failure often depends on what happened just before it.
  */
 const KEPT_FRACTIONS = [0, 1 / 16, 1 / 4];
 
@@ -81,7 +81,10 @@ export function listNetworkEdits(): readonly Edit[] {
   ];
 }
 
-/** Lists every way to make a script smaller. At each size of chunk, faults go before operations. */
+/**
+ * Lists every way to make a script smaller. For each chunk size, fault removals come before operation
+ * removals.
+ */
 export function listRemovals(run: CompletedRun): readonly Edit[] {
   const { faults } = getScript(run.options);
   const levelsByKind = [
@@ -208,7 +211,10 @@ function isLink(target: string): boolean {
   return target.includes("->");
 }
 
-/** Replaces faults of one verb by one that covers their times and links, with their longest delay. */
+/**
+ * Merges faults that have the same verb. The merged fault covers all their intervals and links, and uses the
+ * longest delay.
+ */
 function mergeFaults(chunk: readonly ScriptedFault[]): Edit {
   const members = new Set(chunk);
   return (options) => {

@@ -34,8 +34,8 @@ export function extractMessageFaults(run: Run, latencyMs: number): readonly Scri
   // A message that is still in flight at the end was delayed at least until then.
   const end = (run.events.at(-1)?.at ?? 0) + milliseconds(latencyMs);
   return [...run.messages.values()].flatMap(({ id, src, dest, at }): ScriptedFault[] => {
-    // Start the fault slightly before the send. If both were at the same instant, a timer that sends the
-    // message would fire before the fault began.
+    // Start the fault slightly before the send. With equal times, a node's timer would fire first, and its
+    // message would escape the fault.
     const halfWindow = milliseconds(0.5);
     const window = {
       from: Math.max(0, at - halfWindow),
@@ -107,7 +107,7 @@ export function findCompletions(
   return new Map(operations.map((operation) => [operation, byThread.get(operation.thread)?.shift()]));
 }
 
-/** Returns when the failure was complete: the time of the last thing that its report cites. */
+/** Returns the time of the last event that the failure's report cites. */
 export function findFailureTime({ outcome }: CompletedRun): Nanoseconds {
   const end = outcome.events.at(-1)?.at ?? 0;
   if (outcome.kind === "crashed") return end;
@@ -192,8 +192,8 @@ function mergeTargets(lines: readonly UntimedLine[]): readonly UntimedLine[] {
 }
 
 /**
- * Returns when the faults ended. A pause that was ended by a kill gets no end time, because resuming the node
- * would let it handle its queued messages.
+ * Returns when the faults ended. If a node was killed while paused, the pause never ends. Otherwise the
+ * script would resume the node, and the node would handle its queued messages.
  */
 function findHealingTime(group: readonly Fault[]): Nanoseconds {
   const healed = group.find(({ endedBy }) => endedBy !== null);

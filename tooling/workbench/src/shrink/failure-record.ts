@@ -13,7 +13,7 @@ export interface FailureRecord {
   readonly workload: string;
   /** The kind of the finding, as returned by `failureCause`. */
   readonly cause: string;
-  /** Tells the failures of one model or invariant apart, which all have the same cause. */
+  /** All failures of one model or invariant have the same `cause`. The symptom tells them apart. */
   readonly symptom?: Symptom;
   /** Tells crashes apart. */
   readonly signature?: string;
@@ -24,16 +24,22 @@ export interface FailureRecord {
   readonly again: string;
   /** The seed of a run as a sweep found it. Absent in a shrunk run. */
   readonly seed?: number;
-  /** Further seeds whose operations never succeeded either. Their runs were not stored. */
+  /**
+   * If this run failed because an operation never succeeded, lists the other seeds with that problem. Their
+   * runs were not stored.
+   */
   readonly unstoredSeeds?: readonly number[];
-  /** In a shrunk run, the replay command of its original, so that the two count as one failure. */
+  /**
+   * For a shrunk run, the replay command of the original run. Summaries use it to count both runs as one
+   * failure.
+   */
   readonly shrunkFrom?: string;
 }
 
 /** Summarises a run that is known to have failed. */
 export function describeFailure({ outcome, options, again }: CompletedRun): FailureRecord {
   const isCrash = outcome.kind === "crashed";
-  // The run is known to have failed, so do not let injected faults excuse it.
+  // The run is known to have failed, so ask for its cause even if injected faults could explain the failure.
   const cause = failureCause(outcome, false) ?? "";
   const symptom = isCrash ? undefined : outcome.judged.findings.find(({ kind }) => kind === cause)?.symptom;
   const signature = findCrashSignature(outcome);

@@ -13,9 +13,12 @@ import { findCompletions, getRun } from "./extract-script.ts";
 const NEIGHBOUR_COUNTS = [8, 32];
 
 /**
- * Lists edits that keep the cited operations and ever more of those that started around the same time. For
- * each count, we try updates of a cited key, then any operations, and then those updates together with the
- * updates whose outcome is unknown, which a fault has probably left half done.
+ * Lists edits that keep the cited operations and a growing number of neighbours (operations that started
+ * around the same time). For each count, we try three sets of neighbours:
+ *
+ * 1. Updates of a cited key.
+ * 2. Any operations.
+ * 3. The first set, plus updates with an unknown outcome. A fault has probably left those half done.
  */
 export function listNeighbourEdits(run: CompletedRun): readonly Edit[] {
   const { cited, others } = partitionOperations(run);

@@ -28,8 +28,8 @@ export function pinDraws(run: Run, options: TestOptions): TestOptions {
 }
 
 /**
- * Options such as `loss` stay set although the pins override them, because the diagnosis of a failure depends
- * on which faults the history lists.
+ * Keeps options such as `loss`, although the pins override them. These options put their faults in the
+ * history, and the diagnosis depends on the faults listed there.
  *
  * @param options - the options of `run`, converted to a script
  */

@@ -54,8 +54,8 @@ export function listScriptedNetworks(
 }
 
 /**
- * Lists the faults that reproduce the messages of one link. Each fault extends halfway to the neighbouring
- * messages, so that it still applies if an edit moves its message a little.
+ * Lists faults that reproduce what happened to each message on a link. Each fault's interval extends halfway
+ * to the previous and next message, so the fault still applies if an edit shifts the send time slightly.
  *
  * @param winner - which message decides the fault, if several were sent at one instant
  */

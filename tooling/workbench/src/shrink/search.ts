@@ -14,7 +14,7 @@ const RANDOM_NETWORK_SIZE = 4;
 /** Keep only the last few improvements, because each holds a whole trace. */
 const MAX_KEPT_IMPROVEMENTS = 3;
 
-/** The most copies of one candidate in a batch. */
+/** A batch runs the same candidate at most this many times. */
 const MAX_COPIES = 6;
 
 interface Candidate {
@@ -28,7 +28,7 @@ interface Success {
   readonly run: CompletedRun;
 }
 
-/** An edit, and how far its seed is from that of the best run. */
+/** An edit to try. The trial uses the best run's seed plus `seedOffset`. */
 interface Attempt {
   readonly edit: Edit;
   readonly seedOffset: number;

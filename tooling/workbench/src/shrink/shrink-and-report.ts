@@ -115,8 +115,8 @@ function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSec
 }
 
 /**
- * If only the shrunk run suggests a cause, expands the explanation to cover that whole run, because the cause
- * may fit by coincidence.
+ * Expands the explanation to the whole shrunk run, if that run suggests a cause and the original did not.
+ * Such a cause may fit only by coincidence.
  */
 function withWholeStory(shrunk: CompletedRun, found: CompletedRun): CompletedRun {
   const { outcome } = shrunk;

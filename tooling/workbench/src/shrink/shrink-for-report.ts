@@ -1,6 +1,7 @@
 /**
  * Spends a few seconds shrinking a failure with no proven cause, so that the report can show a whole run. If
- * the failure needs no faults, uses a run without them, so that the reader does not blame the faults.
+ * the failure also occurs without faults, we use a fault-free run. Otherwise the reader might blame the
+ * faults.
  *
  * The budget counts work rather than time, so a seed gives the same report on all but very slow machines.
  */
@@ -25,7 +26,7 @@ import { shrink } from "./shrink.ts";
 import { hasShrunk, measureRun } from "./size.ts";
 import { Trials } from "./trials.ts";
 
-/** These events take a few seconds. The time limit is a backstop for much slower machines. */
+/** Simulating this many events takes a few seconds. The time limit is a backstop for much slower machines. */
 const BUDGET = { events: 100_000, ms: 30_000 };
 
 interface Surroundings {
@@ -106,7 +107,8 @@ async function findSmallRun(
 
 function needsSmallRun(found: CompletedRun): boolean {
   const first = findLeadingError(found.outcome);
-  // Ignore faults if the error points to a line of code, because readers will not blame them then.
+  // If the error points to a line of code, readers will not blame the faults, so a fault-free run is
+  // unnecessary.
   const showsFault =
     first !== null && first.story.failedAt === undefined && involvesFault(getRun(found.outcome), first.story);
   return (showsFault && found.failsWithoutFaults === true) || lacksCause(found);
@@ -117,7 +119,7 @@ function lacksCause(found: CompletedRun): boolean {
   if (outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
   const [first] = outcome.judged.findings;
   if (first === undefined || !isUnexplained(first)) return false;
-  // A scenario that the user has written is shown as it is, if it fits.
+  // If the user scripted the operations, shrink the run only if it does not fit on the screen.
   return getScript(found.options).operations.length === 0 || !fits(found, "screen");
 }
 

@@ -24,7 +24,9 @@ const MAX_STARTING_RUNS = 8;
 /** Skip other starting points for a run this small, such as two requests to one node. */
 const TRIVIAL_PART_COUNT = 3;
 
-/** In real time, each of the last results is repeated this often. */
+/**
+ * In real time, the last few shrunk runs are each repeated this many times to measure their failure rates.
+ */
 export const FINAL_REPEATS = 10;
 
 interface ShrinkResult {
@@ -36,7 +38,8 @@ interface ShrinkResult {
 /**
  * Returns the smallest run found with the same cause. It is never larger than the original.
  *
- * @param isSmallEnough - once this holds, skips other seeds and starting points, which take most of the time
+ * @param isSmallEnough - once a run passes this test, the search skips its slowest steps: trying other seeds
+ * and starting points
  */
 export async function shrink(
   found: CompletedRun,
@@ -59,7 +62,8 @@ export async function shrink(
     return { run: smallest, failures: null };
 
   const starts: TestCase[] = smallest.options.finalPhase ? [found] : [];
-  // A bug that happened to show in the final reads may show in a smaller run without them.
+  // Try small runs without a final phase. Even a bug that showed up in the final reads may not need those
+  // reads.
   if (!smallest.options.finalPhase || mayFailWithoutFinalPhase(found))
     starts.push({ options: withoutFinalPhase(found.options), seed: found.seed });
   for (const start of starts) {
@@ -107,7 +111,10 @@ function countParts({ outcome, options }: CompletedRun): number {
   return nodes + operations + faults;
 }
 
-/** This many messages weigh as much as one script line, because a report shows only the relevant messages. */
+/**
+ * In `totalSize`, this many messages count as one script line. Messages count less because a report shows
+ * only the relevant ones.
+ */
 const MESSAGES_PER_LINE = 5;
 
 /** A measure of how much there is to read. */

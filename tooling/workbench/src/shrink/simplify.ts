@@ -66,28 +66,43 @@ const MAX_SCRIPT_LINES = 300;
 /** With a larger script, applying the faults would take longer than running the nodes. */
 const MAX_CONVERTED_LINES = 3000;
 
-/** Any latency above 0 separates the messages of a causal chain in time. */
+/** Any latency above 0 will do: a message only needs to be sent later than the message that caused it. */
 const SMALL_LATENCY_MS = 10;
 
-/** Most clusters have elected a leader by then. */
+/** The idle time to keep before a script's first event. Most clusters elect a leader within this time. */
 const WARM_UP_SECONDS = 1;
 
-/** With this many seeds, a given node out of three has a 90% chance of winning at least one election. */
+/**
+ * With this many seeds and three nodes, there is a 90% chance that a given node wins the election under at
+ * least one seed.
+ */
 const SEEDS_PER_EDIT = 6;
 
-/** Early trials repeat most of the run, which is costly. Each early step gets this share of the remaining budget. */
+/**
+ * The share of the remaining budget for each early step. Early trials are costly, because they still repeat
+ * most of the run.
+ */
 const SHORTCUT_SHARE = 0.1;
 
-/** Removals can use up any budget. They get this share of what is left, so that the last steps are reached. */
+/**
+ * The share of the remaining budget for removals. Without a limit, removals could leave nothing for the later
+ * steps.
+ */
 const REMOVAL_SHARE = 0.9;
 
 /** The share of the remaining budget for trying other seeds. */
 const RESEEDING_SHARE = 0.7;
 
-/** The share of the removals' budget for a pinned network. The rest is for the script that replaces it. */
+/**
+ * The share of the removal budget to spend on a pinned network. The rest goes to the scripted faults that
+ * replace the pins.
+ */
 const PINNED_SHARE = 0.9;
 
-/** The share of the remaining budget for removals on a random network, once a script is known to fail too. */
+/**
+ * The share of the remaining budget for shrinking on the random network, after scripted network faults have
+ * also reproduced the failure.
+ */
 const RANDOM_NETWORK_SHARE = 0.3;
 
 /** A reader can follow a run with this many operations. */
@@ -98,7 +113,7 @@ export type SizeTest = (run: CompletedRun) => boolean;
 /**
  * Returns the simplest run found in virtual time, which may be `found`.
  *
- * @param limit - no simplification may be larger
+ * @param limit - the maximum size of a simplified run
  */
 export async function simplify(
   found: CompletedRun,
@@ -146,7 +161,8 @@ export async function listSimplifications(
   found: CompletedRun,
   trials: Trials,
 ): Promise<readonly CompletedRun[]> {
-  // Assume that the full script fails. Running it would use much of the budget, and prove little.
+  // Assume that the full script reproduces the failure. Checking this would use much of the budget, and prove
+  // little.
   const search = new Search({ ...found, options: toScriptedOptions(found) }, trials);
   if (mayDropFinalPhase(found)) await search.applyFirst([withoutFinalPhase]);
   await search.repeatUntilMinimal((run) => [...listTimeCuts(run), ...listRemovals(run)]);
@@ -181,8 +197,8 @@ function listFirstCuts(found: CompletedRun): readonly Edit[] {
 }
 
 /**
- * Whether the failure seems independent of the final phase, which adds operations to every candidate, and
- * seconds in real time.
+ * Whether the failure seems independent of the final phase. Dropping that phase removes operations from every
+ * candidate, and saves seconds in real time.
  */
 function mayDropFinalPhase({ options, outcome }: CompletedRun): boolean {
   if (!options.finalPhase || outcome.kind === "crashed") return false;
@@ -217,15 +233,16 @@ function startAfterInstant(fault: ScriptedFault): ScriptedFault {
 }
 
 /**
- * Removes operations on a pinned network, converts that network to scripted faults, and minimises those.
- * Returns null if the failure is lost on the way.
+ * Removes operations on a pinned network, converts the pins to scripted faults, and minimises the faults.
+ * Returns null if the failure no longer reproduces.
  */
 async function reduceWithPinnedNetwork(start: CompletedRun, trials: Trials): Promise<CompletedRun | null> {
   const search = new Search(start, trials);
   await trials.runWithShare(PINNED_SHARE, async () => {
     const hasArrivals = await tryPinning(search, pinArrivals);
     if (!hasArrivals && !(await tryPinning(search, pinDraws))) return;
-    // Removals can change which writes a power loss destroys, so try a second seed. Pinned arrivals allow that.
+    // Removals can change which writes a power loss destroys, so try a second seed. This requires pinned
+    // arrivals, because pinned draws depend on the seed.
     const hasPowerLoss = getScript(start.options).faults.some(({ verb }) => verb === "power-loss");
     await search.applyFirst(listNeighbourEdits(search.best), hasArrivals && hasPowerLoss ? 2 : 1);
     if (!hasArrivals) await tryPinning(search, pinArrivals);
@@ -245,7 +262,9 @@ function tryPinning(search: Search, pin: (run: Run, options: TestOptions) => Tes
   return search.applyFirst([(options) => pin(getRun(search.best.outcome), options)]);
 }
 
-/** Returns whether a script reproduces the failure without the pins. */
+/**
+ * Tries to replace the pinned network with scripted faults. Returns whether a script reproduced the failure.
+ */
 function convertNetworkToScript(search: Search, unpinned: CompletedRun): Promise<boolean> {
   const run = getRun(search.best.outcome);
   const scripts = listScriptedNetworks(
@@ -259,8 +278,8 @@ function convertNetworkToScript(search: Search, unpinned: CompletedRun): Promise
 }
 
 /**
- * Reduces the run on a pinned network, unless removals are likely to work without one. Keeps the result only if
- * it is simpler, because "5 % are lost" is easier to understand than twenty lost messages.
+ * Reduces the run on a pinned network, unless removals are likely to work without pinning. Keeps the result
+ * only if it is simpler. For example, a 5 % loss rate is easier to understand than twenty scripted losses.
  */
 async function tryPinnedNetwork(search: Search, trials: Trials, limit: RunSize): Promise<void> {
   // Even with a constant latency, a removal changes how long requests queue, and which messages a fault hits.
@@ -270,7 +289,8 @@ async function tryPinnedNetwork(search: Search, trials: Trials, limit: RunSize):
   if (scripted === null || !isWithinSize(scripted, limit)) return;
   const addsFaults = measureRun(getRun(scripted.outcome), scripted.options).faults > limit.faults;
   if (addsFaults) {
-    // Accept more faults than the original had only if the random network needs too many operations.
+    // The script has more faults than the original run. Prefer the random network if that run can be shrunk
+    // to a readable number of operations.
     await trials.runShortcut(RANDOM_NETWORK_SHARE, () => search.repeatUntilMinimal(listReductions));
     if (isReadable(search.best)) return;
   }

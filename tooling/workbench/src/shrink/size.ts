@@ -27,9 +27,9 @@ export function measureRun(run: Run, options: TestOptions): RunSize {
 }
 
 /**
- * A run may have one more fault for each operation that it saves, because a single random fault, such as
- * message loss, can become several scripted ones. The number of messages is not compared, because it changes
- * with the timing of the same operations.
+ * Whether the run is no larger than `limit`. Each removed operation allows one extra fault, because a single
+ * random fault, such as message loss, can become several scripted faults. Message counts are ignored, because
+ * they vary with timing even for the same operations.
  */
 export function isWithinSize({ outcome, options }: CompletedRun, limit: RunSize): boolean {
   const { nodes, operations, faults } = measureRun(getRun(outcome), options);
@@ -45,7 +45,10 @@ export function hasShrunk(before: RunSize, after: RunSize): boolean {
   return after.nodes < before.nodes || after.operations < before.operations || after.faults < before.faults;
 }
 
-/** A random latency counts, because it reorders messages, and a script needs a `delay` to do the same. */
+/**
+ * Counts random latency as a fault, because it reorders messages. A script would need a `delay` fault to
+ * reproduce that reordering.
+ */
 function countNetworkFaults(options: TestOptions): number {
   const { loss, duplicate, reorderMs, slowMs } = options;
   const faults = [loss, duplicate, reorderMs, slowMs.size].filter((amount) => amount > 0);

@@ -5,7 +5,10 @@ import type { CompletedRun } from "../run/run-test.ts";
 import type { TestCase } from "../run/test.ts";
 import type { Trials } from "./trials.ts";
 
-/** Random collisions need about this many operations. This size is skipped if a smaller one fails. */
+/**
+ * The largest size to try. Random collisions need about this many operations. We skip this size if a smaller
+ * run reproduces the failure.
+ */
 const MAX_OPERATIONS = 1000;
 
 /** The approximate sizes to try, and the number of runs for each. */

@@ -14,8 +14,8 @@ import { type Test, type TestCase, vary } from "../run/test.ts";
 const MAX_REAL_TIME_BATCH_SIZE = 24;
 
 /**
- * The most nodes that run at once in real time, because memory and a user's processes are limited. It allows the
- * final repetitions of a five-node run (three results, ten times each) to run together.
+ * Caps the concurrent node processes in real time, because the system limits memory and processes per user.
+ * The cap is high enough to run all final repetitions together: 5 nodes × 3 results × 10 repeats.
  */
 const MAX_NODE_PROCESSES = 150;
 
@@ -28,7 +28,10 @@ const EVENTS_PER_NODE = 100;
 /** A message costs one event per this many JSON values, to account for printing, parsing and searching it. */
 const VALUES_PER_EVENT = 50;
 
-/** A trial without events, such as one whose node hangs, is checked against the budget this often. */
+/**
+ * A timer checks the budget at this interval, because a trial may stop emitting events, for example if a node
+ * hangs.
+ */
 const BUDGET_CHECK_INTERVAL_MS = 100;
 
 /**
@@ -93,8 +96,8 @@ export class Trials {
   }
 
   /**
-   * Runs a step of the search, and stops it once it has used a share of the remaining budget. Calls may be
-   * nested. However long a step would take, some of the budget is therefore left for the next.
+   * Runs a step of the search, and stops the step once it has used `share` of the remaining budget. This
+   * always leaves some budget for the next step. Calls may be nested.
    */
   async runWithShare<T>(share: number, step: () => Promise<T>): Promise<T> {
     const outer = this.#deadlineFraction;
@@ -106,7 +109,10 @@ export class Trials {
     }
   }
 
-  /** Like `runWithShare`, for a step whose edits are tried again later, so that stopping it early loses nothing. */
+  /**
+   * Like `runWithShare`, but leaves `hasRunOutOfTime` unchanged. Use this if the step's edits are retried
+   * later, because stopping early then loses nothing.
+   */
   async runShortcut(share: number, step: () => Promise<unknown>): Promise<void> {
     const { hasRunOutOfTime } = this;
     await this.runWithShare(share, step);
@@ -127,8 +133,8 @@ export class Trials {
   }
 
   /**
-   * Runs copies concurrently and returns those that fail. In real time it ignores the budget, so a last result can
-   * be confirmed.
+   * Runs the candidate several times concurrently, and returns the failing runs. In real time, this ignores
+   * the budget, so that the final results can still be confirmed.
    */
   async repeat(candidate: TestCase, times: number): Promise<readonly CompletedRun[]> {
     const runs = await Promise.all(Array.from({ length: times }, () => this.#run(candidate)));
@@ -155,7 +161,8 @@ export class Trials {
   /** Aborts a run that overruns the budget, which a single candidate can do if its nodes flood each other. */
   async #runWithinBudget(test: Test): Promise<CompletedRun | null> {
     this.#eventCount += EVENTS_PER_NODE * test.options.nodes.length;
-    // A run may exceed its step's share, or its work would be wasted. But later steps keep half of their budget.
+    // Let a run exceed the current step's share, because aborting would waste its work. The run may use up to
+    // half of the budget reserved for later steps.
     const abortFraction = (this.#deadlineFraction + 1) / 2;
     const overrun = new AbortController();
     const signal = AbortSignal.any(
@@ -165,7 +172,7 @@ export class Trials {
       if (this.#mustStopAt(abortFraction)) overrun.abort();
     };
     const write = (event: TraceEvent): void => {
-      // How many events follow the abort depends on the machine, so they do not count.
+      // Do not count events after the abort, because their number depends on the machine.
       if (signal.aborted) return;
       this.#eventCount += event.kind === "send" ? Math.ceil(countValues(event.body) / VALUES_PER_EVENT) : 1;
       abortIfOverdue();

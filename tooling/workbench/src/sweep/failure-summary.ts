@@ -10,7 +10,10 @@ import { type FailureRecord, readFailureRecord } from "../shrink/failure-record.
 
 interface StoredFailure extends FailureRecord {
   readonly folder: string;
-  /** The command that replays the run in this release. `again` is as stored, so that it matches `shrunkFrom`. */
+  /**
+   * The replay command, updated for this release. `again` keeps the stored text, because it is compared with
+   * `shrunkFrom`.
+   */
   readonly command: string;
 }
 
@@ -53,7 +56,7 @@ function formatGroup(title: string, failures: readonly StoredFailure[]): string 
   const originals = failures.filter(({ seed }) => seed !== undefined);
   const shrunk = failures.filter(({ seed }) => seed === undefined);
   const unstoredSeeds = originals.flatMap((original) => original.unstoredSeeds ?? []);
-  // A shrunk run counts by itself only if its original is not listed.
+  // Count a shrunk run as a separate failure only if its original run is missing from the list.
   const originalCommands = new Set<string | undefined>(originals.map(({ again }) => again));
   const standalone = shrunk.filter(({ shrunkFrom }) => !originalCommands.has(shrunkFrom));
   const count = originals.length + unstoredSeeds.length + standalone.length;

@@ -24,7 +24,10 @@ export interface SettingRecord {
 
 /** Never exclude a setting entirely, because some bugs need a network on which the cluster barely works. */
 const MIN_ACCEPTANCE = 0.05;
-/** A setting that kills every other run is drawn an eighth as often as a harmless one. */
+/**
+ * A setting's acceptance probability is its survival rate to this power. For example, a survival rate of 1/2
+ * gives 1/8.
+ */
 const SURVIVAL_EXPONENT = 3;
 
 export class NetworkSurvival {
@@ -63,14 +66,17 @@ export class NetworkSurvival {
   }
 }
 
-/** Adds one live run as a prior, so that a single dead run does not rule out all its settings. */
+/**
+ * Counts one extra surviving run as a prior. Otherwise a single dead run would rule out every setting that it
+ * used.
+ */
 function estimateSurvival({ runs, deadRuns }: SettingRecord): number {
   return 1 - deadRuns / (runs + 1);
 }
 
 /**
- * Returns a setting only if the run combines several kinds of outage. A single kind is never made less
- * likely, because every kind must be tested.
+ * Returns a setting only if the run combines several kinds of outage. We never penalize a single kind of
+ * outage, because the sweep must test every kind.
  */
 function listOutageSettings({ nemesis, faults, nemesisIntervalSeconds }: Network): readonly string[] {
   const outages = [...nemesis, ...faults].filter((kind) => kind !== "clock");

@@ -32,8 +32,8 @@ export class SweepResults {
   readonly warnings = new Map<string, SweepWarning>();
   readonly #maxFailures: number;
   /**
-   * Runs that are invalid only because an operation never succeeded, which faults or bad luck can explain.
-   * `settleUnavailableRuns` counts them at the end.
+   * Runs that are invalid only because an operation never succeeded. Faults or bad luck could be the reason,
+   * so `settleUnavailableRuns` decides their status at the end.
    */
   readonly #unavailable: { readonly seed: number; readonly duration: Nanoseconds }[] = [];
   #firstUnavailable: CompletedRun | null = null;

@@ -51,11 +51,11 @@ type RunResult = CompletedRun | (PassedRun & TestCase & { readonly again: string
 
 export interface SeedResult {
   readonly result: RunResult;
-  /** The seed's second run, if it has failed. */
+  /** The seed's second run (see `secondOptions`). Null unless that run failed. */
   readonly secondFailure: CompletedRun | null;
 }
 
-/** In virtual time, neither the runs nor the order of their results depend on how many run at a time. */
+/** In virtual time, `jobs` affects neither the runs nor the order of their results. */
 export async function runSeeds(
   seeds: readonly number[],
   { code, signal, jobs, drawCase, shouldStop }: SeedsConfig,
@@ -97,7 +97,7 @@ export async function runSeeds(
       return screenAs(fallback, { options, seed }, cancellation);
     }
     const run = { ...test, ...result, again, longLogs, omitsSourceLines };
-    // Repeat the run for source lines only if it may be reported.
+    // Collecting source lines requires a rerun, so collect them only if the run may be reported.
     const mayBeReported = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
     return mayBeReported ? withSourceLines(run, controls) : run;
   }

@@ -46,8 +46,8 @@ export type SweepFault = (typeof SWEEP_FAULTS)[number];
 export const OPT_IN_FAULTS: readonly SweepFault[] = ["kill", "power-loss", "clock"];
 
 /**
- * The probability that a run has each fault. Real time allows only few runs, so it favours partitions, which
- * find the most bugs, and adds few other faults that could mask their effect.
+ * The probability that a run has each fault. A real-time sweep has few runs, so it favours partitions,
+ * because they find the most bugs. It seldom adds other faults, because they could mask a partition's effect.
  */
 const FAULT_PROBABILITIES: {
   readonly [kind in Subject["kind"]]: { readonly others: number } & {
@@ -75,8 +75,8 @@ const DISRUPTIVE_FAMILIES: readonly (readonly SweepFault[])[] = [
 const SINGLE_FAULT_SHARE = 0.5;
 
 /**
- * In the remaining runs, the probability of adding each other disruptive fault. If it were higher, the
- * cluster would seldom work at all.
+ * The probability of each additional disruptive fault, in runs that may have several. With a higher value,
+ * the cluster would seldom work at all.
  */
 const FURTHER_FAULT_PROBABILITY = 0.2;
 
@@ -91,7 +91,8 @@ const REORDER_MS = [5, 50, 500];
 const SLOW_MS = [50, 200, 500];
 const MAX_DUPLICATE = 0.2;
 /**
- * Frequent short pauses suit a busy node. On a quiet node, only a long pause overlaps with another request.
+ * The choices for `--preempt`. Frequent short pauses suit a busy node. A quiet node needs long pauses, so
+ * that another request arrives during the pause.
  */
 const PREEMPT_MS = [20, 100, 300];
 
@@ -116,13 +117,13 @@ const LEADERLESS_WORKLOADS: ReadonlySet<string> = new Set([
   "txn-rw-register",
 ]);
 
-/** The share of the other workloads' runs whose main fault is a moving cut. */
+/** The share of runs whose main fault is a moving cut. Does not apply to `LEADERLESS_WORKLOADS`. */
 const MOVING_CUT_SHARE = 0.4;
 
 /**
  * Clients per node under a moving cut. Most clients are waiting for a timeout, so we need many to sustain the
- * rate. Many clients also use more keys, so a lost write usually survives until the final reads. The drawback
- * is that few of them read before then.
+ * rate. More clients also means more keys, so a lost write is usually still detectable in the final reads.
+ * The drawback is that few clients read during the main phase.
  */
 const MOVING_CUT_LIN_KV_CLIENTS = [2, 20, 20, 20];
 
@@ -147,7 +148,7 @@ const BRIEF_OWN_KEYS_SHARE = 0.5;
 /** The share of lin-kv's seeds that get a second run, in which each client updates its own key. */
 const OWN_KEYS_SHARE = 0.1;
 
-/** Clients per node in that second run. With fewer, all clients may end up waiting for a timeout. */
+/** Clients per node in a run from `drawOwnKeys`. With fewer, all clients may end up waiting for a timeout. */
 const OWN_KEYS_CLIENTS_PER_NODE = 4;
 
 const KEYED_WORKLOADS: ReadonlySet<string> = new Set(["kafka", "txn-list-append", "txn-rw-register"]);
@@ -227,7 +228,8 @@ export class Swarm {
     const { isTargeted, subject, faults, workload } = this.#range;
     if (isTargeted !== true || subject.kind !== "module" || seed <= LAST_EARLY_SEED) return false;
     if (!BRIEF_FAULT_KINDS.some((kind) => faults.includes(kind)) || this.#drawMovingCut(seed)) return false;
-    // Solutions to these workloads seldom use quorums or commit protocols, so most seeds keep their long faults.
+    // Use long faults for most seeds of these workloads, because their solutions seldom use quorums or commit
+    // protocols.
     if (LEADERLESS_WORKLOADS.has(workload) && drawMainFault(faults, seed) !== "straggle") return false;
     return Random.fromSeed(seed).split("brief faults").float() < BRIEF_FAULTS_SHARE;
   }
@@ -246,9 +248,9 @@ export class Swarm {
    * Picks options for a run in which each client updates its own key, to test a store's uncontended code
    * path.
    *
-   * The run adds message loss if allowed, because a lost message disturbs only one round, whereas a long
-   * outage takes the store off that path. It uses the highest rate, because each key gets only one client's
-   * updates.
+   * The run adds message loss if allowed. A lost message disturbs only one round, whereas a long outage takes
+   * the store off the uncontended path. The run also uses the highest request rate, because only one client
+   * updates each key.
    */
   drawOwnKeys(seed: number, attempt = 0): TestOptions {
     const range = this.#range;
@@ -413,7 +415,8 @@ function drawBriefFaults({ faults }: SweepRange, seed: number, swarm: Random): S
     if (allowed.length > 0 && random.float() < probability) drawn.add(random.choice(allowed));
   }
   addOneOf(["kill", "power-loss"], faults.includes("straggle") ? 0.5 : 1);
-  // Most runs with restarts have no stragglers, which would leave fewer successful rounds to interrupt.
+  // Rarely combine stragglers with restarts. Stragglers would leave fewer successful rounds for a restart to
+  // interrupt.
   const needsStragglers = drawn.size === 0 || drawMainFault(faults, seed) === "straggle";
   addOneOf(["straggle"], needsStragglers ? 1 : FURTHER_FAULT_PROBABILITY);
   // Some runs add an outage or loss, so that late messages also arrive during elections and retries.
@@ -438,7 +441,7 @@ function drawMainFault(faults: readonly SweepFault[], seed: number): SweepFault 
   const enabledFamilies = families.filter((family) => family.length > 0);
   if (enabledFamilies.length === 0) return undefined;
   const round = Math.floor(seed / enabledFamilies.length);
-  // Shuffle each round, or a shard could always get the same family.
+  // Shuffle the families in each round. With a fixed order, all seeds of a shard could get the same family.
   const order = Random.fromSeed(round).split("families").shuffle(enabledFamilies);
   const family = order[seed % order.length];
   return family?.[round % family.length];
@@ -454,7 +457,7 @@ function drawClientsPerNode({ workload }: SweepRange, movingCut: boolean, swarm:
 
 /** A client whose request is lost waits for its timeout, so a busy run needs spare clients to sustain its rate. */
 function countBusyClientsPerNode(workload: string, ownKeys: boolean): number {
-  // With shared keys, lin-kv reads only the key of its first two clients per node.
+  // With shared keys, only the first two clients per node work on a key that lin-kv reads.
   if (workload === "lin-kv") return ownKeys ? 20 : 2;
   // A transaction takes 5 s to time out. Other workloads get fewer clients, because a linearizability check
   // becomes exponentially slower as more requests overlap.

@@ -1,15 +1,15 @@
 /**
- * Copies a message as printing and parsing it would, but without the text. Those two steps are a fifth of the
- * work of a run in virtual time.
+ * Copies a message without serializing and parsing it, but with the same result. Serializing and parsing
+ * would account for a fifth of the work in a virtual-time run.
  */
 import { type ExactJson, setOwn } from "@gossip-glomers/history";
 
-/** Deeper than any usual message. It also ends the descent into a cycle. */
+/** Stops the recursion on cyclic values. Ordinary messages are never nested this deeply. */
 const MAX_DEPTH = 32;
 
 /**
- * Returns what `readExactJson(JSON.stringify(value))` would. Returns undefined for anything that JSON changes
- * or rejects, such as a Date, NaN or a bigint, so that the caller can take the long way.
+ * A faster equivalent of `readExactJson(JSON.stringify(value))`. Returns undefined for anything that JSON
+ * changes or rejects, such as a Date, NaN or a bigint. The caller must then fall back to serializing.
  */
 export function copyPlainJson(value: unknown, depth = 0): ExactJson | undefined {
   if (typeof value === "string" || typeof value === "boolean" || value === null) return value;
@@ -21,7 +21,8 @@ export function copyPlainJson(value: unknown, depth = 0): ExactJson | undefined 
 }
 
 function copyList(list: readonly unknown[], depth: number): ExactJson | undefined {
-  // An array that grows by `push` reserves room for 17 items, and the trace keeps every message.
+  // Allocate the exact length to save memory, because the trace keeps every message. `push` would reserve
+  // room for 17 items.
   const copy = new Array<ExactJson>(list.length);
   for (let index = 0; index < list.length; index++) {
     const item = copyPlainJson(list[index], depth);

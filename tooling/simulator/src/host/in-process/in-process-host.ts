@@ -34,7 +34,7 @@ export interface RunningNode {
   readonly print: Print;
 }
 
-/** A module that is evaluated once for each start of a node, so that no two share a variable. */
+/** A module that is evaluated again each time a node starts, so that node instances share no variables. */
 export interface ServerModule {
   /** Evaluates the module, and returns its server. It returns a promise only if there is a top-level `await`. */
   instantiate(node: RunningNode): NodeSetup | Promise<NodeSetup>;
@@ -49,7 +49,7 @@ export interface NodeGuard {
   enter(): () => void;
   /**
    * Runs `work` as code of `node`.
-   * @param claimError - is offered the errors that nothing catches afterwards, and returns whether one is the node's
+   * @param claimError - called with any later uncaught error. Returns true if the error came from this node.
    */
   runAsNode<T>(node: RunningNode, work: () => T, claimError?: (error: unknown) => boolean): T;
 }
@@ -334,7 +334,10 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     if (!this.#isHalted) this.#context.events.log(this.name, `${level.toUpperCase().padEnd(5)} ${line}`);
   }
 
-  /** As under `runNode`, the console prints to the log, except that an outgoing message on stdout is sent. */
+  /**
+   * Logs console output. If a line on stdout is an outgoing message, sends it instead. `runNode` does the
+   * same.
+   */
   print(stream: "stdout" | "stderr", text: string): void {
     const { network, faults, events } = this.#context;
     if (this.#isHalted) return;
@@ -356,7 +359,8 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     const { clock, guard } = this.#context;
     const { macrotaskCount } = clock;
     return guard.runAsNode(this, task, (error) => {
-      // A node's code ends with its macrotask, so a later error is the simulator's own, or a test's.
+      // The node's code runs only within this macrotask. An error in a later macrotask comes from the
+      // simulator or a test.
       if (clock.macrotaskCount !== macrotaskCount) return false;
       this.#reportUncaught(error);
       return true;
@@ -376,7 +380,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     }
   }
 
-  /** The node logs the error and goes on, as its program does in `runNode`. */
+  /** Logs the error and keeps the node running. `runNode` does the same for a real process. */
   #reportUncaught(error: unknown): void {
     if (this.reportException === undefined) {
       const text = error instanceof Error ? error.stack : String(error);

@@ -6,7 +6,7 @@ import { createRunningNode } from "./running-node.fixture.ts";
 const currentNode = (): string | undefined => context.currentNode()?.name;
 const runAsNode = <T>(name: string, work: () => T): T => context.runAsNode(createRunningNode(name), work);
 
-// Without this, consecutive tests would share a macrotask, and hence a node.
+// Start each test in a new macrotask, so that it does not inherit the previous test's current node.
 afterEach(() => macroTask());
 
 /** Samples the current node before and after each of `times` consecutive awaits. */

@@ -137,7 +137,10 @@ function muteConsoleMethod(method: (typeof CONSOLE_METHODS)[number]): Undo {
   });
 }
 
-/** @param select - returns the function that gets a node's call, or undefined if the original does */
+/**
+ * @param select - picks the replacement function when a node makes the call. Returns undefined to use the
+ * original.
+ */
 function redirect(
   owner: object,
   key: string,
@@ -152,7 +155,7 @@ function redirect(
   return overrideProperty(owner, key, new Proxy(original, { apply }));
 }
 
-/** A node may clear a timer that was set before the run. */
+/** Detects a real timer handle, because a node may clear a timer that was set before the run. */
 function isRealTimer(timer: unknown): boolean {
   return typeof timer === "object" && !(timer instanceof SimulatedTimer);
 }

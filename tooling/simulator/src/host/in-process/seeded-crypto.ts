@@ -6,9 +6,9 @@ const MAX_INTEGER_RANGE = 2 ** 48 - 1;
 type Callback = (error: null, result: unknown) => void;
 
 /**
- * Returns the random functions that `node:crypto` has beyond those of the global `crypto`.
+ * Returns the random functions that exist in `node:crypto` but not in the global `crypto`.
  * @param defer - runs a callback in a later turn
- * @param allocate - makes the result of `randomBytes`, which is a `Buffer` where there is one
+ * @param allocate - creates the result of `randomBytes`: a `Buffer` if the platform supports it
  */
 export function createSeededCrypto(
   webcrypto: { getRandomValues<View extends ArrayBufferView>(view: View): View },

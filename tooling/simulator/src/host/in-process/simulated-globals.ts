@@ -31,8 +31,8 @@ type Log = (...parts: readonly unknown[]) => void;
 export type Print = (stream: "stdout" | "stderr", text: string) => void;
 
 /**
- * @param runtime - the console writes to `print` if the runtime has it, as a simulated node's does, or else
- * to `log`
+ * @param runtime - console output goes to `runtime.print`, or to `runtime.log` if `print` is missing.
+ * Simulated nodes provide `print`.
  */
 export function simulatedGlobals(
   runtime: Omit<Runtime, "send"> & { readonly print?: Print },

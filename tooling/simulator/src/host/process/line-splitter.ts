@@ -14,7 +14,7 @@ export class LineSplitter {
   readonly #maxLineLength: number;
   #unfinished = "";
   #isDiscarding = false;
-  /** Whether the last chunk ended with `\r`. A `\n` that starts the next chunk then ends no further line. */
+  /** Whether the last chunk ended with `\r`. A `\r\n` that spans two chunks must count as one line ending. */
   #endedWithCarriageReturn = false;
 
   constructor(listener: LineListener, maxLineLength: number) {

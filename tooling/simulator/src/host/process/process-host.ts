@@ -30,8 +30,8 @@ export interface ProcessHostOptions {
   /** The nodes' working directory. Without `folders`, the default is the system's temporary directory. */
   readonly cwd?: string;
   /**
-   * Whether a symbolic link is started under its own name, as by a shell, and not under its target's, as by
-   * Maelstrom. Python finds its virtual environment by that name.
+   * Whether to start a symbolic link without resolving it, like a shell. By default we resolve the link, like
+   * Maelstrom. Python needs the unresolved path to find its virtual environment.
    */
   readonly keepsName?: boolean;
   /** The nodes' environment. Defaults to that of this process. */
@@ -240,7 +240,7 @@ class NodeProcess implements HostedNode {
     const [code, signal] = await waitForExit(this.#process.child);
     // A node may die just before we kill it. Its exit status is then something other than SIGKILL.
     const diedByItself = this.#killing === null || signal !== "SIGKILL";
-    // The node's children would keep its pipes open.
+    // Kill the node's child processes too, because they would keep its pipes open.
     await killGroup(this.pid);
     this.#process.stdout.resume();
     this.#process.stderr.resume();
@@ -268,8 +268,8 @@ async function waitAtMost(timeoutMs: number, work: Promise<unknown>): Promise<vo
 }
 
 /**
- * Enables Rust backtraces, without which a panic inside a library names no line of the node. Keeps them off
- * for error values, because they would slow down a correct node that gets many errors.
+ * Enables Rust backtraces for panics, so that a panic inside a library shows the calling line in the node.
+ * Backtraces for error values stay off, because they would slow down a correct node that gets many errors.
  */
 function withRustBacktrace(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return env.RUST_BACKTRACE === undefined ? { RUST_LIB_BACKTRACE: "0", ...env, RUST_BACKTRACE: "1" } : env;

@@ -11,7 +11,7 @@ export const DEFAULT_RATE_LIMIT: RateLimit = { linesPerSecond: 50_000, bytesPerS
 
 const WINDOW_NS: Nanoseconds = seconds(1);
 
-/** The share of the limit that remains for a node that has exceeded it once. */
+/** Once a node exceeds its rate limit, the limit is multiplied by this factor. */
 const PENALTY_FACTOR = 0.1;
 
 /**
@@ -36,7 +36,10 @@ export class RateLimiter {
     return this.#violation;
   }
 
-  /** Records a read, and returns when to read again: `now`, or the end of a window that is used up. */
+  /**
+   * Records a read, and returns when to read again. Within the limit, that is `now`. Otherwise it is the end
+   * of the current window.
+   */
   record(lines: number, bytes: number, now: Nanoseconds): Nanoseconds {
     if (now >= this.#windowStart + WINDOW_NS) {
       this.#windowStart = now;

@@ -27,7 +27,7 @@ const DATA_FOLDER = "data";
 const WORKING_FOLDER = "working-directory";
 const SCRATCH_FOLDER = "scratch";
 
-/** Files are held in memory until their run is stored. */
+/** Limits the total size of saved files, because they stay in memory until the run is stored. */
 const MAX_SAVED_BYTES = 256 * 2 ** 20;
 
 /** The folders of all runs in progress. They share one listener, as Node warns of a leak beyond ten. */
@@ -125,7 +125,7 @@ function mayUseSystemTempFiles(program: string, args: readonly string[]): boolea
   return values.some((value) => value !== "" && !isAbsolute(value) && existsSync(join(tmpdir(), value)));
 }
 
-/** A folder that is missing or unreadable has no files to keep. */
+/** Treats a missing or unreadable folder as empty. */
 function listEntries(folder: string): Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true });

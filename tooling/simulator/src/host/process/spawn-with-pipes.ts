@@ -30,7 +30,10 @@ interface Pipe {
 
 type Pipes = { readonly [stream in "stdin" | "stdout" | "stderr"]: Pipe };
 
-/** Holds three pipes on the descriptors 4 to 6, prints the id of the subshell that has them, and waits for its input to end. */
+/**
+ * A shell script that opens three pipes on descriptors 4 to 6 in a subshell. The subshell prints its pid, and
+ * keeps the pipes open until the script's input ends.
+ */
 const HOLD_PIPES = `exec 3<&0
 : | { exec 4<&0; : | { exec 5<&0; : | { exec 6<&0
   read -r pid _ </proc/self/stat && echo "$pid" && read -r _ <&3
