@@ -100,7 +100,7 @@ function failsOnly(checker: string, { results, run }: Pick<RunResult, "results" 
 }
 
 /**
- * Whether the run failed only because an add hung while its node was calling seq-kv. This applies to adds
+ * Whether the run failed only because an add hung while any node was calling seq-kv. This applies to adds
  * that the final phase retries.
  */
 function waitsForSeqKvAtEnd(judged: RunResult): boolean {
