@@ -10,7 +10,7 @@
  * 3. Take the randomness out of the network.
  * 4. Keep only the operations that the report cites. If that works, all later trials are cheap.
  * 5. Remove and merge faults, and remove operations and nodes. If the network is still random, or a run with
- *    faults is still long, first remove operations on a pinned network (pin-network.ts).
+ *    faults is still long, remove operations on a pinned network (pin-network.ts).
  * 6. Round the times, and make the values distinct (distinct-values.ts).
  * 7. Narrow the delays and repeats to the messages that matter (narrow-faults.ts).
  *
@@ -99,14 +99,12 @@ const RESEEDING_SHARE = 0.7;
  */
 const PINNED_SHARE = 0.9;
 
-/**
- * The share of the remaining budget for shrinking on the random network, after scripted network faults have
- * also reproduced the failure.
- */
+/** The share of the remaining budget for removals on a random network, where they succeed only by chance. */
 const RANDOM_NETWORK_SHARE = 0.3;
 
-/** A reader can follow a run with this many operations. */
+/** A reader can follow a run with this many operations and faults. */
 const MAX_READABLE_OPERATIONS = 10;
+const MAX_READABLE_FAULTS = 10;
 
 export type SizeTest = (run: CompletedRun) => boolean;
 
@@ -128,6 +126,8 @@ export async function simplify(
   await trials.runShortcut(SHORTCUT_SHARE, () => search.applyEach(listNetworkEdits()));
   await trials.runShortcut(SHORTCUT_SHARE, () => search.applyFirst(listWitnessEdits(search.best)));
   await trials.runWithShare(REMOVAL_SHARE, async () => {
+    // A brief fault hits only a few messages, which nearly every removal moves unless the network is pinned.
+    if (!found.options.briefFaults) await reduceBeforePinning(search, trials);
     await tryPinnedNetwork(search, trials, limit);
     await search.repeatUntilMinimal(listReductions);
   });
@@ -230,6 +230,17 @@ async function convertToScript(search: Search): Promise<boolean> {
 
 function startAfterInstant(fault: ScriptedFault): ScriptedFault {
   return fault.point === undefined && fault.to > fault.from + 1 ? { ...fault, from: fault.from + 1 } : fault;
+}
+
+/**
+ * Removes faults and operations together, which often moves the failure earlier and makes later trials cheap.
+ * A pinned network cannot do that, because it keeps the faults until it has removed the operations.
+ */
+async function reduceBeforePinning(search: Search, trials: Trials): Promise<void> {
+  const reduce = () => search.repeatUntilMinimal(listReductions);
+  if (!hasRandomNetwork(search.best.options)) return reduce();
+  if (getScript(search.best.options).faults.length > MAX_READABLE_FAULTS)
+    await trials.runShortcut(RANDOM_NETWORK_SHARE, reduce);
 }
 
 /**

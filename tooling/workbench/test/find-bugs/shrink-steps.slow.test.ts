@@ -5,7 +5,7 @@ import { expect, test, vi } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import { runTest } from "../../src/run/run-test.ts";
 import { createBuiltInTest } from "../../src/run/test.ts";
-import { getScript, withScript } from "../../src/shrink/changes.ts";
+import { countLines, getScript, withScript } from "../../src/shrink/changes.ts";
 import { listOperationRemovals, listWitnessEdits } from "../../src/shrink/edits.ts";
 import { getRun } from "../../src/shrink/extract-script.ts";
 import { narrowFaults } from "../../src/shrink/narrow-faults.ts";
@@ -95,6 +95,33 @@ test("random loss is not replaced by more scripted faults than the run had", asy
   expect(size.faults).toBe(1);
   expect(size.operations).toBeLessThan(BROADCASTS.length);
 });
+
+test.each(["constant", "uniform"])(
+  "with %s latency, long faults are removed before pinning",
+  async (distribution) => {
+    const args = [...SEND_ONCE, "--latency", "10", "--latency-dist", distribution];
+    const cuts = BROADCASTS.map((_, index) => `${index + 1}.4-${index + 1}.6s cut n1`);
+    const { found, trials } = await prepare(args, [...cuts, ...BROADCASTS], () => true);
+    // Every removal loses the failure, so the shrinker goes through all of its edits without running them.
+    const repeat = vi
+      .spyOn(trials, "repeat")
+      .mockImplementation(async ({ options }) =>
+        options.latencyDistribution === distribution &&
+        options.pinnedNetwork === undefined &&
+        countLines(options) === countLines(found.options)
+          ? [{ ...found, options }]
+          : [],
+      );
+    await simplify(found, trials, undefined, () => true);
+    const candidates = repeat.mock.calls.map(([{ options }]) => options);
+    const firstPinned = candidates.findIndex(({ pinnedNetwork }) => pinnedNetwork !== undefined);
+    expect(firstPinned).toBeGreaterThan(0);
+    expect(candidates.slice(0, firstPinned).map(getScript)).toContainEqual({
+      faults: [],
+      operations: getScript(found.options).operations,
+    });
+  },
+);
 
 test("an edit that loses the failure with the run's seed is tried with others", async () => {
   const fails = (run: Run): boolean => spellFates(run).includes("x");
