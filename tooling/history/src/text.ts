@@ -28,8 +28,8 @@ function detectUtf16([first, second, third, fourth]: Uint8Array): "utf-16le" | "
 }
 
 /**
- * Decodes UTF-8, or Windows-1252 if the bytes are not valid UTF-8. Replacement characters would make distinct
- * keys, such as "é" and "è", equal.
+ * Decodes UTF-8, and falls back to Windows-1252 for invalid input. Without the fallback, distinct keys such
+ * as "é" and "è" would both decode to the replacement character.
  */
 export function decodeUtf8(bytes: Uint8Array): string {
   try {

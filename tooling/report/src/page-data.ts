@@ -72,7 +72,10 @@ export type CommandHint = { readonly command: string; readonly note: string };
 export type Partition = {
   readonly from: Nanoseconds;
   readonly to: Nanoseconds;
-  /** Groups of nodes with no link between them. Empty if some links still worked in one direction. */
+  /**
+   * The groups that the partition isolated from each other. Empty if some links still worked in one
+   * direction.
+   */
   readonly sides: readonly (readonly string[])[];
   /** The nodes whose lanes are hatched while the partition lasts. */
   readonly cutOff: readonly string[];

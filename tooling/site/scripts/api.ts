@@ -55,8 +55,8 @@ export async function writeApi(folder: string): Promise<void> {
     typeDeclarationFormat: "table",
     tableColumnSettings: { hideInherited: true, hideModifiers: true, hideOverrides: true },
     indexFormat: "table",
-    // TypeDoc and VitePress number colliding names, such as `message` and `Message`, differently. So TypeDoc links to
-    // its own anchors, and the prefix keeps them distinct from the heading ids.
+    // Link to TypeDoc's own anchors, because VitePress uses different suffixes for colliding names such as
+    // `message` and `Message`. The prefix keeps these anchors distinct from VitePress's heading ids.
     useHTMLAnchors: true,
     anchorPrefix: "api-",
     blockTagsPreserveOrder: ["@example"],

@@ -39,9 +39,9 @@ function hasType(body: unknown): body is { readonly type: unknown } {
 }
 
 /**
- * When a value matches no alternative of an `anyOf` (a read or an append), every alternative reports an
- * error. The author most likely meant the alternative that matched furthest: its error is the deepest, and
- * is not about the discriminator (`"r"` or `"append"`).
+ * Picks the most useful errors of a failed `anyOf`, such as "a read or an append". Every alternative reports
+ * an error, but the author most likely meant the alternative that matched furthest. So keep the deepest
+ * errors, and prefer those that are not about the discriminator (`"r"` or `"append"`).
  */
 function selectClosestMatch(errors: readonly AjvError[]): readonly AjvError[] {
   const maxDepth = Math.max(...errors.map(getDepth));

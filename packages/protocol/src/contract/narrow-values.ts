@@ -1,4 +1,7 @@
-/** Maelstrom's schemas allow any JSON as a value to store, although its clients send only integers. */
+/**
+ * Narrows the type of a workload's values. Maelstrom's schemas allow any JSON, although its clients send only
+ * integers.
+ */
 import type { Contract, Definition, MaelstromDefinition } from "../definition.ts";
 import type {
   BroadcastReadReply,
@@ -32,7 +35,7 @@ type PayloadWithValues<Payload, Value> = {
     : Payload[Field];
 };
 
-/** The fields that hold values: for each of the three workloads, one in a request and one in a reply. */
+/** The fields that hold values. Each of the three workloads has one request field and one reply field. */
 interface ValueFields<Value> {
   readonly message: Value;
   readonly messages: readonly Value[] | null;
@@ -42,7 +45,10 @@ interface ValueFields<Value> {
   readonly msgs: { readonly [key: string]: readonly (readonly [number, Value])[] | null };
 }
 
-/** The field that holds the value, by type of request. A request may have any additional fields. */
+/**
+ * Maps each request type to its value field. We look it up by type, because a request may have arbitrary
+ * extra fields.
+ */
 const VALUE_FIELD_BY_REQUEST: ReadonlyMap<string, string> = new Map([
   ["broadcast", "message"],
   ["add", "element"],

@@ -30,7 +30,10 @@ export class UnawaitedCalls {
   readonly #log: Logger;
   readonly #timers: Timers;
   readonly #isNodeWaiting: () => boolean;
-  /** Failures that their callers may still catch, oldest first. A check is scheduled while there are any. */
+  /**
+   * The deadline for reporting each failure, oldest first. Until then, the caller may still catch the error.
+   * `#reportDue` stays scheduled while this map has entries.
+   */
   readonly #deadlines = new Map<CallFailure, number>();
 
   constructor(runtime: Runtime, log: Logger, timers: Timers, isNodeWaiting: () => boolean) {

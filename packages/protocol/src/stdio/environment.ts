@@ -7,7 +7,7 @@ import type { Options, ValuesOf } from "../options.ts";
 import type { LogLevel } from "../runtime.ts";
 import { type Environment, type Flags, resolveOptions } from "./read-options.ts";
 
-/** The names that common loggers give their levels, by the nearest of our levels. */
+/** Maps each of our log levels to the closest level names in common loggers. */
 const LEVEL_SPELLINGS: readonly (readonly [LogLevel, readonly string[]])[] = [
   ["debug", ["debug", "trace", "verbose"]],
   ["info", ["info", "information", "notice"]],

@@ -21,9 +21,12 @@ export interface VersionOrder {
    * dense.
    */
   readonly log: readonly LogPosition[];
-  /** The message at each index. If there are several this is the lowest, whereas Jepsen picks any. */
+  /**
+   * The message at each index. If several messages share an index, we pick the lowest. Jepsen picks an
+   * arbitrary one.
+   */
   readonly byIndex: readonly Identity[];
-  /** The index of each message. If it has several, this is the last. */
+  /** The index of each message. A message that occurs several times maps to its last index. */
   readonly indexOf: ReadonlyMap<Identity, number>;
   /** Whether each offset has one message and each message one offset, as in a correct log. */
   readonly isOneToOne: boolean;
@@ -48,7 +51,7 @@ export function versionOrders(
   }
   for (const operation of operations) {
     if (operation.sends.length > 0 && mustHaveCommitted(operation)) operation.sends.forEach(addMessages);
-    // Pollers must only ever see committed data, so even a failed poll's messages count.
+    // Include the messages of failed polls too, because even those polls must return only committed data.
     operation.polls.forEach(addMessages);
   }
   return new Map([...logs].map(([key, log]) => [key, buildOrder(log)]));

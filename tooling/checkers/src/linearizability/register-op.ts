@@ -26,8 +26,8 @@ export interface RegisterOp extends RegisterEffect {
 }
 
 /**
- * Returns the effect of a successful read, write or cas, or null for any other `f`. Incomplete reads have the
- * value nil, so a read of nil gets no precondition here.
+ * Returns the effect of a successful read, write or cas, or null for any other `f`. A read of nil gets no
+ * precondition here, because histories also use nil for reads that never completed.
  */
 export function effectOf(f: string, value: Datum): RegisterEffect | null {
   if (f === "read") return { expected: value ?? undefined, written: undefined };

@@ -6,8 +6,8 @@
  * update carries a unique value, replies suggest the order: if 1 was dequeued before 2, this search only
  * tries enqueuing 1 before 2.
  *
- * It is the ordinary search with fewer moves, and the model checks each of them. An order that it finds is
- * therefore a linearization under any model. If it finds none, that proves nothing.
+ * This is the ordinary `ModelSearch`, restricted to fewer moves. The model still checks every move, so any
+ * order found is a valid linearization, whatever the model. Finding no order proves nothing.
  */
 import type { AnyModel, ModelEntry } from "./partitions.ts";
 import { ModelSearch } from "./search.ts";
@@ -19,7 +19,7 @@ type Scalar = string | number;
 interface Sighting {
   readonly invokedAt: number;
   readonly completedAt: number;
-  /** The value's position among those of the reply. */
+  /** The index of the value within the reply. */
   readonly position: number;
 }
 
@@ -29,7 +29,8 @@ export function createGuidedSearch(model: AnyModel, entries: readonly ModelEntry
   const seen = findSightings(entries, producers);
   if (seen.size === 0) return null;
 
-  // A value that appears in no reply may have been returned in a lost reply.
+  // If we never saw an update's value, a lost reply may have contained it. Treat the first lost reply as its
+  // sighting.
   const updates = new Set(producers.values());
   const firstLostReply = entries.find((entry) => !isCompleted(entry) && !updates.has(entry));
   const unseen: Sighting = {

@@ -8,7 +8,7 @@ const PLAYGROUND_PACKAGE = "@gossip-glomers/playground";
 
 /** Lists a package itself, and the packages that it bundles, directly or through others. */
 export function listContents(published: Package, workspace: readonly Package[]): readonly Package[] {
-  // A library imports its dependencies at run time, and only a bin bundles them.
+  // Only packages with a `bin` bundle their dependencies. Libraries import dependencies at run time.
   if (!("bin" in published.packageJson)) return [published];
   const contents = new Set([published]);
   // The iteration also visits the packages that it adds.

@@ -46,8 +46,8 @@ export interface ConversationRow {
   /** The messages that the network delivered twice. */
   readonly repeated: number;
   /**
-   * The number of delivered requests that expect a reply, except those whose receiver had exited. Zero if the
-   * nodes may use custom acknowledgements, which cannot be matched to requests.
+   * The number of delivered requests that expect a reply. Excludes requests to a node that had exited. Zero
+   * if the nodes may use custom acknowledgements, because we cannot match those to requests.
    */
   readonly awaited: number;
   /** The number of messages that got a non-error reply, even if the reply was lost. */
@@ -82,7 +82,7 @@ export function countServerConversation(run: Run): readonly ConversationRow[] {
 function countMessages(run: Run, messages: Iterable<SendEvent>): readonly ConversationRow[] {
   const journal = Journal.of(run);
   const rows = new Map<string, Counts>();
-  // Between nodes, any message without `in_reply_to` may be an acknowledgement.
+  // Rows that may be custom acknowledgements. Any node-to-node message without `in_reply_to` could be one.
   const possibleAcks = new Set<Counts>();
   const mayLackDrops = run.isReconstructed && listFaults(run).some(({ kind }) => kind === "partition");
   for (const message of messages) {

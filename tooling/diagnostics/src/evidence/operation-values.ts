@@ -37,7 +37,7 @@ export function listKeys({ value }: Operation): readonly string[] {
   return microOps.some(({ f }) => f === "poll") ? [] : microOps.map(({ key }) => String(key));
 }
 
-/** False for an operation of an unknown workload, which may write. */
+/** Returns false for unknown workloads, because their operations might write. */
 export function isReadOnly({ f, value }: Operation): boolean {
   if (f === "read" || f === "poll") return true;
   const microOps = parseMicroOps(listItems(value));

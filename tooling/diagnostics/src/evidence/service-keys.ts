@@ -30,13 +30,16 @@ import { mayStoreKey } from "./service-calls.ts";
  */
 const MIN_UPDATES = 3;
 
-/** Below 1, because a slow update may be sent after its client has moved on to another key. */
+/**
+ * A number counts as the key if it matches in this fraction of updates. We allow some misses, because a slow
+ * node may write after its client has switched keys.
+ */
 const MIN_MATCHING_SHARE = 0.9;
 
 /** A write or cas that a node sent to a service. */
 interface Update {
   readonly template: string;
-  /** One flag per number in the service key. True if the number is the last key that some client used. */
+  /** For each number in the service key, whether it equals any client's most recently used key. */
   readonly matches: readonly boolean[];
 }
 

@@ -28,7 +28,10 @@ import { REPLY_SHAPES, type ReplyShape } from "./reply-shapes.ts";
 export type SchemaViolation =
   | { readonly problem: "wrong-type" }
   | { readonly problem: "missing-field" | "extra-field"; readonly field: string }
-  /** `value` is the field's value, or the collection within it that holds a wrong entry. */
+  /**
+   * For `wrong-value`, `value` is the whole field. For `wrong-entry`, it is the collection that contains the
+   * entry.
+   */
   | { readonly problem: "wrong-value" | "wrong-entry"; readonly field: string; readonly value: ExactJson };
 
 export interface InvalidReply {
@@ -133,7 +136,7 @@ function findFirstViolation(
     return { shape, violation: { problem: "extra-field", field } };
   }
   if (rest.length === 0) return { shape, violation: { problem: "wrong-value", field, value } };
-  // A wrong number says little by itself, so the collection around it is shown.
+  // Show the enclosing collection, because the wrong entry alone tells the user little.
   const collection = rest.slice(0, -1).reduce(getChild, value);
   return { shape, violation: { problem: "wrong-entry", field, value: collection } };
 }

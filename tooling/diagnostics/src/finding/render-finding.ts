@@ -21,7 +21,7 @@ export function renderFinding(finding: Finding, options: RenderOptions): Finding
   };
 }
 
-/** Returns a story with all its text rendered again. Like `renderFinding`, it forces the lazy cases. */
+/** Renders all of a story's text again. This can be slow; see `renderFinding`. */
 export function renderStory(story: Story, options: RenderOptions): Story {
   const { quotes: _oldQuotes, ...storyWithoutQuotes } = story;
   const quotes = dropOmitted(story.phrases.quotes, options);

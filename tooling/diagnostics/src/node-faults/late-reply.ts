@@ -52,7 +52,7 @@ function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string
   const received = clientRequests(run)
     .filter((candidate) => candidate.node === node && candidate.at < at)
     .map(({ request }) => request);
-  // Each client numbers its own requests, so several may have this msg_id. The latest is the likeliest.
+  // Requests from different clients can share a msg_id. The node most likely meant the latest match.
   const intended = received.findLast(
     (request) => `${typeOf(request)}_ok` === type && isLateReplyTo(event, request),
   );

@@ -26,7 +26,9 @@ export interface SentRecord extends LogRecord {
   readonly send: Operation;
 }
 
-/** Clients' keys and values are short, but a faulty poll may return any JSON, and a headline has to fit. */
+/**
+ * Keeps headlines short. Clients send short keys and values, but a faulty poll may return JSON of any length.
+ */
 const MAX_PARAM_CHARS = 20;
 
 /** Returns undefined if no client sent the record, or if its offset is unknown. */

@@ -24,16 +24,16 @@ export interface MessageView extends Pick<Step, "gives" | "mayHaveErased"> {
 export interface Witness {
   /** The most important first, because a story has room for only a few. */
   readonly operations?: readonly WitnessOperation[];
-  /** Events inside a node, which no message shows. Simultaneous ones keep their order. */
+  /** Steps that happen inside a node, without a message. Simultaneous steps keep the order given here. */
   readonly events?: readonly Step[];
   /** The message or event to mark as wrong. Omit this if the symptom is a reply to one of `operations`. */
   readonly symptom?: SendEvent | Step | undefined;
   readonly cause?: CauseWithFaults | undefined;
   /** Further messages, which are shown if there is room. */
   readonly messages?: readonly SendEvent[];
-  /** The default is the last message that the cause cites, unless the mistake is inside a node. */
+  /** The message to blame. Defaults to the last of `cause.cited`, unless `cause.isInternal` is set. */
   readonly rootCause?: SendEvent | undefined;
-  /** The key that the story is about. A long object in a message is abbreviated to that field. */
+  /** The key that the story is about. When a step quotes a long object, it shows only this key's entry. */
   readonly key?: string | undefined;
   /** Customizes how a message is shown. If the result has no `focus`, the step quotes the message. */
   readonly viewMessage?: (message: SendEvent) => MessageView;

@@ -4,9 +4,8 @@
  *     n0 → seq-kv   {"type":"compare_and_swap", …}     gets no reply
  *     n0 → seq-kv   {"type":"write","key":1,"val":5}   stores null
  *
- * Requests are checked against the protocol reference. The check ignores extra fields and value types,
- * because the services accept them. Libraries send such requests when they use one struct for every request
- * type.
+ * Requests are checked against the protocol reference. Like the services, the check allows extra fields and
+ * values of any type. Libraries rely on this leniency when they use one struct for every request type.
  */
 import {
   bodyField,
@@ -80,7 +79,7 @@ function checkRequest(run: Run, request: SendEvent): MalformedRequest | null {
 
   const unknownFields = listUnknownFields(body);
   const absent = listRequiredFields(rpc).filter((name) => body[name] === undefined);
-  // A cas that only creates its key expects no value, and may leave `from` out.
+  // A cas may omit `from` if it only creates the key, because there is no old value to compare.
   const isCreation = body[CREATE_FIELD] === true && unknownFields.length === 0;
   const missingFields = absent.filter((name) => !(isCreation && name === "from"));
   // Assume that `create_if_not_exists` is misspelt if the cas has an unknown flag instead, and failed on a
@@ -115,8 +114,9 @@ function wasKeyMissing(run: Run, request: SendEvent): boolean {
 }
 
 /**
- * Guesses which RPC the node meant. An RPC scores a point for each required field in the body. Unknown fields
- * are probably misspellings of missing fields, so the RPC loses points if those two counts differ.
+ * Guesses which RPC the node meant. An RPC scores a point for each required field in the body. It loses
+ * points if the numbers of missing and unknown fields differ, because an unknown field is probably a misspelt
+ * required field.
  */
 function findClosestRpc(rpcs: readonly RpcReference[], body: ExactRecord): RpcReference | undefined {
   const score = (rpc: RpcReference): number => {

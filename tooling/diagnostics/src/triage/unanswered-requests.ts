@@ -34,7 +34,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 /** How long a handler may wait for a lost message. It equals the client timeout. */
 const MAX_PEER_WAIT_NS: Nanoseconds = 5e9;
 
-/** A peer or service that takes longer to reply is slow enough to explain a client's timeout. */
+/** If a peer or service takes longer than this to reply, its delay can explain a client's timeout. */
 const SLOW_REPLY_NS: Nanoseconds = 1e9;
 
 /** A node that replied to no request from some point until the end of the run. */
@@ -62,8 +62,8 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     const [first] = requests;
     // Require a client timeout. Otherwise the node may just have been busy when the run ended.
     if (first === undefined || !requests.some((request) => request.hasTimedOut)) continue;
-    // Skip a silence that begins only when the final phase retries unanswered requests. Only the request
-    // types that hang are retried, so the node may still answer other types.
+    // Skip a silence that begins during the final phase's retries. That phase sends only the request types
+    // that went unanswered, so the node might still answer other types.
     if (first.request.at >= askedAgainAt) continue;
     const isStoppedAtEnd = listStops(run, node).some(({ to }) => to === Number.POSITIVE_INFINITY);
     if (isStoppedAtEnd || isBlockedByNetwork(run, first)) continue;
@@ -78,7 +78,8 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
 function findLastReply(run: Run, node: string, received: readonly ClientRequest[]): TracePosition | null {
   const replies = new Set(received.map(({ request }) => findOutcome(run, request).reply));
   const position = run.events.findLastIndex((event) => {
-    // A broken or late reply is a sign of life, and has a finding of its own.
+    // Count a malformed or late reply too, because it shows that the node is alive. It is reported
+    // separately.
     if (event.kind === "fault") return event.node === node && !CONCURRENCY_FAULTS.has(event.fault.fault);
     if (event.kind !== "send" || isClient(event.src) || !isClient(event.dest)) return false;
     // Another node may reply in its place, as a Raft leader does for its followers.
@@ -88,8 +89,9 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
 }
 
 /**
- * Whether the network may explain the missing reply. Either an RPC for this request was lost or delayed, or
- * the node kept sending after a later message to or from it was dropped.
+ * Whether the network may explain the missing reply. There are two cases:
+ * - An RPC for this request was lost or delayed.
+ * - The network dropped a later message to or from the node, and the node kept sending afterwards.
  */
 function isBlockedByNetwork(run: Run, { node, request }: ClientRequest): boolean {
   if (listReactions(run, request).some((call) => wasHindered(findOutcome(run, call)))) return true;
@@ -158,7 +160,7 @@ export function describeUnansweredRequests(run: Run): readonly Phrase[] {
   return requests.every(hasLoss) ? [total, phrase("each-waited-during-loss")] : [total];
 }
 
-/** Whether there was a reply after all, but a late or misaddressed one. Those have findings of their own. */
+/** Whether the node sent a late or misaddressed reply. Such replies are reported separately. */
 export function hasUnusableReply(run: Run, { request }: ClientRequest): boolean {
   const { kind, reply } = findOutcome(run, request);
   return kind === "late" || kind === "possibly-late" || reply !== undefined;
@@ -172,9 +174,9 @@ function wasStopped(run: Run, request: ClientRequest): boolean {
 }
 
 /**
- * Whether the node may have been waiting for a peer or service. True if it sent them messages around the time
- * of the request, while something went wrong anywhere in the cluster. All such messages count, because we
- * cannot tell which belong to this request.
+ * Whether the node may have been waiting for a peer or service. Two things must have happened around the time
+ * of the request: the node contacted a peer or service, and something went wrong anywhere in the cluster. Any
+ * contact counts, because we cannot tell which messages belong to this request.
  */
 function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
   const journal = Journal.of(run);

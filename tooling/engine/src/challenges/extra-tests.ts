@@ -36,7 +36,9 @@ export type ExtraTestName =
 
 export interface ExtraTest {
   readonly name: ExtraTestName;
-  /** One sentence on what this test does that the official test seldom does. Null if it is only shorter. */
+  /**
+   * A sentence describing how this test differs from the official test. Null if it differs only in length.
+   */
   readonly difference: string | null;
   /**
    * The id of the challenge whose page requires partition tolerance. Set only if this test adds a partition
@@ -59,8 +61,8 @@ const CALM_RATE = 20;
 const BURST_RATE = 300;
 
 /**
- * Matches Maelstrom 0.2.3, which the challenge pages link to. Its kafka clients assign eight times as often
- * as those of later versions.
+ * The share of kafka `assign` operations in Maelstrom 0.2.3, the version that the challenge pages link to.
+ * Later versions assign eight times less often.
  */
 const FREQUENT_ASSIGN_SHARE = 1 / 8;
 
@@ -102,17 +104,17 @@ const LOAD_PER_TURN_MS = 400;
 const VALUE_DELAY_MS = 10;
 
 /**
- * A client waits 5 s for a reply, and sends nothing meanwhile. In a run of this length, a client that gets
- * stuck in the first two seconds times out and continues, as it would in the official test.
+ * A run length that exceeds the 5 s client timeout. A client sends nothing while it waits. If it gets stuck
+ * in the first two seconds, it can still time out and continue, as in the official test.
  */
 const PAST_TIMEOUT_SECONDS = 7;
 
 const SHORT_PARTITION_RUN_SECONDS = 3;
 
 /**
- * The duration of the cut at the start of a run. A node may initialise itself on its first request, and
- * Maelstrom's first partition is active at that point too. If a node waits for this cut to heal, requests
- * sent in the first second time out.
+ * The duration of the cut at the start of a run. Like Maelstrom's first partition, this cut covers the first
+ * requests, when a node may initialise itself. If a node blocks until the cut heals, requests from the first
+ * second will time out.
  */
 const OPENING_CUT_SECONDS = 6;
 
@@ -328,7 +330,7 @@ function hasKeys({ workload }: TestOptions): boolean {
 
 /** Caps the rate, so that a one-second burst sends no more requests than the whole official test. */
 function chooseBurstRate({ workload, rate, timeLimitSeconds }: TestOptions): number {
-  // Ids that come from a clock collide only at the full rate.
+  // Do not cap unique-ids, because clock-based ids collide only at the full rate.
   return workload === "unique-ids" ? rate : Math.min(BURST_RATE, rate * timeLimitSeconds);
 }
 
@@ -343,8 +345,8 @@ function addLatency({ latencyMs }: TestOptions): Changes {
 }
 
 /**
- * Extends the recovery period after a burst. Nodes then get as much time as the official test allows for the
- * same number of requests.
+ * Extends the recovery period, so that nodes can work off a burst. They get as much time per request as in
+ * the official test.
  */
 function addDrainTime(official: TestOptions, { rate, seconds }: Plan): Changes {
   const drainSeconds = Math.ceil((rate * seconds) / official.rate - seconds);
@@ -441,8 +443,8 @@ function scriptCut({ cut, fromMs, toMs }: Turn): string {
 }
 
 /**
- * Gives every node a new value right after each of these times. The official five-node test has only about a
- * hundred values, so random timing would leave some side of some partition without any.
+ * Sends every node a new value right after each of these times. Random timing would leave some partitions
+ * with no value on one side, because the official five-node test has only about a hundred values.
  */
 function scriptBroadcasts(timesMs: readonly number[], nodes: readonly string[]): readonly string[] {
   const lines: string[] = [];
@@ -467,10 +469,12 @@ function scriptOvertakenSends(): readonly string[] {
 
   send(0, "n1");
   add(0, 'n1 assign ["0"]');
-  // Put the one-request case last. It takes longest, because the interrupted send has to start over.
+  // The round that interrupts n0 after one request goes last. It takes longest, because n0 has to restart the
+  // send.
   for (const [round, requests] of [2, 3, 1].entries()) {
     const startMs = (2 + 5 * round) * roundTripMs;
-    // Interrupt 10 ms after n0's latest request arrives. n0's next request arrives almost a round trip later.
+    // Interrupt 10 ms after n0's request number `requests` is delivered. That leaves almost a round trip
+    // before the next is delivered.
     const interruptionMs = startMs + requests * roundTripMs - SLOW_NODE_DELAY_MS + 10;
     send(startMs, "n0");
     send(interruptionMs, "n1");

@@ -17,7 +17,7 @@ import type { RunResult } from "../run/outcome.ts";
 import type { Requirement } from "./challenges.ts";
 import { type Metrics, toMilliseconds } from "./metrics.ts";
 
-/** The longest wait for a processor in any stretch of time of a given length. */
+/** The worst CPU wait in a sliding window: `waitedMs` of waiting in a window of `withinMs`. */
 export interface Wait {
   readonly waitedMs: number;
   readonly withinMs: number;
@@ -27,7 +27,8 @@ export interface LoadEvidence {
   /** The wait that can explain why the run went wrong. */
   readonly excusingWait?: Wait | null;
   /**
-   * Whether a node permanently stopped replying although it had enough CPU time. A retry cannot change that.
+   * Whether a node permanently stopped replying although it had enough CPU time. Rerunning the test would not
+   * help.
    */
   readonly hasFallenSilent?: boolean;
 }
@@ -47,7 +48,8 @@ export const ANY_NODE = "*";
 export const CLIENT_TIMEOUT_MS = 5000;
 
 /**
- * Ignore CPU waits below this fraction of a timeout. We cannot know by how much a node missed the timeout.
+ * Ignore CPU waits below this fraction of a timeout. We use a fixed fraction, because we cannot know how
+ * narrowly a node missed the timeout.
  */
 const NEGLIGIBLE_FRACTION = 0.1;
 
@@ -79,15 +81,15 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
   if (hasFallenSilent) return { hasFallenSilent };
   if (findings.some(isNoDelay) || (valid === true && !operations.some(hasTimedOut))) return {};
 
-  // Count CPU waits only from the first failed request or the end of the main phase. Earlier waits were
-  // harmless: requests succeeded, and updates had the whole recovery period to spread.
+  // Start counting CPU waits at the first failed request or the end of the main phase, whichever comes first.
+  // Earlier waits were harmless: requests succeeded, and updates had the whole recovery period to spread.
   const samples = samplesSince(Math.min(mainPhaseEnd, findFirstFailedRequest(run)));
   return { excusingWait: excuseTimeout(samples, measureDelay) };
 }
 
 /**
- * Returns a CPU wait that can explain a setup timeout. Only waits shortly before the timeout count. A node
- * that was idle by then had already received enough CPU time.
+ * Returns a CPU wait that can explain a setup timeout. Considers only the last few seconds before the
+ * timeout. If a node was idle in those seconds, it had caught up with any earlier wait.
  */
 export function excuseStart(load: MachineLoad | null): Wait | null {
   if (load === null) return null;
@@ -165,7 +167,7 @@ function couldHaveReplied(
   return freeMs >= CLIENT_TIMEOUT_MS;
 }
 
-/** Whether this kind of finding is unrelated to delays, so that CPU load never excuses it. */
+/** Whether the finding has a cause other than delay. CPU load never excuses such a finding. */
 function isNoDelay(finding: Symptom): boolean {
   const { mayBeDueToLoad, absence } = getTraits(finding);
   return !mayBeDueToLoad && (finding.severity === "error" || absence === "reply");
@@ -222,8 +224,8 @@ function measureDelay(samples: readonly LoadSample[]): number {
 }
 
 /**
- * Returns the total time that the run may have lost. All the workbench's waits count, because messages queue
- * up meanwhile.
+ * Returns the total time that the run may have lost to CPU load. Includes every workbench wait, because
+ * messages queue up while the workbench waits.
  */
 function measureLostTime(samples: readonly LoadSample[]): number {
   return sumNodeWaits(samples) + samples.reduce((sum, { waitedMs }) => sum + waitedMs, 0);

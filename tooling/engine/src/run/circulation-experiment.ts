@@ -23,8 +23,8 @@ const TICK_NS: Nanoseconds = milliseconds(10);
 const SILENCE_TICKS = 10;
 
 /**
- * A round ends after this much silence. It is less than `SILENCE_TICKS`, so that no node's timer can keep a
- * round going.
+ * A round ends after this much silence. Rounds begin only once the nodes have been silent for
+ * `SILENCE_TICKS`, so their timers are too slow to keep a round going.
  */
 const DEAD_END_TICKS = SILENCE_TICKS / 2;
 
@@ -36,11 +36,14 @@ const REQUIRED_LAPS = 10;
 /** Require several rounds, because one may succeed by chance if the machine has just stalled every node. */
 const REQUIRED_ROUNDS = 3;
 
-/** A message that has crossed this link before, and whose sender has itself received the same content. */
+/**
+ * A message that may be circulating: it has crossed this link before, and its sender has also received the
+ * same content.
+ */
 export interface Repeat {
   readonly src: string;
   readonly dest: string;
-  /** The link, and the body without its ids. */
+  /** Identifies copies of a message by their link and body, ignoring message ids. */
   readonly fingerprint: string;
   /**
    * Whether the original message arrived after the experiment began. Repeats of such a message are no
@@ -112,8 +115,8 @@ export class CirculationExperiment {
   }
 
   #tick(): void {
-    // Do not count time spent draining a backlog. A storm can leave a long queue, which says nothing about
-    // what the nodes still send.
+    // Pause the time limit while the network drains a backlog. Messages queued during a storm do not show
+    // whether the nodes are still sending.
     if (!this.#hasBacklog()) this.#ticks += 1;
     this.#silentTicks += 1;
     if (this.#isAbandoned || this.#ticks > MAX_TICKS) {

@@ -13,7 +13,7 @@ import type { LostWrite } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
 import type { DirectoryInode, FileChange, FileInode, Inode } from "./inodes.ts";
 
-/** A change of one name, or of two for a rename. */
+/** A change to a directory entry. A rename edits two entries. */
 export interface DirectoryChange {
   readonly path: string;
   readonly edits: readonly {

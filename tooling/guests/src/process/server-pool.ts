@@ -3,7 +3,7 @@ import { getOrAdd } from "@gossip-glomers/history";
 import { ForkServer, type ServerCommand } from "./fork-server.ts";
 import { Keeper } from "./keeper.ts";
 
-/** One program's fork servers in one thread. They are reused across runs until a process is lost. */
+/** The fork servers that one thread uses for one program. Runs reuse them until a process is lost. */
 export class ServerPool {
   readonly #servers = new Map<string, ForkServer>();
   #keeper: Keeper | null = null;

@@ -39,6 +39,6 @@ export interface PythonProgram {
    * If absent, nothing is reused from an earlier version of the program.
    */
   readonly setup?: string;
-  /** The files that the build has compiled already. A worker compiles any other when a node imports it. */
+  /** The files that were compiled during the build. Workers compile other files on import. */
   readonly compiledFiles?: readonly CompiledFile[];
 }

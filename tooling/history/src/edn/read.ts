@@ -140,7 +140,7 @@ export class EdnReader {
   #unusualAtomCount = 0;
 
   constructor(bytes: Uint8Array, syntax: Syntax = "edn", offset = 0) {
-    // A plain view, because the `slice` of Node's `Buffer` does not copy.
+    // Convert a Node `Buffer` to a plain `Uint8Array`, so that `slice` makes a copy.
     this.#bytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.#isJson = syntax === "json";
     this.#classes = BYTE_CLASSES[syntax];

@@ -16,8 +16,8 @@ function closeAll(descriptors: Descriptors): void {
 }
 
 /**
- * Closes the files on garbage collection, because many commands pass a run around and none knows when it is
- * last used.
+ * Closes the files on garbage collection. Many commands pass a run around, so no caller knows when closing is
+ * safe.
  */
 const finalizer = new FinalizationRegistry(closeAll);
 

@@ -8,7 +8,10 @@ import type { Excerpt } from "./fold-loops.ts";
 import { listStatements } from "./lines.ts";
 import type { Outline } from "./outline.ts";
 
-/** For a line from another iteration, such as a `continue`, adds that iteration's condition and loop head. */
+/**
+ * A listed line, such as a `continue`, may come from a different iteration. Adds the condition and loop
+ * header from that iteration.
+ */
 export function restoreHeads({ execution, lines }: Excerpt, outline: Outline): ExecutedLine[] {
   const statements = listStatements(execution);
   const positions = new Map(statements.map((line, index) => [line, index]));

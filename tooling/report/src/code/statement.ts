@@ -14,9 +14,9 @@ import {
 import { detectLanguage, type Language, type Token, tokenize } from "./tokens.ts";
 
 interface Statement {
-  /** On one line. Empty if the source is not stored. */
+  /** The statement, joined into one line. Empty if the source is not stored. */
   readonly text: string;
-  /** The numbers of the lines that the text includes after the first. */
+  /** The line numbers of the statement's continuation lines. */
   readonly laterLines: readonly number[];
 }
 
@@ -149,7 +149,7 @@ function dropLastBody(tokens: readonly Token[]): readonly Token[] {
   return tokens[last]?.text === OMITTED_BODY ? tokens.slice(0, last) : tokens;
 }
 
-/** Joins lines as a formatter would, had the statement fitted on one. */
+/** Joins a statement into one line, with the spacing that a formatter would use. */
 function joinTokens(tokens: readonly Token[]): string {
   const parts: string[] = [];
   /** For each open parenthesis, whether it may start a tuple, whose trailing comma matters: `(x,)`. */

@@ -5,7 +5,7 @@ import { readCompressedElement } from "../browser/compressed-element.ts";
 
 export interface LoadedTrace {
   readonly run: Run;
-  /** The further cases of each finding, in the order of the findings. */
+  /** `cases[i]` lists the additional cases of finding `i`. */
   readonly cases: readonly (readonly StoryCase[])[];
 }
 

@@ -61,9 +61,11 @@ export function renderSequenceDiagram(
 }
 
 /**
- * Renders a diagram in fewer rows. Omits operation numbers from fault and message steps, and narrows the
- * lanes if that saves rows. Omits a repeated source location if it needs an extra row, except on the root
- * cause or a wrong result.
+ * Renders a diagram in fewer rows:
+ * - Omits operation numbers from fault and message steps.
+ * - Narrows the lanes if that saves rows.
+ * - Omits repeated source locations that need an extra row. The root cause and wrong results keep their
+ *   locations.
  */
 export function renderCompactDiagram(steps: readonly StoryStep[], style: Style): readonly string[] {
   const terse = steps.map((step) => {
@@ -135,7 +137,10 @@ function wrapWithoutRowOfIds(step: StoryStep, columns: number, palette: Palette)
   return choices.find(({ length }) => length === bare.length) ?? bare;
 }
 
-/** `  (operation 4, message 12, main.go:41)`. No id is wrapped, so a search for "message 12" finds it. */
+/**
+ * Formats a suffix such as `(operation 4, message 12, main.go:41)`. Lines never break inside an id, so users
+ * can search for "message 12".
+ */
 function formatIds({ operation, message, source }: StoryStep, columns: number, palette: Palette): string {
   const ids: string[] = [];
   if (operation !== undefined) ids.push(`operation ${operation}`);
@@ -179,7 +184,7 @@ class Lanes {
   readonly #laneWidth: number;
   readonly #informed = new Set<string>();
   readonly #down = new Set<string>();
-  /** A message is drawn in the row where it is sent, but informs its receiver only when it arrives. */
+  /** Messages that are drawn but have not arrived yet. The receiver's lifeline changes only on arrival. */
   #inFlight: StoryStep[] = [];
 
   constructor(nodes: readonly string[], laneWidth: number) {

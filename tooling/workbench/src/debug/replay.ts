@@ -24,7 +24,7 @@ export interface ReplayOptions {
 /** Generous, because interpreters start slowly on a busy machine. */
 const STARTUP_TIMEOUT_MS = 15_000;
 
-/** How much later than recorded an output may come. */
+/** How long to keep waiting for an output after its recorded time. */
 const OUTPUT_GRACE_MS = 500;
 
 /** The longest delay that `setTimeout` supports. It stands for "forever" under a debugger. */
@@ -52,7 +52,7 @@ export async function replay(
     (output) => !isOnSchedule() || output === firstOutput || output === transcript.at(-1),
   );
   const clock = new WallClock();
-  // An instant on the recording's clock and on the real one, for converting between them.
+  // The same instant in recorded time and in real time. Used to convert between the two clocks.
   let anchor = { recordedAt: transcript[0]?.at ?? 0, realMs: performance.now() };
   const msUntil = (at: Nanoseconds): number =>
     anchor.realMs + Math.max(0, at - anchor.recordedAt) / 1e6 - performance.now();

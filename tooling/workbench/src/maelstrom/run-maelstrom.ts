@@ -111,7 +111,10 @@ export async function runMaelstrom(config: MaelstromConfig): Promise<MaelstromRe
   }
 }
 
-/** Maelstrom names its run's folder only after it has started, so its output first goes to this file. */
+/**
+ * Returns a temporary path for Maelstrom's output, because the run's folder is unknown until Maelstrom has
+ * started.
+ */
 export function prepareTemporaryLog(store: string, now: Date): string {
   mkdirSync(store, { recursive: true });
   const time = now.toISOString().replaceAll(/[-:]/g, "");

@@ -66,8 +66,8 @@ function stopWorkload(limitSeconds: number, handler: EndlessLoopHandler): void {
   if (isBeingDebugged()) return;
   const error = explainStuckWorkload(limitSeconds);
   if (error === null) return;
-  // Close stderr in the last exit listener, to suppress Node's "Waiting for the debugger to disconnect". The
-  // watchdog's inspector session cannot close during this call.
+  // The watchdog's inspector session cannot close during this call, so Node would print "Waiting for the
+  // debugger to disconnect". Suppress that message by closing stderr in the last exit listener.
   process.on("exit", () => closeSync(STDERR_FD));
   handler(error.message);
 }

@@ -2,8 +2,8 @@
 import { hasTimedOut, type TraceEvent, type TraceSink } from "@gossip-glomers/history";
 
 /**
- * Setup counts as stalled once this many samples (about 2 s) find an idle core. An idle core shows that the
- * nodes have enough CPU. Maelstrom's 10 s timeout is too long for merely confirming a failure found in
+ * Setup counts as stalled once this many samples (about 2 s) find an idle core, since the nodes then had
+ * enough CPU. We do not wait for Maelstrom's 10 s timeout, because this run only confirms a failure found in
  * virtual time.
  */
 const MAX_IDLE_SAMPLES_IN_SETUP = 10;

@@ -52,8 +52,8 @@ export function watchAndTest(options: TestOptions, workload: Workload, context: 
 }
 
 /**
- * Runs until it is interrupted, and returns the exit code for that signal. If the prompt stops it, the exit code is
- * that of the last round.
+ * Repeats the command until a signal interrupts it, and returns that signal's exit code. If the user quits at
+ * the prompt, returns the last round's exit code.
  *
  * @throws {OptionError} if a program that needs no build does not exist at the start
  */

@@ -1,11 +1,11 @@
 /**
- * Compares the kinds of anomalies that we report with those in a stored result of Elle. Some differences in
- * the kinds are expected. Differences in the verdict never are.
+ * Compares the anomaly kinds in our result with those in a stored Elle result. The kinds may differ for known
+ * reasons, but the verdicts must always match.
  */
 import { anomaliesImplying, impliedAnomalies } from "./model/anomalies.ts";
 import { impossibleModels } from "./model/boundary.ts";
 
-/** A kind that only one of the two results has. */
+/** An anomaly kind that only we report, or only Elle reports. */
 export interface KindDifference {
   readonly kind: string;
   readonly isOurs: boolean;
@@ -14,15 +14,15 @@ export interface KindDifference {
 }
 
 /**
- * - `timeout`: Elle's cycle search has a time limit, and ours has not.
- * - `search-order`: of kinds that imply each other, Elle names the first that it finds.
- * - `older-name`: Elle before 0.2 had another name for the kind.
+ * - `timeout`: Elle's cycle search has a time limit, but ours does not.
+ * - `search-order`: when one kind implies another, Elle reports whichever it finds first.
+ * - `older-name`: Elle used a different name for the kind before version 0.2.
  */
 export type ExpectedDifference = "timeout" | "search-order" | "older-name";
 
 const TIMEOUT = "cycle-search-timeout";
 
-/** Only cycles need a search, so only they can depend on its order or its time limit. */
+/** Only cycle anomalies are found by a search, so search order and timeouts affect no other kind. */
 function isCycle(kind: string): boolean {
   return /^G(0|1c|-single|-nonadjacent|2)(-|$)/.test(kind);
 }

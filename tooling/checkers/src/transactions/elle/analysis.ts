@@ -28,7 +28,7 @@ const CYCLE_SEARCH_BUDGET_EDGES = 20_000_000;
 export interface Workload {
   readonly write: WriteFunction;
   /**
-   * Adds the anomalies that need no cycle to `anomalies`, and the data dependencies to `graph`.
+   * Adds data dependencies to `graph`. Also adds any non-cycle anomalies to `anomalies`.
    *
    * @throws {UncheckableHistory}
    */
@@ -45,7 +45,7 @@ export interface ElleAnalysis {
   readonly workload: Workload;
   /** All anomalies that were found, prohibited or not. */
   readonly anomalies: Anomalies;
-  /** Finds the cycles of two transactions that are of the given kinds. */
+  /** Finds two-transaction cycles of the given kinds. */
   readonly findTwoCycles: (kinds: ReadonlySet<string>) => WitnessGroup;
 }
 

@@ -71,15 +71,15 @@ export interface IncompatibleOrder {
 export interface CycleViolation {
   readonly kind: "cycle";
   readonly cycle: Cycle;
-  /** Every transaction that the proof mentions. These alone violate the guarantee. */
+  /** All transactions in the proof. They violate the guarantee even without the rest of the history. */
   readonly transactions: readonly Transaction[];
 }
 
-/** No single cycle is certain, but the search found one for every order of the writes to `keys`. */
+/** Every possible order of the writes to `keys` creates a cycle, but we cannot tell which cycle occurred. */
 export interface NoVersionOrder {
   readonly kind: "no-version-order";
   readonly keys: readonly Datum[];
-  /** Every transaction that the proof mentions. These alone violate the guarantee. */
+  /** All transactions in the proof. They violate the guarantee even without the rest of the history. */
   readonly transactions: readonly Transaction[];
 }
 

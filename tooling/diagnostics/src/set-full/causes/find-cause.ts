@@ -75,8 +75,8 @@ function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
   );
   if (first === undefined) return undefined;
   const { loss, carrier } = first;
-  // Do not blame the client's node if a message was lost. A follower may need the leader to send the value
-  // back.
+  // If a message was lost, do not blame the node that received the client's request. It may be a follower,
+  // waiting for the leader to send the value back.
   if (isClient(carrier.src) && losses.some(({ fate }) => fate.kind === "lost")) return undefined;
   const node = carrier.dest;
   const cause = {
@@ -93,8 +93,8 @@ function explainLateMessage({ losses }: MissingValue): MissingValueCause | undef
 }
 
 /**
- * Reports only that a message containing the value's number arrived. This weaker claim is needed when all
- * nodes ignore their peers, because no read then proves which messages carry values.
+ * A fallback that reports only that the node received a message containing the same number as the value. If
+ * all nodes ignore their peers, we cannot claim more, because no read proves which messages carry values.
  */
 function explainPossibleReceipt(missing: MissingValue): MissingValueCause | undefined {
   const { value, lackingNodes, arrivals } = missing;

@@ -5,9 +5,9 @@
  *     n1 → n0   gossip   msg_id 5   (lost, as its resend is)
  *     c1 → n1   read     msg_id 5   (marked: n1 never sends that gossip again)
  *
- * We first need evidence that another retry was due: the program must have retried some other message more
- * times while that message's receiver was unreachable. Without this evidence, the program may never retry,
- * may have reached its retry limit, or may retry only after hearing from the receiver.
+ * We first need evidence that another retry was due. So we look for a longer series of retries to an
+ * unreachable receiver, anywhere in the run. Without this evidence, the program may never retry, may have
+ * reached its retry limit, or may retry only after hearing from the receiver.
  *
  * A busy node receives related messages all the time. So a kind of message is ruled out if the sender ever resent after
  * receiving one. If two kinds remain that fit equally well, there is no explanation.
@@ -36,7 +36,10 @@ import type { MissingValue } from "../missing-value.ts";
  */
 type InputKind = Relation | "same-receiver";
 
-/** The stronger evidence comes first. Clients and nodes all count from 1, so an equal `msg_id` is weak evidence. */
+/**
+ * Ordered from strong to weak evidence. A matching `msg_id` may be chance, because all clients and nodes
+ * number their messages from 1.
+ */
 const KINDS_BY_STRENGTH: readonly (readonly InputKind[])[] = [
   ["in_reply_to", "same-value", "same-receiver"],
   ["msg_id", "other-value"],
@@ -61,8 +64,8 @@ export function explainStoppedResending(
   const retries = series.find(isLongerRetry);
   if (lost === undefined || retries === undefined) return undefined;
 
-  // Estimate when the next retry was due. With a periodic timer, the first retry comes early, so take the
-  // longer of two consecutive intervals.
+  // Estimate when the next retry was due. Use the longer of two consecutive retry intervals, because a
+  // periodic timer can fire right after the first send.
   const times = retries.slice(attempts.length - 1, attempts.length + 2).map(({ at }) => at);
   const pause = Math.max(...times.map((at, index) => at - (times[index - 1] ?? at)));
   const inputs = journal
@@ -136,7 +139,10 @@ function classifyInput(
 
 const getHarmlessKindsByNode = perRun(() => new Map<string, ReadonlySet<InputKind>>());
 
-/** Finds the kinds of input that a node received between a lost message and its resend. */
+/**
+ * Finds the kinds of input that do not cancel a retry: the node received such an input, and still resent a
+ * lost message.
+ */
 function findHarmlessKinds(flow: ValueFlow, node: string): ReadonlySet<InputKind> {
   const { run, journal } = flow;
   const kinds = new Set<InputKind>();

@@ -12,7 +12,7 @@ const NAN_BITS = 0x7ff8_0000;
 const TYPE_MASK = 0b111;
 const TYPE_BITS = { none: 0, object: 1, string: 2, function: 4 };
 
-/** The values whose ids Go has built in. The global object and the runtime's object come next. */
+/** Go hardcodes ids 0 to 4 for these values, 5 for the global object, and 6 for the runtime object. */
 const CONSTANTS: readonly unknown[] = [Number.NaN, 0, null, true, false];
 
 const encoder = new TextEncoder();
@@ -42,7 +42,7 @@ class ValueTable {
     return Array.from({ length }, (_, index) => this.load(start + index * WORD_BYTES));
   }
 
-  /** Each reference gets an id of its own, which Go's garbage collector releases. */
+  /** Allocates a new id for every reference. Go's garbage collector releases the id later. */
   store(address: number, value: unknown): void {
     const constantId = Number.isNaN(value) ? 0 : CONSTANTS.indexOf(value);
     if (constantId >= 0) {

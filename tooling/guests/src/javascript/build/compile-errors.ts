@@ -88,9 +88,9 @@ function restorePosition(problem: Problem, { code, map }: Compiled, text: string
 }
 
 /**
- * Returns the syntax error, unless the code parses as a module or as a script. The parse that gets further is
- * taken as the intended one. Ties go to the module, whose messages are clearer, for example for a misplaced
- * `await`.
+ * Parses the code as a module and as a script, and returns null if either succeeds. Otherwise returns the
+ * error from the parse that got further. On a tie, prefers the module error because it is clearer, for
+ * example for a misplaced `await`.
  */
 async function checkJavaScript(code: string): Promise<Problem | null> {
   const asModule = await findProblem(code, "module");

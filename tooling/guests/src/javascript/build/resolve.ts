@@ -15,7 +15,7 @@ const RELATIVE_PATH = /^\.\.?\//;
 /**
  * Returns the real path of the file, or null if there is none.
  *
- * @param entry - the program's main file, whose `tsconfig.json` may have an alias
+ * @param entry - the program's main file. Its `tsconfig.json` may define path aliases.
  */
 export async function resolveSpecifier(
   importer: string,

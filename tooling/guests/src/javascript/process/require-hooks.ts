@@ -17,7 +17,7 @@ import { isInstalled, isTypeScript } from "../compile/file-kinds.ts";
 import { MODULE_HELPERS } from "../run/program.ts";
 import { readScript } from "./read-script.ts";
 
-/** The property of `module` through which its code gets the values of `MODULE_HELPERS`. */
+/** Compiled code reads the `MODULE_HELPERS` from this property of `module`. */
 const HELPERS_KEY = "$helpers";
 
 /** Node has this since 20.19 and 22.12. */
@@ -86,7 +86,7 @@ function hasTopLevelAwait(code: string): boolean {
   }
 }
 
-/** @param file - null if a package offers nothing to `require` */
+/** @param file - null if the package has no entry point for `require` */
 function canRequire(file: string | null): boolean {
   if (file === null) return false;
   if (file.endsWith(".json") || !isDeclaredEsModule(file)) return true;

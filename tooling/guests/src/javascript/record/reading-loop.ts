@@ -1,7 +1,7 @@
 /**
- * Records the `await` that blocks a stdin loop while input is pending, such as `await handle(message)` in a
- * `for await`. We recognize the loop as a single `async` call that decoded both of the last two messages. A
- * per-line listener never blocks input, and does not count.
+ * Records the `await` that keeps a stdin loop from reading pending input, such as `await handle(message)`
+ * inside `for await`. If the same `async` call decoded the last two messages, we treat it as such a loop.
+ * Per-line listeners are ignored, because they never block input.
  */
 import type { Draft, DraftLine } from "../../record/drafts.ts";
 import type { ProcessLog } from "../../record/process-log.ts";

@@ -17,7 +17,7 @@ export interface Place {
 
 export interface Frame {
   readonly name: string;
-  /** Absent in a dependency, and where the compiler has merged several lines into one instruction. */
+  /** Absent if the frame is in a dependency, or if the compiler merged several lines into one instruction. */
   readonly place?: Place;
 }
 

@@ -185,8 +185,8 @@ export function identifyQuestion({ challenge }: Part, { contenders }: NoChoice):
 }
 
 /**
- * Whether to run our bundled solutions. We do so only if the user cannot mean another program. Otherwise
- * users might think that their own code had passed.
+ * Whether to run our bundled solutions. Returns false if the user might mean their own program, because they
+ * could mistake our results for theirs.
  */
 function meansSolutions(
   request: ProgramRequest,

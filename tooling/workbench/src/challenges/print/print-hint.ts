@@ -10,7 +10,7 @@ import { toOfficialPart } from "../course/next-step.ts";
 import { readProgress } from "../progress.ts";
 import { buildHintCommand, HINT_COUNT, renderHint } from "./render-task.ts";
 
-/** Its value is true if no number follows it. */
+/** A bare `--hint` has the value `true`. */
 export const hintOption: Option<string | true | null> = {
   flags: "--hint [n]",
   description: `print hint n of ${HINT_COUNT} (the first by default) without running tests; if you name no part, uses your current part`,
@@ -18,8 +18,8 @@ export const hintOption: Option<string | true | null> = {
 };
 
 /**
- * Prints a hint. If the command names no part, `value` may be a part, as in `--hint 3b`. An ambiguous value
- * such as `3` means a hint number if that hint exists and we know the user's current part.
+ * Prints a hint. If the command names no part, `value` may be a part, as in `--hint 3b`. `--hint 3` could
+ * mean challenge 3 or the third hint. We choose the hint if it exists and we know the user's current part.
  *
  * @throws {OptionError} if there is no such hint, or it is not clear which part is meant
  */

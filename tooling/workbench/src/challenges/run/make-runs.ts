@@ -152,7 +152,10 @@ function maySimulateAhead(subject: TestSubject): boolean {
   return isIndependent && availableParallelism() >= MIN_CORES_TO_SIMULATE_AHEAD;
 }
 
-/** Some programs build only for virtual time, such as Go code that imports `syscall/js`. */
+/**
+ * A failed process build is tolerated, because some programs build only for virtual time. Go code that
+ * imports `syscall/js` is an example.
+ */
 function ignoreFailedBuild(error: unknown): undefined {
   if (!(error instanceof OptionError)) throw error;
 }

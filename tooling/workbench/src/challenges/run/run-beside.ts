@@ -2,8 +2,8 @@
  * Starts a run in parallel with the preceding runs. In real time, nodes mostly sleep, so several clusters fit
  * on most machines. In virtual time, each run needs a core.
  *
- * Earlier runs have priority. This run starts only when there is spare capacity. It is checked only after the
- * earlier runs, because the checker blocks the thread that delivers their messages.
+ * Earlier runs have priority, so this run starts only when there is spare capacity. Its checker waits for the
+ * earlier runs to finish, because checking would block the thread that delivers their messages.
  */
 import type { RunControls } from "../../run/run-test.ts";
 

@@ -26,7 +26,7 @@ interface IgnoreFile {
 
 interface ScanOptions {
   readonly withIgnored?: boolean;
-  /** Whether to list the files that Git tracks although a pattern ignores them. */
+  /** Whether to list Git-tracked files even if they match `.gitignore`. */
   readonly withTracked?: boolean;
   /** Called with the absolute path of each scanned folder. */
   readonly onFolder?: (path: string) => void;
@@ -136,7 +136,10 @@ function readIgnoreFile(folder: string): readonly IgnoreFile[] {
   }
 }
 
-/** Whether a path is the folder, or is in it. Both are absolute, or relative to the same root, which is `.`. */
+/**
+ * Whether `path` equals `folder` or is inside it. Pass two absolute paths, or two paths relative to the same
+ * root. `.` means that root.
+ */
 export function isWithin(path: string, folder: string): boolean {
   return folder === "." || folder === "/" || path === folder || path.startsWith(`${folder}/`);
 }

@@ -10,7 +10,9 @@ import type { Candidate } from "../find/discovery/candidate.ts";
 import { findCandidates } from "../find/discovery/find-programs.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
 
-/** A larger file, such as Maelstrom's jar, is identified by its size and time. */
+/**
+ * For larger files, such as Maelstrom's jar, we hash the size and modification time instead of the content.
+ */
 const MAX_HASHED_BYTES = 2 ** 23;
 
 /** The paths of files are relative to the folder. */
@@ -64,8 +66,8 @@ export class DiskCache {
   }
 
   /**
-   * Resolves a path that the code mentions. Returns null if its first segment does not exist, a cheap check
-   * that rules out most mentions.
+   * Resolves a path mentioned in source code. Returns null if the first path segment does not exist. This
+   * cheap check rules out most candidates.
    */
   resolveMention(folder: string, path: string): string | null {
     const slash = path.indexOf("/");

@@ -19,7 +19,9 @@ const TOOL_FILES = /^(.*\.config\.[cm]?[jt]s|(.*build|bundle)\.[cm]?[jt]s|script
 const HARMLESS_TOOL =
   /^(tsc|typescript|glomers|maelstrom|vitest|jest|eslint|oxlint|prettier|biome|rimraf|@(types|biomejs|eslint|typescript(-eslint)?)\/.*|typescript-eslint|chmod|rm|cp|mkdir|echo|exit)$/;
 
-/** Imported packages count as plain libraries, unless their name suggests a path alias loader. */
+/**
+ * Matches packages that may be path alias loaders. We treat all other imported packages as plain libraries.
+ */
 const ALIAS_LOADER = /alias|paths/;
 
 /**
@@ -36,9 +38,9 @@ export function mayHaveBuildTool(entry: string, directory: string): boolean {
 }
 
 /**
- * Whether a package.json above the program has a package or a script that may bundle or load it.
+ * Whether any enclosing package.json lists a dependency or script that may bundle or load the program.
  *
- * @param specifiers - all that the program imports
+ * @param specifiers - all of the program's import specifiers
  */
 export function namesToolBesideTsc(entry: string, specifiers: readonly string[]): boolean {
   const isLibrary = (name: string): boolean =>
@@ -100,6 +102,7 @@ function listNames(folder: string, entry: string): readonly string[] {
 
 function hasToolFile(folder: string, names: readonly string[]): boolean {
   if (names.some((name) => BUILD_FILES.test(name) || TOOL_FILES.test(name))) return true;
-  // Count executables too: Maelstrom requires one, so users often write a script that adds a loader.
+  // Any executable may invoke a tool. Maelstrom requires an executable, so users often write a wrapper script
+  // that adds a loader.
   return createSourceTree(folder, names).executables.length > 0;
 }

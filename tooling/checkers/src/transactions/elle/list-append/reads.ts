@@ -94,8 +94,8 @@ function findIncompatibleOrder({ key, reads }: ListHistory): readonly AnomalyCas
  * A dirty update is a committed append that follows an aborted one in the version order, with no committed
  * append between them.
  *
- * @throws {UncheckableHistory} if the version order has an element that was never appended, as Elle does
- *   (MAELSTROM.md 15.3)
+ * @throws {UncheckableHistory} if the version order contains an element that was never appended. Elle throws
+ * in this case too (MAELSTROM.md 15.3).
  */
 export function findDirtyUpdates(list: ListHistory): readonly AnomalyCase[] {
   const cases: AnomalyCase[] = [];
@@ -113,7 +113,7 @@ export function findDirtyUpdates(list: ListHistory): readonly AnomalyCase[] {
   return cases;
 }
 
-/** @param values the elements from the aborted append through the committed append */
+/** @param values the slice of the list between the aborted and the committed append, inclusive */
 function dirtyUpdateCase(
   list: ListHistory,
   aborted: Transaction,

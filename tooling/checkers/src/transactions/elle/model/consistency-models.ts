@@ -108,7 +108,10 @@ const PROHIBITED_ANOMALIES: Readonly<Record<string, readonly string[]>> = {
 /** For each canonical model, the models that are directly below it in the hierarchy. */
 export const strongerThan: NameGraph = new Map(Object.entries(WEAKER_MODELS));
 
-/** For each canonical model, the anomalies that it prohibits directly, including its `-cycle-exists`. */
+/**
+ * Maps each canonical model to the anomalies that it prohibits directly. Each list includes
+ * `<model>-cycle-exists`.
+ */
 export const prohibits: NameGraph = new Map(
   Object.entries(PROHIBITED_ANOMALIES).map(([model, kinds]) => [model, [...kinds, `${model}-cycle-exists`]]),
 );

@@ -1,11 +1,11 @@
 /**
  * Gives a Go binary's functions structured control flow.
  *
- * WebAssembly has no `goto`, so Go compiles every jump, even that of an `if`, into a round of a dispatch loop:
- * an indirect branch that also hides the function's real loops from the engine's register allocator. Here each
- * jump becomes a direct branch, as in the "stackifier" of LLVM. The dispatch table remains only for resuming a
- * goroutine within a function. The program executes the same instructions otherwise, and keeps its addresses.
- * Without this, a solution of 5b takes a fifth more CPU time.
+ * WebAssembly has no `goto`, so Go routes every jump through a dispatch loop, even for an `if`. This costs an
+ * indirect branch, and hides the function's real loops from the engine's register allocator. We turn each
+ * jump into a direct branch, like LLVM's "stackifier". The dispatch table remains only for resuming a
+ * goroutine within a function. All other instructions and all addresses stay the same. Without this pass, a
+ * solution of 5b takes 20% more CPU time.
  */
 import { ByteReader, ByteWriter, EMPTY_BLOCK_TYPE, OP, UnexpectedCode } from "./binary.ts";
 import { type Element, findLoops, listBlocks } from "./find-loops.ts";
@@ -14,7 +14,10 @@ import { type GoFunction, PC_LOCAL, parseFunction } from "./parse-function.ts";
 const HEADER_BYTES = 8;
 const CODE_SECTION = 10;
 
-/** `findLoops` recurses once per block. Larger functions are initializers, which run once. */
+/**
+ * Skip functions with more blocks, because `findLoops` recurses once per block. Such functions are
+ * initializers, and run only once.
+ */
 const MAX_BASIC_BLOCKS = 1_500;
 
 export function optimizeGoBinary(binary: Uint8Array): Uint8Array {
@@ -77,7 +80,10 @@ class FunctionWriter {
     return this.#writer.bytes;
   }
 
-  /** Each element follows the end of a `block`, so that earlier code can branch to it. */
+  /**
+   * Opens one nested `block` per element, and emits each element after its block ends. Earlier code jumps to
+   * an element by exiting that block.
+   */
   #writeSequence(elements: readonly Element[], entry: number): void {
     for (const element of elements.toReversed()) this.#open(OP.block, element);
     this.#writeDispatch(elements, entry);
@@ -94,8 +100,8 @@ class FunctionWriter {
   }
 
   /**
-   * Emits a branch to the element that contains the current PC. If that element is a loop, it has a nested
-   * dispatch. Checks `entry` first, because it is the common case.
+   * Emits a branch to the element that contains the current program counter. A loop then dispatches again
+   * among its own elements. Checks `entry` first, because it is the common case.
    */
   #writeDispatch(elements: readonly Element[], entry: number): void {
     const writer = this.#writer;

@@ -31,8 +31,8 @@ function createStdin(parts: ProcessParts): object {
     read: (target: Uint8Array) => awaitInput(parts, () => streams.read(target)),
     readSync(target: Uint8Array): number {
       const byteCount = streams.read(target);
-      // Abort if the read should have blocked but could not. Blocking works only if the build detected the
-      // `readSync` call.
+      // With no input available, the real `readSync` would block. We can block only at calls that the build
+      // detected, so abort here.
       if (byteCount === 0 && target.length > 0) unsupported.abort("Deno.stdin.readSync", REASONS.missing);
       return byteCount;
     },
