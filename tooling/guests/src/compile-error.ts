@@ -17,7 +17,7 @@ const MAX_CONTEXT_LENGTH = 100;
 
 export class CompileError extends InvalidValue {
   readonly diagnostics: readonly Diagnostic[];
-  /** Follows the last diagnostic. */
+  /** Text to print after the last diagnostic. */
   readonly advice: string | undefined;
 
   constructor(diagnostics: readonly Diagnostic[], advice?: string) {

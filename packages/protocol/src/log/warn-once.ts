@@ -5,12 +5,18 @@ export interface WarningLog {
   warn(text: string): void;
 }
 
-/** Bounds memory and log size. If a caller passes data as options, each new key causes another warning. */
+/**
+ * Bounds memory and log size. A caller may pass its data as an options object by mistake, and then every new
+ * key causes a different warning.
+ */
 const MAX_WARNINGS_PER_LOG = 100;
 
 const loggedIds = /* @__PURE__ */ new WeakMap<WarningLog, Set<string>>();
 
-/** @param id Identifies the mistake, if its text varies. */
+/**
+ * @param id Warnings with the same id are logged only once. Pass it if one mistake can produce different
+ * texts.
+ */
 export function warnOnce(log: WarningLog, text: string, id: string = text): void {
   // A test's fake node may have only part of a logger, and a warning must never throw.
   if (typeof log?.warn !== "function") return;

@@ -141,7 +141,7 @@ export class Dispatcher {
   replyWithError(request: ReceivedRequest, error: unknown): void {
     const { src, body } = request.message;
     const msgId = getMsgId(body);
-    // The type may be any JSON value here, even one that `String` throws on.
+    // Use `toText`, because `body.type` may be any JSON value, and `String()` throws on some objects.
     const type = toText(body.type);
     if (!isRpcError(error)) {
       this.#reportException(request.message, error);

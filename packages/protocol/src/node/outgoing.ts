@@ -59,7 +59,10 @@ export function buildReplyBody(
   );
 }
 
-/** Lists the reserved fields of a handler's result whose values the caller of `rpc` will never see. */
+/**
+ * Lists the reserved fields that a handler set in its result. Their values are dropped, so the caller of
+ * `rpc` never sees them.
+ */
 export function listDroppedFields(handlerResult: unknown, inReplyTo: number): readonly string[] {
   const fields: string[] = [];
   if (!isPayload(handlerResult)) return fields;

@@ -16,7 +16,10 @@ const BURST_GAP_MS = 5;
 
 export class QueueingBound {
   #lastArrivalAt = Number.NEGATIVE_INFINITY;
-  /** The idle time before the current burst of arrivals, or 0 if a client's message began the burst. */
+  /**
+   * How long the current burst of arrivals may have been blocked. This is the idle time before the burst, or
+   * 0 if the burst began with a client's message.
+   */
   #blockedMs = 0;
   /**
    * The clients that got a reply during the burst. They sent their next request only after that reply, so the
@@ -47,7 +50,8 @@ export class QueueingBound {
   }
 
   /**
-   * Limits a result of `recordArrival` to the network's latency, which is taken as 0 until it is measured.
+   * Caps `blockedMs`, the result of `recordArrival`, at the one-way network latency. Returns 0 until a round
+   * trip has been measured.
    */
   limitToLatency(blockedMs: number): number {
     return Math.min(blockedMs, (this.#minRttMs ?? 0) / 2);

@@ -22,7 +22,10 @@ export function findUnsafeInteger(body: unknown): Violation | null {
   return { path, message: `must be within ±${Number.MAX_SAFE_INTEGER}, or it would be rounded` };
 }
 
-/** Finds a large number that would be serialized with other digits than its sender wrote. */
+/**
+ * Finds a large number that lost precision in parsing. Serializing it would not reproduce the sender's
+ * digits.
+ */
 export function findRoundedNumber(body: unknown, readJson?: () => string): Violation | null {
   if (locateNumber(body, isUnsafe) === null) return null;
   const rounded = readJson === undefined ? null : collectRoundedNumbers(readJson());
@@ -62,7 +65,7 @@ function collectRoundedNumbers(json: string): ReadonlySet<number> {
   return rounded;
 }
 
-/** Returns the index after the first quotation mark from `start` on that is not escaped. */
+/** Finds the next unescaped quotation mark, searching from `start`, and returns the index after it. */
 function findEndOfString(json: string, start: number): number {
   for (let quote = json.indexOf('"', start); quote !== -1; quote = json.indexOf('"', quote + 1)) {
     let backslashes = 0;

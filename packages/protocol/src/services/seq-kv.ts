@@ -43,7 +43,7 @@ export function createSeqKv<Value>(
   /** The index of the newest state. The initial, empty state has index 0. */
   let newest = 0;
   const lastSeenByClient = new Map<string, number>();
-  /** The versions of each key that a retained state may need, oldest first. */
+  /** Each key's versions, oldest first. A version is kept as long as a retained state may need it. */
   const versionsByKey = new Map<string, Version<Value>[]>();
 
   function readAt(state: number, key: string): Value | null | undefined {
@@ -88,8 +88,8 @@ export function createSeqKv<Value>(
       return tentative.reply;
     }
 
-    // An update is evaluated again, against the newest state. A cas may fail this time, and still creates a
-    // new state.
+    // The request is an update, so evaluate it again, against the newest state. This creates a new state even
+    // if a cas now fails.
     const { reply, written } = evaluateRequest(values, request, readAt(newest, key));
     newest += 1;
     lastSeenByClient.set(src, newest);

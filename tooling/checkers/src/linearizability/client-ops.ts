@@ -1,9 +1,9 @@
 /**
  * Splits a history into the operations on each register (MAELSTROM.md 10.6).
  *
- * Linearizability is local (Herlihy and Wing 1990): a history is linearizable exactly if that of each object
- * is. Checking keys separately is what makes long histories feasible (Horn and Kroening, "Faster
- * linearizability checking via P-compositionality", 2015).
+ * Linearizability is local (Herlihy and Wing 1990): a history is linearizable if and only if each object's
+ * subhistory is linearizable. Checking keys separately makes long histories feasible (Horn and Kroening,
+ * "Faster linearizability checking via P-compositionality", 2015).
  */
 import { type Datum, getOrAdd, isVector, type Operation, pairCalls } from "@gossip-glomers/history";
 import { compareData } from "../datum/compare.ts";
@@ -14,7 +14,7 @@ import { effectOf, type RegisterEffect, type RegisterOp } from "./register-op.ts
 
 export interface ClientRegisterOp extends RegisterOp {
   readonly invocation: Operation;
-  /** The value without its key: the result of a successful operation, and otherwise its argument. */
+  /** The operation's result if it succeeded, and otherwise its argument. Excludes the key. */
   readonly argument: Datum;
   /** The completion, or the invocation if the history has no completion. */
   readonly end: Operation;

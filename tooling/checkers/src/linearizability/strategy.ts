@@ -38,7 +38,7 @@ export interface SearchResult<Op> {
    *   short, an earlier violation may exist, and `reached` is empty.
    */
   readonly firstUnlinearizable: Op | null;
-  /** The steps that were spent. */
+  /** The total number of search steps taken. */
   readonly configurations: number;
   /** Some of the configurations in which the search ended. */
   readonly reached: readonly ReachedConfiguration<Op>[];
@@ -84,7 +84,10 @@ export function searchLinearization<Op extends RegisterOp>(
   return { valid: false, firstUnlinearizable: refuted.op, configurations, reached };
 }
 
-/** Returns an operation that is unlinearizable even if indeterminate operations may repeat, or null. */
+/**
+ * Runs a relaxed search, in which an indeterminate operation may take effect more than once. Returns an
+ * operation that still cannot be linearized, or null.
+ */
 function refuteByRelaxedSearch<Op>(
   history: EncodedHistory<Op>,
   runner: SearchRunner,

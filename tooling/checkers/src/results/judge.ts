@@ -27,9 +27,9 @@ export interface JudgeOptions extends CheckOptions {
   /** The value of `--availability`. */
   readonly availability: RequiredAvailability;
   /**
-   * Whether the run was recorded outside glomers. Node faults are then only warnings, in both our verdict and
-   * Maelstrom's, because Maelstrom already stopped reading the faulty node and the history shows the
-   * consequences.
+   * Whether the run was recorded outside glomers. If so, both our verdict and Maelstrom's treat node faults
+   * as warnings. Maelstrom stopped reading from the faulty node during the run, so the history already shows
+   * the consequences.
    */
   readonly isForeignRun?: boolean;
   /** Whether a failed operation got a regular answer, such as "already locked". That counts as success. */
@@ -128,7 +128,7 @@ function judgeStats(run: Run, options: JudgeOptions): PartVerdict {
   return selectVerdict({ definition, maelstrom }, maelstromCompat);
 }
 
-/** Returns Maelstrom's verdict if ours was selected, and vice versa, for comparison with a stored result. */
+/** Switches from our verdict to Maelstrom's, or vice versa. Used to compare a run with its stored result. */
 export function otherVerdict(verdict: RunVerdict): RunVerdict {
   const parts = new Map<string, PartVerdict>();
   for (const [name, part] of verdict.parts) {

@@ -35,7 +35,7 @@ const MAX_WORST_STALE = 8;
 export interface SetAnalysis {
   readonly kind: "set-full";
   readonly history: SetHistory;
-  /** One outcome for each element that was added, under the selected verdict. */
+  /** The outcome of each added element, according to the selected verdict (ours or Maelstrom's). */
   readonly outcomes: readonly ElementOutcome[];
   readonly convergence: Convergence;
   /**
@@ -145,14 +145,18 @@ function classifyElement(timeline: ElementTimeline): ElementOutcome {
   if (known !== null && presentAt > absentAt) {
     return { timeline, outcome: "stable", latency: latencyMs(known, lastAbsent) };
   }
-  // A read that overlaps the add may miss the element, so only one that was invoked later shows a loss.
+  // A read shows a loss only if it began after the element was known. A read concurrent with the add may
+  // legally miss the element.
   if (known !== null && absentAt > presentAt && absentAt > known.index) {
     return { timeline, outcome: "lost", latency: latencyMs(known, lastPresent) };
   }
   return { timeline, outcome: "never-read", latency: null };
 }
 
-/** Returns the whole milliseconds from `known` to just after the read's invocation, or 0 without a read. */
+/**
+ * Returns the time from `known` until just after the read was invoked, in whole milliseconds. Returns 0 if
+ * `read` is null.
+ */
 function latencyMs(known: Operation, read: SetRead | null): number {
   if (read === null) return 0;
   return Math.trunc(Math.max(0, read.invocation.time + 1 - known.time) / 1e6);

@@ -41,7 +41,8 @@ export interface LostWrite {
 /** Returns undefined if the trace does not show where the write was lost. */
 export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostWrite | undefined {
   const { node, request, handlerReplyPosition: end } = reading;
-  // Give up unless we have the request that the replying node received. We need its arrival time.
+  // We need to know when the request reached the replying node. Give up if `request` went to a different
+  // node.
   if (request.dest !== node) return undefined;
   const fate = classifyWrite(run, write, { node, start: Journal.of(run).arrivalPosition(request), end });
   return (
@@ -105,7 +106,10 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
   }
 }
 
-/** Whether this is the sender's last message to that receiver, which rules out a retry in any format. */
+/**
+ * Whether the sender sent nothing more to this receiver after `message`. If so, there was no retry, not even
+ * in another format.
+ */
 function isLastOnLink(run: Run, message: SendEvent): boolean {
   const isOnLink = (other: SendEvent): boolean =>
     senderOf(other) === senderOf(message) && other.dest === message.dest;

@@ -1,9 +1,9 @@
 /**
- * Finds the preemption that has interleaved the requests of an anomaly.
+ * Finds the preemption that caused an anomaly's requests to interleave.
  *
- * Goroutines are preempted all the time, so a preemption alone says nothing. A preemption involves the paused
- * handler and its *overtakers*, the handlers that ran during the pause. It is relevant only if one of these
- * was handling a message from the anomaly's story.
+ * Goroutines are preempted all the time, so a preemption alone says nothing. We call the handlers that ran
+ * during the pause *overtakers*. A preemption is relevant only if the paused handler or an overtaker was
+ * handling a message from the anomaly's story.
  */
 
 import {
@@ -44,8 +44,8 @@ const RELEVANCE_TESTS: readonly ((interleaving: Interleaving) => boolean)[] = [
   // overtaker.
   (interleaving) => isInGap(interleaving) && showsBothHandlers(interleaving),
   showsBothHandlers,
-  // An update in the story probably interrupted a check-then-act. The paused goroutine may be a background
-  // task.
+  // A goroutine probably paused between checking some state and acting on it, and an update from the story
+  // ran in between. This also covers background goroutines.
   isUpdateInForwardGap,
   // A handler paused between two critical sections. The story shows that handler or an overtaker, but not
   // both.
@@ -77,7 +77,8 @@ export function findInterleaving(run: Run, story: Story): Interleaving | undefin
     const interleaving = interleavings.find(isRelevant);
     if (interleaving !== undefined) return interleaving;
   }
-  // If lock gaps are unknown, the candidates cannot be ranked, so accept only a unique one.
+  // Some preemptions do not record whether they fell between two critical sections. We cannot rank these, so
+  // accept one only if it is the sole candidate.
   const candidates = interleavings.filter((each) => each.preemption.mayBeInGap && each.overtakingUpdate);
   return candidates.length === 1 ? candidates[0] : undefined;
 }
@@ -133,7 +134,8 @@ function isInGap({ preemption }: Interleaving): boolean {
  */
 export function isUpdateInForwardGap({ preemption: { gap }, overtakingUpdate }: Interleaving): boolean {
   if (gap === null || overtakingUpdate === undefined) return false;
-  // Compare call sites, because helpers can be declared in any order.
+  // If Unlock or Lock is inside a helper, use the line that calls the helper. Helpers can be declared in any
+  // order.
   const from = gap.unlockCaller ?? gap.unlock;
   const to = gap.lockCaller ?? gap.lock;
   if (from.file !== to.file) return false;

@@ -52,8 +52,8 @@ interface FailureSubject {
 }
 
 /**
- * A message counts as a reaction if the node sends it within this time of an input. The same limit applies to
- * replication after a reply.
+ * If a node sends a message within this time of receiving another, we treat the send as a reaction. We also
+ * look for replication messages for this long after a handler replies.
  */
 export const REACTION_NS: Nanoseconds = 1e6;
 
@@ -152,8 +152,8 @@ function isReaction(journal: Journal, message: SendEvent, inputs: ReadonlySet<Se
 }
 
 /**
- * Whether a service update made during a poll really belongs to a concurrent `send`. A poll has nothing to
- * store.
+ * Whether `call` is a service update made while the node was handling both a poll and a `send`. Such an
+ * update belongs to the `send`, because a poll stores nothing.
  */
 function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): boolean {
   if (typeOf(handler.request) !== "poll" || !isService(call.dest) || typeOf(call) === "read") return false;

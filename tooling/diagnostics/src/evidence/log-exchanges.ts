@@ -146,7 +146,7 @@ function addReply(exchange: Exchange, message: SendEvent): void {
       exchange.offset = toOffset(readObject(message, "offsets")[key]);
       break;
     case "commit_offsets":
-      // The reply has no content, so the exchange keeps the offset of its request.
+      // Keep the offset from the request, because `commit_offsets_ok` has no payload.
       break;
   }
 }

@@ -35,7 +35,10 @@ import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
 import { buildRecordCase } from "./record-case.ts";
 
-/** A record that was sent. An acknowledged send in Jepsen's histories need not have an offset. */
+/**
+ * A record that was sent. `offset` may be null, because Jepsen's histories can omit it even for an
+ * acknowledged send.
+ */
 interface DueRecord extends Omit<SentRecord, "offset"> {
   readonly offset: number | null;
   /** The poll that skipped the record, if an anomaly names one. */
@@ -49,7 +52,7 @@ export interface MissingRecord extends DueRecord {
   readonly anomalyType: LogAnomalyName | "unseen";
 }
 
-/** A poll, and the record in it, that prove that a send took effect. */
+/** Proof that a send took effect: `poll` returned `record`. */
 interface Evidence {
   readonly poll: Operation;
   readonly record: LogRecord;
@@ -58,7 +61,9 @@ interface Evidence {
 /** Failed polls may be the reason why no client saw a record, so a story shows the first few. */
 const MAX_SHOWN_FAILED_POLLS = 4;
 
-/** Lists each record once. Skipped records come first, because the poll that skipped one is good evidence. */
+/**
+ * Lists each missing record once. Records that a poll skipped come first, because that poll is good evidence.
+ */
 export function listMissingRecords(
   analysis: LogAnalysis,
   anomalies: CasesByType,
@@ -102,7 +107,7 @@ export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Find
     const firstOffset = readOffset(pairs[0]);
     const startsLate = offset !== null && firstOffset !== undefined && firstOffset > offset;
     if (!startsLate) continue;
-    // Offsets may have gaps, so a late start is wrong only if there was a record to return.
+    // Offsets may have gaps, so the poll is wrong only if a record existed at the requested offset.
     const entry = analysis.orders.get(key)?.log.find((candidate) => candidate.offset === offset);
     const record = findSentRecord(analysis, { key, value: entry?.values[0] ?? null });
     const wasSentBeforePoll = record !== undefined && record.send.time < request.at;
@@ -114,7 +119,8 @@ export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Find
 
 export function explainMissingRecord(analysis: LogAnalysis, record: DueRecord): FindingCase {
   const omittingPoll = findOmittingPoll(analysis, record);
-  // A history without a trace does not say what polls asked for, so only the anomaly can name the poll.
+  // Without a trace, we cannot see which offsets the polls requested. Fall back to the poll named in the
+  // anomaly.
   const hasTrace = findReplyingNode(analysis.run, record.send) !== null;
   const poll = omittingPoll ?? record.skippingPoll ?? (hasTrace ? undefined : record.laterPoll);
   if (poll === undefined) return explainRecordWithoutPoll(analysis, record);
@@ -209,9 +215,11 @@ function findEndTime({ run }: LogAnalysis, { send }: DueRecord): Nanoseconds {
 }
 
 /**
- * Finds the first poll that skipped the record and returned a later one. That client will never request the
- * skipped offset again. Falls back to the last poll that asked for the already acknowledged record and did
- * not get it.
+ * Finds the first poll that skipped the record and returned a later offset. That client will never request
+ * the skipped offset again.
+ *
+ * If there is no such poll, returns the last poll that requested the record and missed it. This poll must
+ * have begun after the send was acknowledged.
  */
 function findOmittingPoll({ run, completed }: LogAnalysis, record: DueRecord): Operation | undefined {
   const { offset: dueOffset } = record;

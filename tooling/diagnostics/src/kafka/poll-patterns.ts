@@ -28,7 +28,7 @@ import { focusStep } from "../steps/focus.ts";
 import { messageStep } from "../steps/steps.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 
-/** Fewer records or polls may fit a pattern by chance. */
+/** A pattern needs at least this many records or polls. Fewer could match by chance. */
 const MIN_EXAMPLES = 3;
 
 /**
@@ -180,7 +180,10 @@ function explainShiftedOffsets(
   });
 }
 
-/** Returns undefined if any entry is not a pair of numbers. Then no pattern can hold for all of them. */
+/**
+ * Lists the entries of all polls. Returns undefined if an entry is not a pair of numbers, because a pattern
+ * must match every entry.
+ */
 function listPolledPairs(run: Run): readonly PolledPair[] | undefined {
   const pairs: PolledPair[] = [];
   for (const poll of listPolls(run)) {

@@ -30,7 +30,7 @@ import { type Cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
 import { carriesUpdate, type RegisterCall } from "./operations.ts";
 
-/** An operation that missed an update, and how nodes handled both. */
+/** A stale operation and the update that it missed. Also records how each was handled. */
 interface MissedUpdate {
   readonly stale: RegisterCall;
   readonly update: RegisterCall;
@@ -71,13 +71,13 @@ function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefin
     ? undefined
     : locateLossOfUpdate(run, missed);
   if (loss === undefined) {
-    // The update may have reached the node. A wrong cas could then be due to a faulty comparison, so blame
-    // the missing round trip only for reads.
+    // We found no loss, so the node may have had the update. Blame the missing round trip only for a read. A
+    // wrong cas result could instead come from a faulty comparison.
     return missed.stale.f === "read" ? noRoundTrip : undefined;
   }
   const both = joinCauses(noRoundTrip, loss.cause);
-  // If the update reached a majority, blame the node that answered. A quorum protocol must tolerate a lost
-  // message.
+  // If the update reached a majority, blame the answering node rather than the lost message. A quorum
+  // protocol must tolerate such a loss.
   if (loss.fate.kind === "lost" && reachedMajority(run, missed)) {
     return { ...both, isInternal: true };
   }

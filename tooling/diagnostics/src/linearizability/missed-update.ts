@@ -51,7 +51,8 @@ function listUpdatesBefore(history: readonly RegisterCall[], call: RegisterCall)
 }
 
 /**
- * Whether `a` surely took effect before `b`: by real time, or by the replies of the node that executed both.
+ * Whether `a` definitely took effect before `b`. Either `a` completed before `b` began, or one node executed
+ * both and replied to `a` first.
  */
 function precedes(a: RegisterCall, b: RegisterCall): boolean {
   if (a.completedAt < b.invokedAt) return true;

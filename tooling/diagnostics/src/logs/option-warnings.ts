@@ -1,6 +1,6 @@
 /**
- * Finds the warnings of our library's `checkOptions` in the nodes' logs. They are read as text, because the log is
- * all that a real process leaves. Nothing here claims that an option caused the failure.
+ * Searches the nodes' logs for warnings from our library's `checkOptions`. We parse the text, because a real
+ * process leaves no other record. A warning does not imply that the option caused the failure.
  */
 import { getOrAdd, type Run } from "@gossip-glomers/history";
 import { type PhraseOf, phrase } from "../wording/phrase.ts";

@@ -30,12 +30,13 @@ export function endTime({ invocation, completion }: DescribedCall): Nanoseconds 
 }
 
 /**
- * Finds an update that may have run twice because the network duplicated a forwarded request. The history
- * does not record the second execution, so the search also covers updates outside `calls` (the calls that
- * contradict each other).
+ * Finds an update that may have run twice because the network duplicated a forwarded request.
  *
- * Prefers an update whose argument appears unexpectedly in the wrong reply, then one with the same arguments
- * as any of `calls`.
+ * `calls` are the calls that contradict each other. The search also covers other updates, because the history
+ * does not record the second execution.
+ *
+ * Prefers an update whose argument appears unexpectedly in the wrong reply. Falls back to an update with the
+ * same arguments as one of `calls`.
  */
 export function findDuplicatedUpdate(
   run: Run,
@@ -114,7 +115,10 @@ function lastPositionAt(journal: Journal, time: Nanoseconds): number {
   return journal.positionAt(time + 1) - 1;
 }
 
-/** Whether the message has all arguments of the call. A call without arguments is recognised by its name. */
+/**
+ * Whether the message contains all the call's arguments. If the call has no arguments, looks for the
+ * operation's name instead.
+ */
 function carries(message: SendEvent, call: DescribedCall): boolean {
   const { f, value } = call.invocation;
   return listArguments(call).length === 0 ? mentions(message, f) : mayCarry(message, value);

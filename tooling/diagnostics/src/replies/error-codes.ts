@@ -50,7 +50,8 @@ function isErrorToClient(message: SendEvent): boolean {
 
 function hasValidCode(reply: SendEvent): boolean {
   const code = bodyField(reply, "code");
-  // A float such as 11.0 is an object in a trace, so it fails this test, as it does in Maelstrom.
+  // Like Maelstrom, reject floats such as 11.0. A trace stores them as objects, so the type check catches
+  // them.
   if (typeof code !== "number" && typeof code !== "bigint") return false;
   const isReserved = code >= 0 && code <= MAX_RESERVED_CODE;
   return !isReserved || MAELSTROM_CODES.has(Number(code));
@@ -73,7 +74,10 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
   });
 }
 
-/** Notes if the node refused every request of this type, which matters more than the error code. */
+/**
+ * Returns a note if the node refused every request of this type. That fact matters more than the invalid
+ * code.
+ */
 function describeRefusals(run: Run, reply: SendEvent): readonly Phrase[] {
   const received = clientRequests(run).filter(({ node }) => node === senderOf(reply));
   const request = Journal.of(run).requestOf(reply);

@@ -33,8 +33,8 @@ export class NodeReads {
   }
 
   /**
-   * Returns each node's last read if it lacks the element. A read counts only if it began after the element
-   * was acknowledged or read.
+   * Checks each node's last read, and returns the reads that lack the element. A read counts only if it began
+   * after the element was acknowledged or first seen.
    */
   findLastReadsWithout({ element, known }: ElementTimeline): readonly SetRead[] {
     if (known === null) return [];

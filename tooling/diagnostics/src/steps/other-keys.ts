@@ -30,7 +30,8 @@ interface Write {
 export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story): ReadonlySet<number> {
   const ids = new Set<number>();
   const { key } = findSubject(run, phrases.headline, steps);
-  // Omit nothing if a node has lost a write, because a message about any key may have erased it.
+  // Keep all messages in the story if a node lost a write. Even a message about another key may have erased
+  // that write.
   if (key === undefined || hasNodeLostWrite(run, key)) return ids;
   const cited = steps.flatMap(({ operation }) => run.operationEvents.get(operation ?? -1) ?? []);
   const storyKeys = [key, ...cited.flatMap(({ op }) => listKeys(op))];

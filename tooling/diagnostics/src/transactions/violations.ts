@@ -138,7 +138,7 @@ function explainCertainCycle(
   if (violation.kind !== "cycle" || anomalyName(violation) === "inferred-cycle") return undefined;
   const edge = violation.cycle.find(({ type }) => type === "rw") ?? violation.cycle[0];
   if (edge === undefined) return undefined;
-  // The caller lists the dependencies, as part of a longer proof.
+  // Pass an empty `cycle`, because the caller already lists the dependencies in its longer proof.
   return explainAnomaly(context, { ...describeCycle(context, violation.cycle, edge.from), cycle: [] });
 }
 

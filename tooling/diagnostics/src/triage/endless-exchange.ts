@@ -7,9 +7,8 @@
  *     n1 → n0   gossip_ok   in_reply_to 8        n1 → n0   broadcast   message 5
  *     n0 → n1   gossip_ok   in_reply_to 9        n0 → n1   broadcast   message 5
  *
- * With latency, such a loop sends one message per hop, and so stays below any limit on the rate. It is
- * recognised by its structure instead: each message is the reaction to an equal one, up to the end of the
- * run.
+ * Network latency slows such a loop to one message per hop, so it exceeds no rate limit. We recognise it by
+ * its structure instead: each message triggers an identical message, until the run ends.
  */
 
 import {
@@ -34,7 +33,7 @@ export const MIN_REPEATS = 20;
 /** A loop counts as endless if it is still running within this time of the run's end. */
 const FINAL_PERIOD_NS: Nanoseconds = 1e9;
 
-/** Limits the cost of this check, which every run pays. */
+/** Keeps this check cheap, because it is applied to every run. */
 const MAX_SAMPLED_MESSAGES = 1_000;
 
 /** How many client requests `waitsForTimer` examines at most. */
@@ -47,12 +46,16 @@ const MAX_SAMPLED_REQUESTS = 50;
 const MAX_EXAMINED_VALUES = 5;
 
 /**
- * A send counts as a reaction if it closely follows the receipt of a copy. The maximum delay is this fraction
- * of the mean interval between copies. Timer-driven sends rarely fall into such a short window.
+ * A send counts as a reaction if the node received a copy of the message shortly before. This constant sets
+ * the window, as a fraction of the mean interval between copies. Timer-driven sends rarely fall into such a
+ * short window.
  */
 const MAX_REACTION_FRACTION = 0.25;
 
-/** This share of the copies must be reactions. It is below 1, because a busy node reacts late at times. */
+/**
+ * The minimum fraction of copies that must be sent right after a receipt. It is below 1, because a busy node
+ * sometimes reacts late.
+ */
 export const MIN_REACTION_SHARE = 0.8;
 
 /** Returns the last messages between nodes, if they were sent shortly before the end of the run. */
@@ -161,8 +164,8 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
   );
   // Apply the threshold to the busiest link, because a value crosses some links more often than others.
   const busiest = copiesByLink.toSorted((a, b) => b.length - a.length)[0] ?? [];
-  // Scale the threshold, because clients may send identical requests, such as adds of 1, and each is
-  // legitimately forwarded.
+  // Multiply the threshold by the number of identical client requests. For example, clients may add 1 many
+  // times, and nodes rightly forward every add.
   if (busiest.length < MIN_REPEATS * originCount) return null;
 
   const isDrivenByReceipts = copiesByLink.every((copies) => areReactions(run, copies, isCopy));

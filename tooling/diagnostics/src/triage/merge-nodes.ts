@@ -16,7 +16,7 @@ export function mergeAcrossNodes(findings: readonly Finding[]): readonly Finding
   const merged = new Map<string | Finding, Finding>();
   for (const finding of findings) {
     const { kind, node, story } = finding;
-    // A finding without a node is its own key, so it is never merged.
+    // Never merge a finding that has no node. Using the object itself as the map key keeps it separate.
     const key = node === undefined ? finding : `${kind} ${generalise(story.phrases.headline, node)}`;
     const earlier = merged.get(key);
     merged.set(key, earlier === undefined ? finding : merge(earlier, finding));
@@ -24,7 +24,10 @@ export function mergeAcrossNodes(findings: readonly Finding[]): readonly Finding
   return [...merged.values()];
 }
 
-/** Serializes a headline without what differs between nodes: the name, numbers, and a quoted wrong value. */
+/**
+ * Serializes a headline for comparison across nodes. Removes the node's name, all numbers, and any quoted
+ * wrong value.
+ */
 function generalise(headline: Phrase, node: string): string {
   return JSON.stringify(headline, (name, param: unknown) => {
     if (typeof param === "number" || name === "found") return 0;

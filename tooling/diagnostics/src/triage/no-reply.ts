@@ -39,13 +39,16 @@ import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
 import { findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
 
-/** After a stall of the machine this long, a single missing reply proves nothing. */
+/** If the machine stalled for at least this long, we do not blame the node for a single missing reply. */
 const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
 
 /** A silent node may leave thousands of requests unanswered. The finding links to the first few. */
 const MAX_LISTED_REQUESTS = 5;
 
-/** An error that first appears later than this after a skipped request may be about something else. */
+/**
+ * We link an error to a skipped request only if the error first appears within this time. A later error may
+ * be unrelated.
+ */
 const MAX_ERROR_DELAY_NS: Nanoseconds = 1e9;
 
 /**
@@ -104,7 +107,7 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
     const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
     cause = stop ?? { facts: [activity] };
   }
-  // Rule out slowness if the node sends nothing but still logs after the client has given up.
+  // A node is not merely slow if it sends nothing, yet keeps logging after the client has timed out.
   const onlyLogs =
     evidence === null && count === 0 && readStderr(run, node).some((log) => log.at > first.until);
   const symptom = { phrase: phrase("step-still-silent", { node }), at: end };
@@ -126,7 +129,7 @@ function describeSilence({ node, lastReply, first, requests }: Silence): Headlin
   return phrase("stopped-replying", { node, count: requests.length });
 }
 
-/** Explains a request that timed out, whether or not its node alone is to blame. */
+/** Explains a request that timed out. Also works if the receiving node is not solely to blame. */
 export function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const { node, request, at, until } = skipped;
   const client = request.src;

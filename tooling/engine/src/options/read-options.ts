@@ -108,7 +108,8 @@ function createVirtualTimeError(feature: string): OptionError {
 }
 
 /**
- * Whether the script lists operations. It then reproduces an exact schedule, so its latency must stay fixed.
+ * Whether the script lists client operations. Such a script reproduces an exact schedule, so the run's
+ * latency must stay fixed.
  */
 export function hasOperations(script: Script | null): boolean {
   return script !== null && script.operations.length > 0;

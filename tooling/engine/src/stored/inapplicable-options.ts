@@ -38,7 +38,7 @@ export function isLinearizable(model: string): boolean {
 }
 
 /**
- * @param workload - null if the stored verdict stands
+ * @param workload - null if the run is not checked again, and keeps its stored verdict
  * @throws {InapplicableOptionError} for the first option that would be ignored
  */
 export function assertOptionsApply(run: StoredRun, workload: Workload | null, settings: CheckSettings): void {
@@ -58,14 +58,17 @@ export function assertOptionsApply(run: StoredRun, workload: Workload | null, se
     "total",
     workload === bank ? null : "only -w bank has a total to set; a workload file has its own",
   );
-  // For our own runs, `--maelstrom-compat` applies to any workload, because it decides whether protocol
-  // violations count.
+  // If glomers recorded the run, `--maelstrom-compat` applies even to workloads that Maelstrom lacks. The
+  // flag still decides whether protocol violations count.
   const hasTwoVerdicts = isMaelstromWorkload(name) || run.trace !== null;
   refuseIf("maelstromCompat", hasTwoVerdicts ? null : `Maelstrom has no workload ${name}, and so no verdict`);
   refuseIf("consistencyModels", explainUnsupportedModels(run, workload, settings));
 }
 
-/** Returns null if the workload's checker can check all the models. */
+/**
+ * Explains why the workload does not support the requested consistency models. Returns null if it supports
+ * them all.
+ */
 function explainUnsupportedModels(
   run: StoredRun,
   workload: Workload,

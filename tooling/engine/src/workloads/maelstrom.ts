@@ -40,12 +40,15 @@ interface MaelstromWorkload
   extends Pick<Workload, "createClients" | "createChecker" | "finalPhase" | "isRefusal" | "probeRecovery"> {
   /** The functions that a script may use, each with an example value in EDN. */
   readonly examples: { readonly [f: string]: string };
-  /** All operation names (`:f`). Needed only if Jepsen's equivalent test uses more than `examples` lists. */
+  /**
+   * All operation names (`:f`). Defaults to the keys of `examples`. Set it if Jepsen's equivalent test uses
+   * additional operations.
+   */
   readonly functions?: readonly string[];
   readonly conflictingOperations: readonly string[];
   /**
-   * The request types that a node may be asked again, because `finalPhase` does not fully test them on every
-   * node.
+   * The request types that we may send again at the end of a run. `finalPhase` alone does not fully test
+   * these types on every node.
    */
   readonly renewals?: Renewals;
 }

@@ -24,7 +24,10 @@ interface ClientRequest {
   readonly msgId: number;
 }
 
-/** A request that timed out although a node replied: the one that was asked, or another on its behalf. */
+/**
+ * A request that timed out although a node replied. The reply may come from the request's receiver, or from
+ * another node on its behalf.
+ */
 export interface UnmatchedReply extends ClientRequest {
   /** The first message that was meant as the reply. */
   readonly reply: SendEvent;
@@ -128,10 +131,11 @@ function hasWrongInReplyTo(
 ): boolean {
   const inReplyTo = bodyField(message, "in_reply_to");
   if (inReplyTo === undefined) return hasReplyType(message, request);
-  // A client counts its msg_ids from 1. The first reply to one of its earlier requests is right, but late.
+  // A client's msg_ids count up from 1, so a lower id refers to an earlier request. The first reply to that
+  // request is valid, and merely late.
   const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
-  // Also treat a duplicate from another node as merely late: a leader replies twice if a follower forwards a
-  // request twice.
+  // A duplicate reply also counts as late if it comes from a node other than `request.dest`. A leader replies
+  // twice if a follower forwards a request twice.
   const isMerelyLate = isForEarlierRequest && (index.isFirst(message) || message.src !== request.dest);
   return !isMerelyLate;
 }
@@ -148,10 +152,10 @@ function hasWrongReceiver(
 ): boolean {
   if (bodyField(message, "in_reply_to") !== msgId || !hasReplyType(message, request)) return false;
   if (echoesAnotherRequest(message, request)) return false;
-  // This search comes last. In a message storm it would otherwise take minutes.
+  // Run this search only after the cheap checks above. Otherwise it would take minutes in a message storm.
   const askedNodes = listAskedNodes(run, message, msgId);
-  // Allow replies on behalf of another node. A leader answers its followers' clients, once per forwarded copy
-  // of a request.
+  // A node may reply on behalf of another. For example, a leader replies directly to a follower's client each
+  // time the follower forwards the request.
   const isForOtherNode = askedNodes.some((node) => node !== message.src);
   const isExpectedByReceiver = askedNodes.length > 0 && index.isFirst(message);
   return !isForOtherNode && !isExpectedByReceiver;

@@ -17,8 +17,8 @@ const FUNCTION_NODES = ["Property", "ArrowFunction", "FunctionExpression"];
  *     node.rpc(other, kafka.send, { | })             the content of a message
  */
 export function findRequestAt(state: EditorState, position: number): RequestName | null {
-  // Force a full parse, because the editor's time-sliced parser may stop early on a busy machine. The text
-  // after the position matters too: only the arrow shows that braces are a parameter.
+  // Force a full parse, because the editor's time-sliced parser may stop early on a busy machine. We also
+  // need the text after `position`: in `({ key }) =>`, only the arrow shows that the braces are a parameter.
   const tree = ensureSyntaxTree(state, state.doc.length, Number.POSITIVE_INFINITY) ?? syntaxTree(state);
   const innermost = tree.resolveInner(position, -1);
   const parent = innermost.parent;
@@ -70,7 +70,10 @@ function findRequestOfContent(state: EditorState, content: SyntaxNode): RequestN
   return isThirdArgument ? readArgument(state, content.parent, ["send", "rpc"], 1) : null;
 }
 
-/** Returns the text of an argument, if `list` holds the arguments of a call of one of the methods. */
+/**
+ * Returns the text of the argument at `index` in `list`. Returns null unless the called method is in
+ * `methods`.
+ */
 function readArgument(
   state: EditorState,
   list: SyntaxNode | null,

@@ -5,8 +5,8 @@
 type Role = "starter" | "solution";
 
 /**
- * Hashes of released code, oldest first, starting with the JavaScript version. A starter that equalled a
- * solution is listed only as that solution.
+ * Hashes of each step's released code, oldest first. The oldest is the JavaScript version. If a starter was
+ * identical to a solution, its hash appears only under `solution`.
  */
 const HASHES_BY_STEP: Readonly<Record<string, Readonly<Record<Role, readonly number[]>>>> = {
   "1": { starter: [0x153963af, 0x95ed0035], solution: [0xade2d8ef, 0x8d03faf4] },

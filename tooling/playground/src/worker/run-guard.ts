@@ -29,7 +29,10 @@ const MAX_CAUGHT_ERRORS_BETWEEN_EVENTS = 500;
  * More events would fill a phone's memory. An inefficient node produces about 400,000 in an official test.
  */
 const MAX_EVENTS = { shortRun: 300_000, grading: 1_000_000 };
-/** Detects a storm early in a short run. Flooding every value to all neighbours takes about 15,000. */
+/**
+ * Stops a message storm early in a short run. For comparison, flooding every value to all neighbours produces
+ * about 15,000 events per second.
+ */
 const MAX_EVENTS_PER_SIMULATED_SECOND = 25_000;
 /** No node deliberately sends this many requests that have no handler. */
 const MAX_NOT_SUPPORTED_REPLIES = 2000;
@@ -109,7 +112,10 @@ export class RunGuard {
     this.#stop(explainMissingFeature(error));
   }
 
-  /** A node that retries on every error also retries a request that no handler will ever accept. */
+  /**
+   * Stops the run and reports the missing handler. A node that retries on every error would otherwise resend
+   * the unsupported request forever.
+   */
   #stopForMissingHandler(error: SendEvent): never {
     this.#stopAtNote(this.#errors.stormNote);
     const request = Journal.of(runOfEvents(this.#events)).requestOf(error);
@@ -139,7 +145,10 @@ export class RunGuard {
     this.#stop(createStoppedRun(headline, because.trimStart()));
   }
 
-  /** Returns a sentence to append. The editor does not mark this line, because the bug is usually elsewhere. */
+  /**
+   * Returns a sentence that cites the line that sent the message. The editor does not mark the line, because
+   * the bug is usually elsewhere.
+   */
   #citeSender(messageId: number | undefined): string {
     const line = messageId === undefined ? null : this.#lines.getCallingLine(messageId);
     return line === null ? "" : ` One of them came from line ${line}.`;

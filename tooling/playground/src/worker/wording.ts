@@ -1,7 +1,7 @@
 /**
- * The playground's wording of findings. The default wording suits nodes in any language. Here, phrases are
- * overridden by id to use JavaScript notation. They do not name the API that solves a step, which is left to
- * the third hint.
+ * The playground's wording of findings. The default wording suits any language, so this file overrides
+ * phrases by id to use JavaScript notation. The overrides never name the API that solves a step. Only the
+ * step's third hint reveals that API.
  */
 import { type Overrides, phrase, type RenderOptions, render } from "@gossip-glomers/diagnostics";
 import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";
@@ -14,7 +14,7 @@ const JAVASCRIPT_WORDING: Overrides = {
 
   // Broadcast
   "value-missing": (params) => {
-    // "n0 never showed 0" would read as if n0 had shown nothing.
+    // Write "the number 0", because "n0 never showed 0" could be misread as "n0 showed nothing".
     const isMissingEverywhere = params.nodeCount > 1 && params.nodes.length === params.nodeCount;
     const needsNoun = params.absence === "never-read" && !isMissingEverywhere;
     return render(

@@ -1,7 +1,10 @@
 import type { RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-/** Tracks the width in pixels of the element that gets the returned ref. It is 0 in the first render. */
+/**
+ * Returns a ref to attach to an element, and that element's current width in pixels. The width is 0 during
+ * the first render.
+ */
 export function useWidth(): readonly [RefObject<HTMLDivElement | null>, number] {
   const ref = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(0);

@@ -17,7 +17,7 @@ export interface ConversationCell {
   readonly text: string;
   /** Whether the cell says that something always or never happened. */
   readonly isNotable: boolean;
-  /** Whether the cell holds an unremarkable count of zero. */
+  /** Whether the cell's count is zero. Always false if `isNotable` is set. */
   readonly isEmpty: boolean;
 }
 

@@ -58,7 +58,8 @@ const SHELL_WORD = /(?:\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|\S)+/g;
 const CONTINUATION = " \\";
 
 /**
- * Wraps a command between its words, so that it can still be pasted into a shell. A terminal would break it anywhere.
+ * Wraps a command between words, with backslash continuations, so that it can still be pasted into a shell.
+ * The terminal's own wrapping could split a word.
  *
  * @param columns - infinite for piped output, where a command must stay on one line
  */
@@ -92,7 +93,7 @@ export function countRows(text: string, columns: number): number {
   return rows;
 }
 
-/** Joins lines into paragraphs with a blank line between them, and skips those without lines. */
+/** Joins paragraphs with a blank line between them. Skips empty paragraphs. */
 export function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
   return paragraphs
     .filter((lines) => lines.length > 0)

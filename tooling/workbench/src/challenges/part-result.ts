@@ -21,7 +21,7 @@ export interface DecidedPart extends Decision {
   readonly report: Report;
   /** Absent unless a run has moved from virtual to real time. */
   readonly movedRuns?: readonly MovedRun[];
-  /** Set if the program needs real time from the first run on. */
+  /** Set if the first run needed real time, so that the whole part moved to real time. */
   readonly hasPartMoved?: true;
 }
 
@@ -29,7 +29,10 @@ export interface DecidedPart extends Decision {
 export interface Report extends Result {
   /** The explanation of a failure. Empty if there is none. */
   readonly text: string;
-  /** The headline and cause in `text`. They may describe a shrunk run, while the findings describe the original. */
+  /**
+   * The headline and cause that `text` shows. They may describe a shrunk run, whereas `findings` describes
+   * the original run.
+   */
   readonly lead?: Headline;
   /** Why the failed extra test applies to this challenge, or empty. */
   readonly basis: string;
@@ -43,7 +46,7 @@ export interface Report extends Result {
   readonly logs?: string | undefined;
   /** Warnings that are shown even if the challenge passed. */
   readonly notes: readonly string[];
-  /** The code listing for an exception that a passing part warns about. */
+  /** If the part passed with a warning about an exception, this is the exception's code listing. */
   readonly listing?: string | undefined;
 }
 

@@ -111,7 +111,10 @@ function createRootCommand(context: ProgramContext): Commander {
   return program;
 }
 
-/** Subcommands copy their parent's settings when they are created, so `parent` must be fully configured. */
+/**
+ * Configure `parent` fully before calling this. Commander copies the parent's settings into each subcommand
+ * at creation.
+ */
 async function addCommands(
   parent: Commander,
   entries: readonly CommandEntry[],
@@ -171,7 +174,7 @@ function configureParser(parser: Commander, command: Command, { argv, programArg
   rejectProgramArgs(parser, programArgs, hasProgram);
 }
 
-/** Returns the operands as a flat list. An omitted operand has its default, or is left out. */
+/** Returns the operands as a flat list. If the user omitted an operand, uses its default, if there is one. */
 function readOperands(parser: Commander): readonly string[] {
   const declaredCount = parser.registeredArguments.length;
   if (declaredCount === 0) return parser.args;

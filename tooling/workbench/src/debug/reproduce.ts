@@ -20,7 +20,7 @@ const MAX_TRIES = 6;
 const RETRY_BUDGET_MS = 30_000;
 
 export interface ReproductionAttempt {
-  /** The peers of the successful try, or of the first if none succeeded. */
+  /** The mock peers from the replay that reproduced the mistake. Falls back to the first replay's peers. */
   readonly peers: MockPeers;
   readonly tries: number;
   /** Null if the node did not repeat its mistake. */

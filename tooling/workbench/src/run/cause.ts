@@ -7,12 +7,12 @@ import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/dia
 import { hasEndedInStorm, type RunOutcome } from "@gossip-glomers/engine";
 import { hasFaults } from "@gossip-glomers/history";
 
-/** With fewer successful operations than this, a lack of evidence may be due to chance. */
+/** If fewer operations succeeded, a run may lack the evidence for a verdict purely by chance. */
 const MIN_SUCCESSES = 50;
 
 /**
- * Returns the cause of a failure. Returns null if the run is valid or inconclusive, or if its only errors are
- * an unavailability that the injected faults can explain.
+ * Returns the cause of a failure, or null if the run is valid or inconclusive. Also returns null if the nodes
+ * were merely unavailable, and the injected faults can explain that.
  *
  * @param hadFaults - whether faults were injected; by default, whether the run shows any
  */
@@ -58,7 +58,7 @@ export function sweepFailureCause(outcome: RunOutcome): string | null {
   return failureCause(outcome, hasRunFaults(outcome) || countSucceeded(outcome) < MIN_SUCCESSES);
 }
 
-/** Whether the run's report leads with a type of operation that never succeeded. */
+/** Whether the run's first error says that some operation type never succeeded. */
 export function isNoSuccess(outcome: RunOutcome): boolean {
   const [first] = errorFindings(outcome);
   return first !== undefined && getTraits(first).unavailability === "failures" && !hasEndedInStorm(outcome);

@@ -113,7 +113,7 @@ export class ProgramRunner {
       data: buildPageData(judged),
       trace: printTrace(judged),
       stepLines: {},
-      // Limits that compare with a reference node are left out, because only the page has that node.
+      // Skip limits that are relative to a reference node, because only the page has that node's code.
       limits: await evaluateLimits(
         { ...request, code: "", isStarterCode: false, baselineCode: null },
         judged,

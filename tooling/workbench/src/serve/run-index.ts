@@ -42,7 +42,10 @@ export class RunIndex {
     return runs.sort((a, b) => getTimestamp(b).localeCompare(getTimestamp(a)));
   }
 
-  /** Returns the folder of the run that `list` gives this name, or null. The name may be untrusted. */
+  /**
+   * Looks up a run by its name from `list`. Returns the run's folder, or null. Safe to call with an untrusted
+   * name.
+   */
   find(name: string): string | null {
     return this.#listDirectories().find((directory) => this.#toName(directory) === name) ?? null;
   }

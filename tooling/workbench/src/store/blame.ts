@@ -18,7 +18,7 @@ export function findBlamedNode([finding]: readonly Finding[], nodes: readonly st
   // If the step is a message to the finding's own node, the message was correct and its receiver mishandled
   // it.
   const isReceiverAtFault = step?.arrives !== undefined && step.to !== undefined && step.to === finding.node;
-  // A service is never blamed. If it sent the message, the node that received it is next in line.
+  // Never blame a service. If a service sent the message, blame the receiving node instead.
   const suspects = [...subjects, isReceiverAtFault ? step.to : undefined, step?.node, step?.to, finding.node];
   return suspects.find((name) => name !== undefined && nodes.includes(name)) ?? null;
 }

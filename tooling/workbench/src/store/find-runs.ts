@@ -37,7 +37,10 @@ export function findNewerAbortedRun(path: string): string | null {
   return existsSync(path) && realpathSync(path) === realpathSync(current) ? null : current;
 }
 
-/** Resolves a `latest` that does not exist, as on a file system without symbolic links. Other paths are unchanged. */
+/**
+ * If `path` is a missing `latest` link, returns the run to use instead. For example, the file system may not
+ * support symbolic links. Returns other paths unchanged.
+ */
 export function replaceMissingLink(path: string): string {
   if (existsSync(path) || basename(path) !== "latest") return path;
   const store = dirname(path);

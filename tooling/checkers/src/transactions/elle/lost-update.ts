@@ -13,7 +13,10 @@ import { isWrite, lastWrite, readsOfKey, type Transaction } from "../transaction
 import { RW } from "./graph/relation.ts";
 import { type AnomalyCase, cycleWitness, type DataEdge } from "./witness.ts";
 
-/** A read-modify-write: `from` read a key in `fromStep`, and last wrote it in `toStep`. */
+/**
+ * A read-modify-write by the transaction `from`. `fromStep` reads a key, and `toStep` is the last write to
+ * that key.
+ */
 type Update = Pick<DataEdge, "from" | "fromStep" | "toStep">;
 
 /** Finds one case for each version that more than one committed transaction updated. */

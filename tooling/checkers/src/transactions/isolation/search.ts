@@ -20,7 +20,7 @@ interface Guess {
   readonly number: number;
   readonly earlier: Write;
   readonly later: Write;
-  /** The constraints to retract if the guess is reversed, including its own. */
+  /** The guessed constraint, and all constraints inferred from it. Reversing the guess retracts them. */
   readonly consequences: VersionConstraint[];
 }
 
@@ -176,7 +176,7 @@ class VersionOrderSearch {
   }
 
   #retract(constraint: VersionConstraint): void {
-    // A constraint that rests on several guesses may be gone already.
+    // A constraint can depend on several guesses, so reversing another guess may already have retracted it.
     if (!this.#guessesBehind.delete(constraint)) return;
     const { dependencies, graph } = this.#candidate;
     graph.removeEdges(dependencies.startNode(constraint.later.transaction), constraint);

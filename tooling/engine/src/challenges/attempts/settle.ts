@@ -20,7 +20,7 @@ export interface Settlement<A extends Attempt> {
   readonly counted: A;
   /** The attempt to make next. The other fields are final once this is null. */
   readonly next: { readonly cause: Cause; readonly conditions: Conditions } | null;
-  /** The failures that the counted attempt has replaced, in order. */
+  /** The earlier failed attempts, in order. `counted` supersedes them. */
   readonly replaced: readonly Replacement<A>[];
   readonly interference: Interference | null;
 }

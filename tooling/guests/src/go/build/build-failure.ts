@@ -30,7 +30,10 @@ export function requireGoFiles(directory: string): void {
   throw new InvalidValue(`There are no Go files in this folder itself.${suggestPrograms(directory)}`);
 }
 
-/** @throws {InvalidValue} unless the package is `main`. Go would build any other into an archive. */
+/**
+ * @throws {InvalidValue} unless the package is `main`. For other packages, Go builds an archive instead of an
+ * executable.
+ */
 export function requireMainPackage(project: GoProject, packages: readonly GoPackage[]): void {
   const name = packages.find(({ DepOnly }) => !DepOnly)?.Name ?? "main";
   if (name === "main") return;
@@ -86,7 +89,9 @@ export async function explainBuildFailure(
   return createGoFailure(project.invocation.directory, project.toolchain, packages, output);
 }
 
-/** Go names a patched file either by its original path, or by that of our copy. */
+/**
+ * Checks two folders, because Go may report either a file's original path or the path of our patched copy.
+ */
 function hasErrorInPatchedLibrary({ goroot, scratchFolder, invocation }: GoProject, output: string): boolean {
   return parseDiagnostics(output, invocation.directory).some(
     ({ path }) => path.startsWith(join(goroot, "src")) || path.startsWith(scratchFolder),

@@ -25,7 +25,8 @@ interface LocalExport {
 }
 
 /**
- * Statements that are not hoisted keep their line and column, except that columns shift on the first line.
+ * Preserves the line and column of every statement that stays in place. Only the columns on line 1 shift,
+ * because the hoisted code is inserted there.
  */
 export function hoistExports(code: string): string {
   const imports: string[] = [];

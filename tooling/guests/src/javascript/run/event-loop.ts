@@ -15,7 +15,8 @@ import type { SourceLocator } from "./source-locator.ts";
 import { BIN_ADVICE, UnsupportedError } from "./unsupported.ts";
 
 /**
- * Shorter timers capture no stack trace. A polling node sets so many that capturing would dominate the run.
+ * We capture a stack trace only for timers at least this long. A polling node sets so many short timers that
+ * capturing their stacks would dominate the run.
  */
 const MIN_RPC_TIMEOUT: Nanoseconds = milliseconds(20);
 

@@ -42,7 +42,7 @@ export function acceptRealmValues(): void {
   widenInstanceOf(ArrayBuffer, types.isArrayBuffer);
 }
 
-/** Whether the simulator or a built-in module has created the error, as opposed to a program. */
+/** Whether the error came from the simulator or a built-in module, rather than from the user's program. */
 export function isThreadError(error: unknown): boolean {
   return isOrdinaryInstance.call(Error, error);
 }

@@ -20,7 +20,7 @@ export const BIN_ADVICE = "To run the program as a process, in real time, use --
 
 export class UnsupportedError extends Error {
   readonly code = "ENOSYS";
-  /** Why the run ends if the error is not caught, for `abortUnsupported`. */
+  /** The message to pass to `abortUnsupported` if the program does not catch this error. */
   readonly problem: string;
 
   constructor(api: string, place: string, reason: string) {
@@ -77,7 +77,8 @@ export class Unsupported {
     const descriptors = Object.getOwnPropertyDescriptors(requireReal(name));
     for (const [key, { value, enumerable }] of Object.entries(descriptors)) {
       if (enumerable !== true) continue;
-      // A property with a getter has no value here. It is a function or a class that Node loads lazily.
+      // `value` is undefined for a getter. Stub getters too, because Node uses them to load functions and
+      // classes lazily.
       const isConstant = value !== undefined && typeof value !== "function";
       const isAsync = name.endsWith("/promises") && /^[a-z]/.test(key);
       const api = `${name}.${key}`;

@@ -18,8 +18,8 @@ export class EarlyRuns {
   /**
    * Starts a run in the background, once the machine has room for it.
    *
-   * @param isBesideSimulation - skips the wait for an idle core, because the simulation keeps a core busy.
-   * The run still waits one event-loop turn, so that it cannot take the current run's warm worker.
+   * @param isBesideSimulation - set if a simulation is running. It keeps a core busy, so we do not wait for
+   * an idle core. We still wait one event-loop turn, so that the current run gets its warm worker first.
    */
   startEarly(planned: PlannedRun, options: StartOptions, isBesideSimulation = false): void {
     if (this.#early.has(planned)) return;
@@ -30,7 +30,7 @@ export class EarlyRuns {
     this.#early.set(planned, run);
   }
 
-  /** Finishes a run that has started early, or else makes it now. */
+  /** Waits for a run to finish. Starts the run now if it was not started early. */
   async finish(planned: PlannedRun, options: StartOptions): Promise<UnsavedRun> {
     const early = this.#early.get(planned);
     this.#early.delete(planned);

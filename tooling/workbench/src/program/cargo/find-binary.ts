@@ -29,7 +29,8 @@ export function findCargoBinary(path: string, directory: string): CargoBinary {
   if (crates.length === 0)
     throw new InvalidValue(`Must belong to a Cargo project, and no ${MANIFEST} is beside or above it`);
 
-  // Use the nearest crate with a binary at this path. Search workspace members only if there is none.
+  // Look upwards for the nearest crate that has a binary at this path. If no crate does, search the workspace
+  // members below the path.
   const isInPlace = ({ entry, folder }: CargoBinary): boolean => folder === place || isWithin(entry, place);
   const own = crates
     .map((folder) => listCrateBinaries(folder).filter(isInPlace))

@@ -47,7 +47,8 @@ export function readTools(text: string): {
 }
 
 /**
- * Whether a package.json uses our npm scope, as clones of every release do, or contains solution settings.
+ * Whether a package.json contains solution settings or uses our npm scope. The scope identifies a clone of
+ * any release of this project.
  */
 export function isSolutionManifest(text: string): boolean {
   const manifest = parseOrNull(text);

@@ -39,8 +39,8 @@ export interface Language {
   /** Whether a program is a package folder within a module, rather than an entry file. */
   readonly isPackage: boolean;
   /**
-   * Decides how to report a node from `glomers new` that fails to load. True means a test failure (exit code
-   * 1), and false means a bad argument.
+   * Applies when a node created by `glomers new` fails to load. If true, we report a test failure (exit code
+   * 1). If false, we report a bad argument.
    */
   readonly failsPartsOfBrokenTemplate: boolean;
   /** Whether to suggest a sweep for races and deadlocks after a pass. */
@@ -63,15 +63,15 @@ export interface Language {
   findSource(bin: Subject, directory: string): Promise<string | null>;
   /** Returns the options with which the user can test a guest in real time. Null if it is unclear how to build it. */
   suggestProcess(guest: LocatedGuest, directory: string): Omit<ProgramOptions, "kind"> | null;
-  /** Checks, without building, whether this machine is unable to run the guest in virtual time. */
+  /** Resolves to true if this machine cannot run the guest in virtual time. Does not build the guest. */
   isUnsupported?(path: string, directory: string): Promise<boolean>;
   /** Present if a guest is a real process, which reads the real disk. */
   readonly process?: GuestProcess;
 }
 
 /**
- * Methods for guests that run as real processes. Such a program has the same input files and stored passes
- * under `--module` as under `--bin`.
+ * Methods for guests that run as real processes. For such a program, `--module` and `--bin` use the same
+ * input files, and share the record of passed parts.
  */
 export interface GuestProcess {
   /**
@@ -85,7 +85,7 @@ export interface GuestProcess {
    */
   findWorkspace?(path: string, directory: string): string | null;
   /**
-   * Returns the value of `--bin` with which `debug` replays a node of a stored run.
+   * Returns the `--bin` value that `glomers debug` uses to replay a node from a stored run.
    *
    * @throws {OptionError} if the executable is gone
    */
@@ -95,7 +95,7 @@ export interface GuestProcess {
 export interface Runtime<Built extends GuestProgram = GuestProgram> extends Language {
   /** The traffic above which a run is faster in real time. */
   readonly budget: SimulationBudget;
-  /** Whether it has goroutines or threads, to which `--preempt` applies. */
+  /** Whether the runtime has goroutines or threads that `--preempt` can pause. */
   readonly isPreemptible: boolean;
   /** Whether a run reports data races. */
   readonly detectsRaces: boolean;
@@ -107,8 +107,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   readonly mayHideRealIo: boolean;
   /**
-   * When a virtual-time pass must be rechecked in a real process. Absent if the nodes already use their real
-   * runtime in virtual time.
+   * The condition under which we recheck a virtual-time pass in a real process. Absent if virtual time
+   * already runs the nodes on their real runtime.
    */
   readonly processRun?: ProcessRunNeed | undefined;
   /** Whether the nodes can reach each other's memory. */
@@ -141,7 +141,7 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
     directory: string,
     tryStart: TryStart,
   ): Promise<StartProblem | null>;
-  /** Returns the folder from which the guest is built. Without this method, that is the folder of its npm package. */
+  /** Returns the folder from which the guest is built. Defaults to the root of the guest's npm package. */
   findCodeRoot?(path: string): string;
   /**
    * Whether the program targets a different runtime than virtual time uses, such as Deno. Defaults to false.
@@ -153,7 +153,7 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    * after `not tested:`.
    */
   describeUntested?(program: Built): string | null;
-  /** Returns an idle worker of another program that can run this one too. */
+  /** Reuses an idle worker left by another program. Returns null if no compatible worker exists. */
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
   /** Overrides loading, for programs that may need to run in a different form than was built. */
   load?(program: Built, loader: Loader): Promise<ResolvedGuest>;
@@ -233,7 +233,7 @@ export interface ResolvedGuest {
   readonly kind: "guest";
   readonly pool: GuestPool;
   readonly runtime: Runtime;
-  /** Set if virtual time only approximates the program. Commands then move to real time if they can. */
+  /** Set if virtual time cannot run the program faithfully. Commands then run it in real time if possible. */
   readonly realTimeNeed?: RealTimeNeed;
   /**
    * Loads a less faithful version of the guest, such as one whose nodes share their globals. Used when a run

@@ -14,12 +14,15 @@ export interface Observation {
   readonly durationMs: number;
   /** The processor time of our process. */
   readonly ranMs: number;
-  /** The longest and the total lateness of our probe timer, excluding this process's own CPU time. */
+  /**
+   * How late our probe timer fired: the longest delay, and the sum of all delays. Both exclude this process's
+   * own CPU time.
+   */
   readonly longestLatenessMs: number;
   readonly totalLatenessMs: number;
 }
 
-/** The times of a node's threads in one sample. */
+/** How long a node's threads ran and waited for a CPU during one sample. */
 interface TreeTimes extends ThreadTimes {
   /** The part of `ranMs` that belongs to threads which ended before we could read their waits. */
   readonly unseenMs: number;
@@ -74,9 +77,9 @@ export class WaitLedger {
       const awakeMs = Math.min(durationMs, times.ranMs + waitedMs);
       loads.push({ node, waitedMs: waitedMs * foreignShare, awakeMs });
     }
-    // A stall has two parts. Time in the run queue counts only by `foreignShare`, because we and the nodes
-    // also compete for CPUs. The remaining time counts in full, because the process or the whole machine was
-    // suspended.
+    // Split the stall into time in the run queue and the rest. Scale the queue time by `foreignShare`,
+    // because this process and the nodes cause some of that wait themselves. Count the rest in full, because
+    // the process or the whole machine was suspended.
     const stallMs = longestLatenessMs - Math.min(longestLatenessMs, ownThread.waitedMs) * (1 - foreignShare);
     return buildSample(durationMs, stallMs, Math.max(stallMs, ownThread.waitedMs * foreignShare), loads);
   }

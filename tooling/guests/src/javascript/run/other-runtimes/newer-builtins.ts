@@ -95,7 +95,7 @@ export function listCalledMethods(authorsCode: string): ReadonlySet<string> {
 }
 
 function findOwner(global: typeof globalThis, name: string): object {
-  // Node 20 has this prototype, but no name for it.
+  // Node 20 has no `Iterator` global, so get the prototype from an array iterator.
   if (name === "Iterator.prototype")
     return Object.getPrototypeOf(Object.getPrototypeOf(new global.Array().values()));
   const [type = "", prototype] = name.split(".");

@@ -12,7 +12,8 @@ const ASSIGNMENT = /^@?([A-Za-z_]\w*)=(.*)$/;
 const PLAIN_VALUE = /^[\w=.,:+ -]*$/;
 
 /**
- * Omitted because they make a runtime load extra code, and a line in a README must not be able to do that.
+ * Matches variables that make a runtime load extra code. We omit them, so that a command found in a README
+ * cannot inject code.
  */
 const LOADER_VARIABLE = /^(LD_|DYLD_|(BASH_)?ENV$)|(PATH|HOME|LIB|OPTS?|OPTIONS)$/;
 
