@@ -1,4 +1,4 @@
-/** The package's entry point. It validates the options, and selects the final solution or that of part 4. */
+/** The package's entry point. It validates the options, and selects the final or the part 4 solution. */
 import { completeOptions, gCounter, type Node, type ValuesOf } from "@gossip-glomers/protocol";
 import { deprecatedOptions } from "./deprecated.ts";
 import { serverOptions } from "./options.ts";

@@ -24,7 +24,7 @@ const DEVIATIONS_OF_MARGIN = 4;
  */
 const MIN_MARGIN_IN_RTTS = 1 / 4;
 
-/** The lowest ceiling that RFC 6298 allows. */
+/** RFC 6298 allows a maximum timeout only if it is at least 60 seconds. */
 const DEFAULT_MAX_MS = 60_000;
 
 export interface RttEstimatorOptions {

@@ -46,11 +46,11 @@ interface StructType {
 /** Converts a range of bytes to text, or returns null if they are malformed. */
 type ChunkDecoder = (bytes: Uint8Array, start: number, end: number) => string | null;
 
-/** This allows any message that Maelstrom can read, but is too low to overflow the call stack. */
+/** Deep enough for any message that Maelstrom can read, and shallow enough to prevent a stack overflow. */
 const MAX_DEPTH = 500;
 
-// Type codes: the first byte of a value. A `PACKED_…` code starts a range of codes, and the position in the
-// range is a small length or index.
+// The first byte of a value is its type code. Each `PACKED_…` constant starts a range of codes that embed a
+// small length or index. For example, `PACKED_LIST + 3` is a list of three items.
 
 /** A reference to one of the first 32 cached values. */
 const PACKED_CACHE_REFERENCE = 0x80;
@@ -67,7 +67,10 @@ const PUT_CACHED = 0xcd;
 /** Byte arrays and strings each have ten codes: lengths 0 to 7, then `CHUNK` and `LAST_CHUNK`. */
 const PACKED_BYTES = 0xd0;
 const PACKED_STRING = 0xda;
-/** Relative to `PACKED_BYTES` or `PACKED_STRING`. Both codes are followed by a length. */
+/**
+ * Add these offsets to `PACKED_BYTES` or `PACKED_STRING` to get a chunk's type code. The chunk's length
+ * follows that code.
+ */
 const CHUNK = 8;
 const LAST_CHUNK = 9;
 /** A list of 0 to 7 items. */
@@ -318,7 +321,10 @@ export class FressianReader {
     return value;
   }
 
-  /** Reserves the slot before reading, as the writer does: a keyword is cached before its name string. */
+  /**
+   * Reserves the cache slot before reading the value, so that our slot numbers match the writer's. For
+   * example, a keyword gets its slot before its name string does.
+   */
   #readAndCache(start: number): string {
     const slot = this.#cache.length;
     this.#cache.push(null);

@@ -24,8 +24,8 @@ interface Result {
 }
 
 /**
- * Each thread loads the workload file itself, because functions cannot be sent between threads. The cache is
- * per program, because the user may have edited both the program and the workload.
+ * Each thread loads the workload file itself, because functions cannot be sent between threads. A new program
+ * gets a fresh cache: a user who edited the program may have edited the workload too.
  */
 const workloadsByProgram = new WeakMap<object, Map<string, Workload>>();
 
@@ -87,7 +87,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
   if (job.kind === "run") return { run: await stream(config) };
   const run = await simulate(config);
   if (signal.aborted) return { run };
-  // The invariants path comes from the command line, because only `glomers sweep` sends this kind of job.
+  // Only `glomers sweep` sends this kind of job, so we know that `invariantsFile` came from the command line.
   const invariants = await loadInvariants(job.options.invariantsFile, directory);
   const outcome = await judge(run, job, context, invariants);
   const passed = summarizePassedRun(outcome, workload);
@@ -108,7 +108,7 @@ async function performExploration(job: ExploreJob, context: Context): Promise<Re
     signal,
     (progress) => notify({ kind: "explored", progress }),
   );
-  // An exploration stops at its first failure, so that is the latest run.
+  // An exploration stops at its first failure, so `latestRun` is the run that failed.
   return { run: failure === null ? null : latestRun, summary: { exploration } };
 }
 

@@ -59,8 +59,8 @@ export function serveKafka(node: Node, replica: Replica): void {
 }
 
 /**
- * Maelstrom's consumer commits after each poll. After a definite error, it discards the polled messages but keeps
- * its new position, and so skips them. After an indefinite one, it starts over.
+ * If a commit fails with a definite error, Maelstrom's consumer discards the polled messages but keeps its
+ * new position, so it skips them. An indefinite error makes it start over instead.
  */
 function failIndefinitely(error: Error): never {
   throw RpcError.crash(error.message);

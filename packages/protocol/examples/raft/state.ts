@@ -1,4 +1,4 @@
-/** The box "State" of Figure 2, and the rules for all servers. */
+/** Implements "State" and the rules for all servers, from Figure 2 of the Raft paper. */
 import type { Command, Entry } from "./messages.ts";
 
 /** A change of the persistent state. Replaying all changes in order restores it. */
@@ -15,7 +15,7 @@ export interface Storage {
 
 /** A leader's view of one follower. Invariant: 0 <= matchIndex < nextIndex <= the leader's lastIndex + 1. */
 export interface Progress {
-  /** The first entry to send. It is a guess, which a refusal corrects. */
+  /** The leader's guess at the first entry to send. It corrects the guess if the follower refuses. */
   nextIndex: number;
   /** The follower has confirmed that its log equals the leader's up to here. It never decreases. */
   matchIndex: number;

@@ -26,8 +26,8 @@ import { isBehind, joinVersions, type VersionVector } from "./version-vector.ts"
 const MAX_ENTRIES_PER_DELTA = 5_000;
 
 /**
- * The minimum number of new entries between compactions. Beyond that, the log is compacted whenever it has
- * doubled, which keeps the cost per entry constant.
+ * The minimum number of new entries between compactions. A larger log is compacted only once it has doubled
+ * in size. That keeps the cost per entry constant.
  */
 const MIN_ENTRIES_PER_COMPACTION = 10_000;
 

@@ -55,7 +55,8 @@ export function serveStreams(
   if (stdout === process.stdout) trackNodeId(node);
   setUpNode(node, setup);
 
-  // All lines of a chunk share its arrival time: their clients are waiting while earlier lines are handled.
+  // Use the chunk's arrival time for every line in it. A client's wait includes the time that we spend on the
+  // earlier lines.
   let chunkReceivedAt = 0;
   const reader = new LineReader({
     onLine: (line) => receiveLine(node, line, chunkReceivedAt),

@@ -32,13 +32,13 @@ export interface DeadEnd {
   /** The operation that could not be linearized. */
   readonly blocked: DescribedCall;
   /**
-   * The keys and primitive values that `blocked` returned, minus those in any allowed result. All are
+   * The keys and primitive values that appear in the result of `blocked`, but in no allowed result. All are
    * converted to strings.
    */
   readonly unexpectedValues: readonly string[];
   /**
-   * The possible states after all operations that completed before `blocked`. `linearization` ends in the
-   * first one.
+   * The states that the model can be in after every operation that completed before `blocked`.
+   * `linearization` leads to `states[0]`.
    */
   readonly states: readonly PossibleState[];
   /** Whether other states are possible too. */
@@ -51,8 +51,9 @@ export interface DeadEnd {
   /** The other operations that were invoked before `blocked` completed, and are not linearized. */
   readonly unplaced: readonly DescribedCall[];
   /**
-   * The indeterminate operations in `unplaced` that the model always rejects, both in `states` and earlier in
-   * `linearization`. If such an operation did take effect, the model is blaming a correct node.
+   * The indeterminate operations in `unplaced` that the model rejects in every state, both in `states` and
+   * along `linearization`. If one of them really took effect, then the model is wrong and blames a correct
+   * node.
    */
   readonly refused: readonly DescribedCall[];
 }
@@ -127,8 +128,9 @@ function listUnexpectedValues(
 }
 
 /**
- * Whether the model refuses the operation: it never succeeds, and at least one state has no transition for
- * it. An error counts as a transition, so a cas that fails in every state is not refused.
+ * Whether the model refuses the operation. Two conditions must hold: the operation succeeds in none of
+ * `states`, and at least one state has no transition for it. Returning an error is a transition, so a cas
+ * that always fails does not count as refused.
  */
 function isRefused(machine: StateMachine, entry: ModelEntry, states: ReadonlySet<InternedState>): boolean {
   let lacksResult = false;
@@ -157,7 +159,10 @@ export function describeEntry({ call, op, isReadOnly }: ModelEntry): DescribedCa
   return describeCall(call, op, isReadOnly);
 }
 
-/** Puts the most completed operations first, and then the fewest indeterminate ones. */
+/**
+ * Sorts configurations by how many completed operations they linearize, highest first. On a tie, prefers
+ * fewer indeterminate operations.
+ */
 function compareByLength(a: Configuration, b: Configuration): number {
   return countLinearized(b) - countLinearized(a) || (a.usage?.length ?? 0) - (b.usage?.length ?? 0);
 }

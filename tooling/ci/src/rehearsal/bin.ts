@@ -1,8 +1,8 @@
 /**
  * Rehearses two releases of HEAD against a local registry. An npm project and a pnpm project install the
- * first release, and then update to the second. The second includes a minor bump of protocol, which may be
- * breaking before 1.0.0. Each time, an empty changeset is added between versioning and publishing, as a late
- * fix would do.
+ * first release, and then update to the second. The second release bumps the protocol package's minor
+ * version. Before 1.0.0, such a bump may be breaking. To simulate a late fix, each release adds an empty
+ * changeset between versioning and publishing.
  */
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -112,7 +112,7 @@ async function release(): Promise<void> {
     );
   }
   await run(publisher, "pnpm", "changeset", "publish", "--no-git-tag");
-  // The edits of ready-to-publish are not part of the release's commit.
+  // Undo the edits that `.ci/ready-to-publish` made, because the release commit does not include them.
   await run(clone, "git", "restore", ".");
 }
 

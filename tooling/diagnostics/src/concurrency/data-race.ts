@@ -51,8 +51,8 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
 }
 
 /**
- * Finds the preemption in progress at `during`, or else an empty interval. The trace omits preemptions that
- * were unfinished when the node ended.
+ * Finds the preemption in progress at the time `during`. Falls back to an empty interval, because the trace
+ * omits a preemption if the node ended in the middle of it.
  */
 function findPause(run: Run, node: string, during: Nanoseconds): Pick<NodePreemption, "start" | "end"> {
   const pause = listPreemptions(run).findLast(

@@ -25,7 +25,10 @@ interface ExplainedFault {
   readonly event: NodeFaultEvent;
   /** Faults with the same key become cases of one finding. */
   readonly findingKey: string;
-  /** The source lines involved. Within a finding, only the first fault with each key becomes a case. */
+  /**
+   * Identifies the source lines involved. If several faults in a finding share this key, only the first
+   * becomes a case.
+   */
   readonly caseKey: string;
   readonly findingCase: FindingCase;
 }

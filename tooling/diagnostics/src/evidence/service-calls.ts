@@ -39,7 +39,10 @@ export interface ServiceCall {
   readonly from: ExactJson | undefined;
   /** The last successful write or cas of the key before this call, by any node. */
   readonly previousUpdate: ServiceCall | undefined;
-  /** The last read of the key whose reply the node had received when it sent this request. */
+  /**
+   * This node's latest read of the key. A read counts only if its reply arrived before the node sent this
+   * request.
+   */
   readonly lastRead: ServiceCall | undefined;
 }
 
@@ -160,9 +163,9 @@ export function namesKey(clientKey: Datum, serviceKey: string): boolean {
 }
 
 /**
- * Whether a service key may hold the data for a client's key. For client key 9, `log-9` may, but `log-8` may
- * not. Names without exactly one number always qualify, because they may hold all keys, or a version of any
- * key.
+ * Whether a service key may hold the data for a client's key. For client key 9, this is true for `log-9` and
+ * false for `log-8`. It is always true for a name with no number or several numbers. Such an entry may hold
+ * all keys, or a version of any key.
  */
 export function mayStoreKey(serviceKey: string, clientKey: Datum): boolean {
   return namesKey(clientKey, serviceKey) || !/^\D*\d+\D*$/.test(serviceKey);

@@ -1,4 +1,4 @@
-/** Explains a listed offset that no client has committed. */
+/** Explains a `list_committed_offsets` reply with an offset that no client committed. */
 
 import type { KafkaAnalysis } from "@gossip-glomers/checkers";
 import { senderOf } from "@gossip-glomers/history";

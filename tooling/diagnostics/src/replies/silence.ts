@@ -65,10 +65,11 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const call = last && journal.requestOf(last);
   if (last === undefined || call === undefined) return { facts: [] };
   const cited = [...listLastExchanges(run, calls), last];
-  // The reply to a call with a wrong `src` goes to another node, so the caller had nothing to react to.
+  // If the call had a wrong `src`, its reply went to another node. Do not blame the caller for ignoring that
+  // reply.
   if (last.dest !== senderOf(call)) return { facts: [], cited };
-  // The node may have reacted with a message that `traceCalls` misses: a non-request, or a late request. If
-  // so, do not claim that it sent nothing.
+  // Do not claim that the node sent nothing if it sent any message before its next input. `traceCalls` misses
+  // late requests, and messages other than requests.
   if (listSentBeforeNextInput(run, last).length > 0) return { facts: [], cited, endsInSilence: true };
   const fact = phrase("silent-after-reply", {
     ...describeCall(call),
@@ -87,8 +88,8 @@ function describeCall(call: SendEvent) {
 }
 
 /**
- * Whether the node seems to have stopped working on the request after `input`. That is assumed if every
- * message that it sent afterwards can be paired with a separate, newer input.
+ * Whether the node seems to have stopped working on the request after `input`. We assume so if newer inputs
+ * can explain everything that the node sent afterwards. Each newer input can explain only one sent message.
  */
 function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boolean {
   const journal = Journal.of(run);
@@ -101,8 +102,8 @@ function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boole
 }
 
 /**
- * Adds a note if every reply from the callee was ignored. The program then probably never reads replies, as
- * opposed to mishandling one kind.
+ * Adds a note if the nodes ignored every reply from the callee. That suggests that the program never reads
+ * replies at all, and not that it mishandles one kind of reply.
  */
 function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
   const journal = Journal.of(run);
@@ -114,7 +115,10 @@ function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
   return [phrase("silent-after-every-reply", { callee: senderOf(reply), count: replies.length })];
 }
 
-/** Explains a retry loop by showing its first iteration, up to the first call like `last`. */
+/**
+ * Explains a retry loop by showing its first iteration. The iteration ends at the first call that matches
+ * `last`.
+ */
 function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], last: SendEvent): Cause {
   const journal = Journal.of(run);
   const isSame = (call: SendEvent) => identifyCall(call) === identifyCall(last);
@@ -126,7 +130,8 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
     .filter((call) => call.id >= first.id && isSame(call) && (owners.get(call) ?? request) === request);
   const cited = listLastExchanges(run, round);
   if (copies.length < 2) return { facts: [], cited };
-  // We cannot trace a call to its request across a sleep. Such a call may belong to any unanswered request.
+  // If a node sleeps before making a call, we cannot tell which client request caused the call. Any
+  // unanswered request may have caused it.
   const untraced = copies.findLast((call) => !owners.has(call));
   const mayIncludeOthers =
     untraced !== undefined &&

@@ -56,7 +56,8 @@ export function toDependency({ relation, from, to, fromStep, toStep }: CycleEdge
 /** @param suspect the transaction to mark as wrong if the cycle has no common name */
 export function describeCycle(context: TransactionContext, cycle: Cycle, suspect: Transaction): Anomaly {
   const dataDependencies = cycle.filter((dependency) => "toStep" in dependency);
-  // The transaction that completed last had the best chance to see the others, so it is examined first.
+  // Sort the rw edges by when their readers completed, latest first. The latest reader had the best chance to
+  // see the other transactions' writes.
   const misses = dataDependencies
     .filter(({ type }) => type === "rw")
     .sort((a, b) => b.from.completion.index - a.from.completion.index);
@@ -121,7 +122,8 @@ function describePartialRead(
 ): Anomaly {
   const { from: reader, to: writer } = miss;
   const missedWrites = [{ ...miss, seenWrite: seen.fromStep }];
-  // In `seen`, a wr edge, `fromStep` is the write and `toStep` the read. In `miss` it is the reverse.
+  // Compare the keys of the two reads. The read is `fromStep` in an rw edge (`miss`), and `toStep` in a wr
+  // edge (`seen`).
   const readsSameKeyTwice = miss.fromStep.keyIdentity === seen.toStep.keyIdentity;
   if (readsSameKeyTwice) {
     const isMissFirst = reader.steps.indexOf(miss.fromStep) < reader.steps.indexOf(seen.toStep);

@@ -32,11 +32,12 @@ import { explainAlteredReplies, findUnwrittenValues, findWarnings } from "./warn
 /** The search for a cause is slow, so only the earliest witnesses of each kind of anomaly are explained. */
 const MAX_WITNESSES_PER_GROUP = 4;
 
-/** The finding shows this many cases after its first. More would mostly be other symptoms of the same bug. */
+/** How many cases a finding shows besides the first. Any more would mostly be symptoms of the same bug. */
 const MAX_FURTHER_CASES = 3;
 
 /**
- * These anomalies reveal the bug even if the trace shows no cause. Other anomalies may be their side effects.
+ * These anomalies point directly to the bug, even if we find no cause in the trace. They may also trigger
+ * other anomalies in the run.
  */
 const SELF_EXPLANATORY: ReadonlySet<Witness["kind"]> = new Set([
   "internal",
@@ -117,8 +118,8 @@ function listCandidates(context: TransactionContext, { names, witnesses }: Witne
 }
 
 /**
- * Groups the witnesses by anomaly. Elle's own cycles are often long, so they are used only if there is no
- * two-transaction cycle or other anomaly.
+ * Groups the witnesses by anomaly. The cycles that Elle reports are often long, so they are a last resort. We
+ * prefer two-transaction cycles, and anomalies other than cycles.
  */
 function listWitnessGroups({ found, reported, prohibited }: TransactionAnalysis): readonly WitnessGroup[] {
   const longCycles: WitnessGroup[] = [];
@@ -139,8 +140,8 @@ function listWitnessGroups({ found, reported, prohibited }: TransactionAnalysis)
 }
 
 /**
- * Counts each reply once, even if it shows several anomalies. Includes the cases for which a group lists no
- * witness.
+ * Counts each reply once, even if it shows several anomalies. A group may have more cases than witnesses, and
+ * the extra cases count too.
  */
 function countWrongReplies(groups: readonly WitnessGroup[]): number {
   const readers = new Set<Transaction>();

@@ -62,7 +62,10 @@ function groupMistakes(run: Run): readonly (readonly UncaughtError[])[] {
   return [...groupBy(errors, ({ error }) => identifyError(error)).values()];
 }
 
-/** Whether a finding is about a structured exception, and so shows the execution that threw. */
+/**
+ * Whether a finding shows the execution that threw. It does if the library reported the exception as
+ * structured data.
+ */
 export function showsException({ kind, story }: Finding): boolean {
   return kind === "uncaught-error" && story.steps.length > 0;
 }
@@ -168,7 +171,7 @@ function explainInvalidReply(
   if (note !== null && isAboutValue && facts.length === 0) {
     // The headline already names the request type.
     const cause = truncateLine(note.replace(`${headline.params.type}_ok: `, ""));
-    // The serialized reply is omitted, because it has `{}` where the code has a promise or a Set.
+    // Omit the serialized reply. It would mislead, because a promise or a Set serializes as `{}`.
     return { headline: addParams(headline, { cause }), facts: location, details: [expected] };
   }
   const notes = note === null ? [] : [phrase("detail-library-note", { text: note })];

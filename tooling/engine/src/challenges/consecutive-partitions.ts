@@ -20,7 +20,8 @@ export function isOnlyLateAcrossPartitions({ run, results }: RunResult): boolean
   const { errors } = checkNodeFaults(run, { maelstromCompat: false }).analysis;
   if (![...errors].every((fault) => findLateRequest(run, fault)?.hasTimedOut)) return false;
 
-  // Timeouts also lower the availability. Excuse that too, unless other requests got errors.
+  // The timeouts may also fail the availability checker. Excuse that failure, provided that no other request
+  // got an error.
   const failedOps = run.history.filter(
     ({ type, process }) => process !== "nemesis" && (type === "fail" || type === "info"),
   );

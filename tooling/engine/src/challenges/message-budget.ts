@@ -18,8 +18,8 @@ const MAX_OPERATIONS_FACTOR = 1.2;
 export interface MessageBudget {
   readonly maxMessages: number;
   /**
-   * A run that exceeds the budget would end with at least this `msgs/op`, even if its nodes sent nothing
-   * more.
+   * A lower bound on the final `msgs/op` of a run that exceeds the budget. It holds even if the nodes send
+   * nothing more.
    */
   readonly minMessagesPerOp: number;
 }

@@ -28,7 +28,7 @@ export interface PlannedRun extends Omit<ExtraTest, "name" | "changes"> {
   readonly budget?: MessageBudget | undefined;
   /** Whether to stop at a node exit, a broken handler or a message storm. Each of these fails the part. */
   readonly endsAtFatalMistake?: boolean;
-  /** Set if the run is made in real time, although the others are made in virtual time. */
+  /** Set if this run uses real time while the rest of the plan uses virtual time. */
   readonly clock?: "real";
   /** If set, skip this run unless a node used a file or a socket in another run. */
   readonly needsIo?: boolean;
@@ -40,7 +40,7 @@ interface PlanOptions {
   /** Plans only Maelstrom's own test, without extra tests or a final phase. */
   readonly isOfficialOnly?: boolean;
   readonly isRealTime?: boolean;
-  /** When a real process must confirm a pass in virtual time. The default is never. */
+  /** Says when to confirm a virtual-time pass by also running real processes. The default is never. */
   readonly processRun?: ProcessRunNeed | undefined;
 }
 
@@ -102,8 +102,8 @@ function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
 function withoutNeedlessWaits(run: PlannedRun, part: Part): PlannedRun {
   return {
     ...run,
-    // If Maelstrom's test has a recovery period, wait for all of it, or we could miss a crash that Maelstrom
-    // would see. Otherwise the recovery may end early.
+    // End the recovery period early only if Maelstrom's test has no such period. If it has one, ending early
+    // could hide a crash that Maelstrom would see.
     args: hasOfficialRecovery(part) ? run.args : [...run.args, "--probe-recovery"],
     // Always finish the slow node test. If a node exits, we need the rest of the run to tell whether our
     // added delay was the cause.

@@ -17,7 +17,10 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 
-/** With more requests than this in flight, their senders are not waiting for the replies. */
+/**
+ * If more requests than this are in flight, we assume that the senders do not wait for replies, and so are
+ * not polling.
+ */
 const MAX_OPEN_POLLS = 1_000;
 
 export class Polls {

@@ -24,7 +24,7 @@ import type { SimulationBudget } from "./simulation-budget.ts";
 /** The input of `runAndJudge`. */
 export interface RunConfig {
   readonly options: TestOptions;
-  /** The workload that the options name. Required if a file defines it. */
+  /** The loaded workload that `options` refers to. Required for a workload file. */
   readonly workload?: Workload;
   /**
    * Checked after the run. The caller must load them, because the engine never reads
@@ -50,15 +50,21 @@ export interface RunConfig {
   /** Skips the recovery and the final operations, which can take ten seconds if a node is broken. */
   readonly endsEarly?: boolean;
   /**
-   * Ends a real-time run at the first exit, broken handler or storm. For callers that treat all three as
-   * failures.
+   * Ends a real-time run as soon as a node exits, a handler is broken or a message storm begins. For callers
+   * that treat all three as failures.
    */
   readonly endsAtFatalMistake?: boolean;
-  /** Whether the nodes are servers in one thread. If they communicate through variables, the run crashes. */
+  /**
+   * Whether all nodes run as servers in one thread, and so could share variables. The run crashes if they
+   * communicate that way.
+   */
   readonly mayShareState?: boolean;
   /** Skips expensive warnings that cannot change the verdict. For callers that never display a valid run. */
   readonly omitsCostlyWarnings?: boolean;
-  /** Whether a storm ends the run. Under `simulate` it does not, and the playground has limits of its own. */
+  /**
+   * Whether a message storm ends the run. This is off for `simulate`. It is also off in the playground, where
+   * other limits apply.
+   */
   readonly limitsStorms?: boolean;
   /** Ends the run if the nodes exceed this many messages before the final operations begin. */
   readonly maxMessages?: number | undefined;
@@ -73,8 +79,8 @@ export interface RunConfig {
   /** Decides in which order messages arrive; in virtual time only. */
   readonly scheduler?: MessageScheduler;
   /**
-   * The run that an experiment replays. Messages keep their latencies and faults, and clients keep their
-   * order.
+   * The original run that an experiment replays. Each message gets the same latency and faults as in that
+   * run, and clients act in the same order.
    */
   readonly baseline?: { readonly sends: readonly BaselineSend[]; readonly nemesisTurns: readonly number[] };
 }
@@ -128,7 +134,8 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     rate: options.rate,
     timeLimit: seconds(options.timeLimitSeconds),
     ...buildFaultConfig(options),
-    // If the shrinker removes the operation that triggered a kill, the kill must not hit a later operation.
+    // Limit how long a kill waits for the operation that triggers it. If the shrinker has removed that
+    // operation, a later one must not trigger the kill instead.
     ...(options.pinnedNetwork && { maxTriggerWait: PIN_REACH_NS }),
     maxDown: resolveMaxDown(options),
     ...(hasFinalPhase && { finalPhase: finalPhase.listStages(options) }),

@@ -1,4 +1,4 @@
-/** The settings for checking a stored run, as a command line or the run itself gives them. */
+/** The settings for checking a stored run. They come from the command line or from the run itself. */
 import type { Workload } from "../workloads/workload.ts";
 
 /** The settings from one source. Null means that the source does not have the setting. */

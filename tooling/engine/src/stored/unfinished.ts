@@ -43,7 +43,8 @@ export function detectUnfinished(stored: StoredRun, run: Run, crash: TestCrash |
       headline: phrase("run-interrupted", { text: interrupted }),
       because: [phrase("report-covers-part")],
     });
-  // A checker's error is inside that checker's result. A top-level error means that nothing was checked.
+  // Only a top-level `error` means that the test crashed before any checks. A checker reports its errors
+  // inside its own result.
   if (typeof error !== "string" || stats !== undefined) return null;
   // The error is one sentence, followed by lines of detail.
   const [sentence = "", ...details] = error.split("\n");

@@ -12,7 +12,7 @@ const INTERRUPT_GRACE_MS = 500;
 export interface WatchdogLimits {
   readonly stepSeconds?: number;
   readonly runSeconds?: number;
-  /** For one call to a function of the workload. */
+  /** The time limit for a single call to a workload function. */
   readonly workloadSeconds?: number;
   readonly memoryMegabytes?: number;
 }

@@ -45,21 +45,26 @@ import {
 /** Describes how to retry one type of request in the final phase. */
 export interface Renewal {
   /**
-   * Returns the fields in which the copy differs from the request that has failed.
+   * Returns the fields to change when the failed request is copied for a retry.
    *
-   * @param newValue - no other request has this value. A node may rely on that, as clients never send one twice.
+   * @param newValue - a value that no other request uses. Clients never send a value twice, and a node may
+   * rely on that.
    */
   renew(request: ExactRecord, newValue: number, history: readonly Operation[]): ExactRecord;
   /**
-   * Retry a hung request even if the node has since answered others of its type, because those replies do not
-   * prove recovery.
+   * Set if replies to later requests of this type do not prove that the node has recovered. A hung request is
+   * then retried despite such replies.
    */
   readonly ignoresLaterReplies?: true;
-  /** Set if earlier stages already require this request type to succeed, so that errors need no retry. */
+  /**
+   * Set if an earlier stage already requires this request type to succeed. We then skip the retry after an
+   * error reply.
+   */
   readonly hasSucceededEarlier?: true;
   /**
-   * Replaces `renew` after an error reply. Define this if a correct node could refuse the copy too, with any
-   * error code. Returns a request that the node must accept, or null if there is none.
+   * Used instead of `renew` after an error reply. Returns a request that the node must accept, or null if
+   * there is none. Define this if a correct node could reject a copy of the failed request with an arbitrary
+   * error code.
    */
   renewRefused?(history: readonly Operation[]): ExactRecord | null;
 }

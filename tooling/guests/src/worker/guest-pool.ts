@@ -41,7 +41,10 @@ class IdleWorkers {
 /** Shared across servers, so that `challenges` warms up the simulator once rather than for every part. */
 const serverWorkers = new Map<string, IdleWorkers>();
 
-/** Servers share workers only if their environment variables match, because packages cache what they read. */
+/**
+ * Servers share workers only if their environment variables match, because a loaded package may have cached
+ * the values of those variables.
+ */
 function getServerWorkers({ directory, limits }: WorkerOptions, env: Variables = {}): IdleWorkers {
   return getOrAdd(serverWorkers, JSON.stringify([directory, limits, env]), () => new IdleWorkers());
 }
@@ -60,9 +63,9 @@ export class GuestPool {
   readonly #idle: IdleWorkers;
 
   /**
-   * @param firstWorker - a worker that has been starting while the program was built
+   * @param firstWorker - a worker that the caller started early, in parallel with the build
    * @throws {InvalidValue} if a server's module throws, or lacks an export
-   * @throws {NeedsIsolation} if it cannot be evaluated twice
+   * @throws {NeedsIsolation} if that module cannot be evaluated twice
    */
   static async create(
     options: PoolOptions,

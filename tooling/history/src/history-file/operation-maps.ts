@@ -61,7 +61,7 @@ export class OperationMaps {
 
   /** Returns the offset of a field in the operation at `start`, or `start` if the field is missing. */
   findField(start: number, field: string): number {
-    // The brace follows a record's tag, if there is one.
+    // Start at the opening brace, to skip any record tag such as `#jepsen.history.Op`.
     const reader = new EdnReader(this.#bytes, this.#syntax, this.#bytes.indexOf(OPEN_BRACE, start));
     reader.enter();
     while (reader.peek() !== CLOSE_BRACE) {
@@ -157,7 +157,10 @@ function readSample(bytes: Uint8Array, offset: number): string {
   return decodeUtf8(bytes.subarray(offset, offset + SAMPLE_BYTES));
 }
 
-/** Matches an object's first key and its colon. `{"type" :ok}` and `{"type":ok}` are EDN. */
+/**
+ * Matches the first key and colon of a JSON object. It must not match `{"type" :ok}` or `{"type":ok}`,
+ * because those are EDN.
+ */
 const JSON_START = /^\s*"(?:[^"\\]|\\.)*"\s*:(?:[\s"[{\d-]|(?:true|false|null|NaN|Infinity)\b)/;
 
 function detectSyntax(bytes: Uint8Array): Syntax {

@@ -13,7 +13,10 @@ import type { Run } from "./run.ts";
 /** Jepsen's term for a partition: it maps each receiver to the sources that it drops. It may be asymmetric. */
 export type Grudge = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** A fault on one directed link: how many copies of each message arrive, and the extra delay of the last. */
+/**
+ * A fault on one directed link. Each message arrives `copies` times, and the last copy is delayed by an extra
+ * `delayMs`.
+ */
 export type LinkFault = readonly [src: string, dest: string, delayMs: number, copies: number];
 
 export type ImpairmentEffect = "loss" | "duplicate" | "reorder" | "slow";

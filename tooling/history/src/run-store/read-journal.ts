@@ -36,8 +36,9 @@ type MessagesById = Map<number, JournalEvent["message"]>;
 /**
  * Returns the events of a run's journal in order, or null if the run has no journal.
  *
- * @param mayBeCutOff - whether Maelstrom may have been stopped before it wrote its buffers. A stripe that
- *   cannot be read then counts as no journal, because a missing event would look like a missing reply.
+ * @param mayBeCutOff - whether Maelstrom may have been stopped before it flushed its buffers. If so, we
+ * return null when any stripe is unreadable. In a partial journal, a missing event would look like a missing
+ * reply.
  * @throws {StoreError} naming the file and the byte that cannot be read
  */
 export function readJournal(

@@ -22,7 +22,7 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
   const [isCollapsed, setIsCollapsed] = useState(false);
   const section = useRef<HTMLElement>(null);
   const previousStep = useRef(step);
-  // A new step starts at the top. Moving the focus does the same for a screen reader.
+  // When the step changes, scroll to the top. Also move the focus, so that a screen reader starts there too.
   useEffect(() => {
     if (previousStep.current === step) return;
     previousStep.current = step;

@@ -9,7 +9,8 @@ import { useMemo } from "preact/hooks";
 export function LogNotice({ run }: { readonly run: Run }): JSX.Element | null {
   const hasLogs = useMemo(() => run.events.some(({ kind }) => kind === "log"), [run]);
   if (!hasLogs) return null;
-  // A link to `#logs` would replace the workspace in the page's address.
+  // Scroll instead of linking to `#logs`. The URL fragment holds the workspace, and a link would overwrite
+  // it.
   const showLogs = () => document.getElementById("logs")?.scrollIntoView();
   return (
     <p class="log-notice">

@@ -196,7 +196,10 @@ const FOCUS_STEP_BY_KEY: Readonly<Record<string, number>> = {
   ArrowUp: -1,
 };
 
-/** Returns a function that makes an SVG element a toggle button. Nodes have the first indices, then links. */
+/**
+ * Returns a function that builds the props to turn an SVG element into a toggle button. Its `index` counts
+ * the nodes first, and then the links.
+ */
 function useRovingFocus(svg: { readonly current: SVGSVGElement | null }) {
   const [focusedIndex, setFocusedIndex] = useState(0);
   const moveFocus = (step: number): void => {

@@ -13,7 +13,7 @@ export interface UploadState {
 export function useUpload(onOpen: () => void = () => {}): UploadState {
   const [upload, setUpload] = useState<Promise<UploadedFiles> | null>(null);
   const openUpload = (files: Promise<UploadedFiles>): void => {
-    // `UploadedRun` shows a rejection, but only after the next render. Until then it must not count as unhandled.
+    // Prevent an unhandled rejection. `UploadedRun` displays the error, but only after the next render.
     files.catch(() => {});
     setUpload(files);
     onOpen();

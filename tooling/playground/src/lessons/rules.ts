@@ -1,5 +1,6 @@
 /**
- * What a step asks beyond a valid run and the official limits. `worker/rules.ts` checks it.
+ * The rules that a lesson step adds on top of a valid run and the official limits. `worker/rules.ts` checks
+ * them.
  *
  * Only requirements from the official challenge page can fail a step. The other rules are optional lesson
  * goals, and missing one gives a warning.

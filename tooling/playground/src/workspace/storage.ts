@@ -1,4 +1,4 @@
-/** Saves the user's work in `localStorage`. Browsers hold work under these keys, so they must not change. */
+/** Saves the user's work in `localStorage`. Never rename the keys, or users will lose their saved work. */
 
 /**
  * Each step has three slots. `code` is the editor's content. `solved` is the last code that passed grading.

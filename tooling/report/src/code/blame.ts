@@ -13,7 +13,10 @@ export function rankSteps({ steps, subject }: Failure): StoryStep[] {
   return [...main, ...steps.filter(({ message }) => request === undefined || message === request)];
 }
 
-/** Returns the executions that performed a step. There are two if a handler has left its reply to a timer. */
+/**
+ * Returns the executions that performed a step. If a handler starts a timer that sends the reply, returns
+ * both executions.
+ */
 export function findActors(step: StoryStep, executions: readonly Execution[], run: Run): Execution[] {
   const involved = findExecutions(step, executions, run).filter((each) => listStatements(each).length > 0);
   // For the last message before a node went silent, show the receiver rather than the sender.
@@ -22,7 +25,10 @@ export function findActors(step: StoryStep, executions: readonly Execution[], ru
   return local.length > 0 ? local : involved.slice(0, 1);
 }
 
-/** Returns the executions behind the most important recorded step, plus any with an `isProven` line. */
+/**
+ * Finds the most important step that has recorded executions, and returns those executions. Adds every
+ * execution that contains an `isProven` line.
+ */
 export function listBlamed(failure: Failure, executions: readonly Execution[], run: Run): Execution[] {
   const { steps, subject } = failure;
   const proven = executions.filter(({ lines }) => lines.some(isProven));
@@ -40,8 +46,8 @@ export function listBlamed(failure: Failure, executions: readonly Execution[], r
 }
 
 /**
- * Finds an execution with a recorded problem. Searches the story first, and then all executions, with the
- * stricter `isFaulty` test.
+ * Finds an execution with a recorded problem. Prefers the executions in the story. Any other execution must
+ * pass the stricter `isFaulty` test.
  */
 export function findFaulty(
   { steps }: Failure,
@@ -53,8 +59,8 @@ export function findFaulty(
 }
 
 /**
- * Whether the execution lost data, or had another recorded problem and also threw. Other problems alone do
- * not count, because missing replies are normal for gossip.
+ * Whether the execution lost data. Any other recorded problem counts only if the execution also threw,
+ * because a problem such as a missing reply is normal for gossip.
  */
 function isFaulty({ node, lines }: Execution, run: Run): boolean {
   if (lines.some(losesData)) return true;

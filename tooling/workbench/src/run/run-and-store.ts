@@ -47,7 +47,10 @@ export interface UnsavedRun {
   readonly run: CompletedRun;
   /** Stores the run and returns its folder. Pass `explained` to include source lines and experiments. */
   save(explained?: CompletedRun): string;
-  /** Call this if the run need not be stored. If its folder already exists, finishes writing it. */
+  /**
+   * Call this instead of `save` if you do not need the run stored. A folder that was already created is still
+   * completed.
+   */
   close(): void;
 }
 
@@ -71,8 +74,8 @@ export async function runAndStore(
  * Runs a test and writes each event as it happens. After an interruption or a crash, the folder has
  * all events up to that point, and results.edn gives the reason.
  *
- * @param isWanted - for a run that may still be cancelled. Until this returns true, events are buffered, and
- * no folder is created.
+ * @param isWanted - pass this if the run may still be cancelled. Until it returns true, we buffer the events
+ * and create no folder.
  */
 export async function runIntoStore(
   test: Test,

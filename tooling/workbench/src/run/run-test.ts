@@ -44,11 +44,11 @@ export type RunControls = Omit<BaseRunConfig, keyof Test>;
 export interface CompletedRun extends Test, Execution {
   /** The command that repeats the run. */
   readonly again: string;
-  /** The complete logs, where the trace truncates them. */
+  /** The full text of any logs that are truncated in the trace. */
   readonly longLogs?: SpooledLogs;
   /** Set if the run did not record which source lines sent its messages. A repeat can add them. */
   readonly omitsSourceLines?: boolean;
-  /** The number of events, from the start of the run, to which a repeat has added source lines. */
+  /** How many events a rerun has annotated with source lines, counting from the first event. */
   readonly repeatedEvents?: number;
   /** Set if the run's first kind of error also occurred in a rerun without faults. */
   readonly failsWithoutFaults?: boolean;
@@ -100,7 +100,10 @@ export function hasCostlyLines(subject: TestSubject): boolean {
   return chooseSourceLines(subject) !== "always";
 }
 
-/** Whether even a single run skips source lines, and relies on a rerun to collect them. */
+/**
+ * Whether this subject collects source lines only in a rerun. That applies to single runs as well as bulk
+ * runs.
+ */
 export function defersSourceLines(subject: TestSubject): boolean {
   return chooseSourceLines(subject) === "on repeat";
 }
@@ -127,9 +130,9 @@ function mayCiteLines(outcome: RunOutcome): boolean {
 /**
  * Repeats a run that has no source lines, and finds the line that sent each message.
  *
- * @param controls - must stop the repeat at the same point as the original run
- * @param violations - findings that the report shows in addition to the run's own. If given, the repeat may
- * stop after the last cited message.
+ * @param controls - must stop the repeat where the original run stopped
+ * @param violations - extra findings that the report will show. If given, the repeat may stop after the last
+ * message that any finding cites.
  */
 export async function repeatForSourceLines(
   run: CompletedRun,

@@ -28,7 +28,7 @@ export interface RoundEnd {
   readonly isReusable: boolean;
 }
 
-/** Resolves once the watch has disconnected, or a signal has arrived between rounds. */
+/** Resolves when the parent process disconnects, or when a signal arrives between rounds. */
 export async function serveRounds(
   context: Context,
   runCommand: (context: Context) => Promise<ExitCode>,

@@ -22,7 +22,8 @@ import type { OrderedGraph, Path } from "./ordered-graph.ts";
 import type { WorkMeter } from "./work-meter.ts";
 
 /**
- * The claim that `earlier` precedes `later` in their key's version order. It labels the edges that it adds.
+ * The claim that `earlier` precedes `later` in their key's version order. Each edge that we add for a
+ * constraint is labelled with that constraint.
  */
 export interface VersionConstraint {
   readonly earlier: Version;
@@ -45,7 +46,7 @@ export interface CycleRefutation {
   readonly kind: "cycle";
   readonly earlier: Version;
   readonly later: Write;
-  /** If an rw edge closes the cycle, this is the edge's read of `earlier`. Null if a ww edge closes it. */
+  /** The read of `earlier` that creates the cycle's closing rw edge. Null if the closing edge is ww. */
   readonly read: Read | null;
   readonly path: Path<VersionConstraint>;
   /**
@@ -65,9 +66,9 @@ export interface CaseRefutation {
 }
 
 /**
- * Invariant: between calls, each list in `#versions` is sorted by `commitPosition`, and `#ranks` is its
- * inverse. To keep that true, add edges only through `addEdges`. Edges may be removed from `graph` directly,
- * because that moves no node.
+ * Invariant: between calls, each list in `#versions` is sorted by `commitPosition`, and `#ranks` holds each
+ * write's index in its list. To keep that true, add edges only through `addEdges`. You may remove edges from
+ * `graph` directly, because removal never reorders nodes.
  */
 export class CandidateOrder {
   readonly dependencies: DependencyGraph;
@@ -121,9 +122,10 @@ export class CandidateOrder {
    * successor has changed or moved. It goes through the history by transaction, and finishes all repairs that
    * one transaction causes before it takes the next.
    *
-   * `visit` checks a version and its readers against the writes after it. It may repair the order with
-   * `addEdges`, and ask for another visit with `revisit`. Both extend the worklist, so the sweep ends only if
-   * `visit` leaves a version alone when it finds nothing wrong. Every visit is charged to the work meter.
+   * `visit` checks a version and its readers against the later writes. It may repair the order with
+   * `addEdges`, and request another visit with `revisit`. Both calls extend the worklist. If `visit` finds
+   * nothing wrong, it must call neither, or the sweep would never end. Every visit is charged to the work
+   * meter.
    *
    * @returns null once the worklist is empty, or else the first refutation that `visit` returns. A refutation
    *   may leave versions on the worklist, so do not sweep again after one.
@@ -155,8 +157,8 @@ export class CandidateOrder {
    * Adds edges, and brings the version orders up to date. The caller has made sure that they close no cycle.
    */
   addEdges(sources: readonly number[], to: number, constraint: VersionConstraint): void {
-    // The graph returns the moved nodes earliest first, and insertion sort depends on that. In another order,
-    // a write could stop behind one that has yet to move.
+    // The graph returns the moved nodes earliest first. Insertion sort needs this order. Otherwise a write
+    // could stop too soon, behind another write that has not been moved yet.
     for (const node of this.graph.addEdges(sources, to, constraint)) {
       const transaction = this.dependencies.transactionAt(node);
       if (transaction === undefined) continue;

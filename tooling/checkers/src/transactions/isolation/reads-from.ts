@@ -33,7 +33,6 @@ export interface TransactionHistory {
  */
 export type AmbiguityPolicy = "ignore" | "guess";
 
-/** Below this length, `addReader` copies a list instead of pushing, to avoid spare capacity. */
 const MAX_COPIED_READERS = 8;
 
 export class ReadsFrom {
@@ -53,7 +52,7 @@ export class ReadsFrom {
   readonly #policy: AmbiguityPolicy;
   /** The committed transactions. It grows while they are being resolved. */
   readonly #committed: Transaction[];
-  /** For each key id, the latest read that has a source. */
+  /** For each key ID, the last read that `#setSource` linked to a version. */
   readonly #lastReads: (Read | null)[];
   /** For each append id, the sequence number of the latest read that contained the append. */
   readonly #lastSeenIn: Int32Array;
@@ -125,8 +124,9 @@ export class ReadsFrom {
   }
 
   /**
-   * Whether another transaction may have overwritten the reader's own write, making this a dirty read. The
-   * other write may even be older in real time, because replication can deliver it late.
+   * Whether a dirty read explains why the reader missed its own write: another transaction may have
+   * overwritten the value. That transaction may even be older in real time, because replication can deliver
+   * its write late.
    */
   #mayBeOverwritten({ key, step, transaction: reader, ownWrite }: Read): boolean {
     const identity = identityOf(step.value);
@@ -265,7 +265,10 @@ export class ReadsFrom {
     return null;
   }
 
-  /** Writes follow reads: a transaction installs a later version of a register than the one it first read. */
+  /**
+   * Applies the "writes follow reads" rule. If a transaction first reads a register and then writes it, the
+   * written version comes after the version that was read.
+   */
   #orderReadModifyWrites(): void {
     const firstAccesses: (Read | Write | null)[] = this.index.keys.map(() => null);
     for (const transaction of this.#committed) {
@@ -319,7 +322,10 @@ function linkVersions(earlier: Version, later: Write): void {
   earlier.successor ??= later;
 }
 
-/** Guesses which of several writes of one value a read returned: the last that was invoked before it. */
+/**
+ * Guesses the source of a read whose value was written several times. Picks the last write that was invoked
+ * before the read.
+ */
 function latestWriteBefore(read: Read, candidates: readonly Write[]): Write | undefined {
   let low = 0;
   let high = candidates.length;

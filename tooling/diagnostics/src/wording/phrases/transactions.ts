@@ -53,7 +53,10 @@ interface Models {
 const WELL_KNOWN_MODELS =
   "read-uncommitted, read-committed, snapshot-isolation, serializable, strict-serializable";
 
-/** Twice Maelstrom's usual list length, because the relevant value may be anywhere in the list. */
+/**
+ * How many list elements a step shows. The relevant value may be anywhere in the list, so we allow twice
+ * Maelstrom's usual list length.
+ */
 const MAX_ELEMENTS_IN_STEP = 32;
 
 /** A micro-operation as it appears in a message: `["append", 8, 1]`. */

@@ -26,7 +26,7 @@ export interface Fields {
 /** The values that a schema accepts. */
 export type ValueOf<S> = S extends Schema<infer Value> ? Value : never;
 
-/** The objects that have these fields. */
+/** The object type that the field schemas `F` describe. */
 export type Payload<F> = Flatten<
   { readonly [Name in keyof F as F[Name] extends OptionalSchema ? never : Name]: ValueOf<F[Name]> } & {
     readonly [Name in keyof F as F[Name] extends OptionalSchema ? Name : never]?: ValueOf<F[Name]>;
@@ -68,8 +68,8 @@ export interface Message {
   /** The fields of the reply, besides `type` and `in_reply_to`. */
   readonly reply?: Fields;
   /**
-   * Names for the error codes that are regular answers, such as `{ locked: 22 }`. The model must allow such
-   * an error, like any reply. Other errors say nothing about the state.
+   * Names the error codes that are normal results of this request, such as `{ locked: 22 }`. These errors are
+   * checked against the model, like any reply. Undeclared errors say nothing about the state.
    */
   readonly errors?: { readonly [name: string]: number };
   /** The request changes nothing, so it can be ignored if it gets no reply. That makes checking faster. */
@@ -109,7 +109,10 @@ interface CallBase<Type, Fields> {
   readonly startedAtMs: number;
   /** The time of the reply. Infinity if the outcome is unknown. */
   readonly endedAtMs: number;
-  /** Whether the request came from `final` or, if the workload has no `final`, from `--final-phase`. */
+  /**
+   * Whether this is a final request. The workload's `final` produces these. Without `final`, `--final-phase`
+   * produces them.
+   */
   readonly isFinal: boolean;
 }
 
@@ -139,7 +142,7 @@ export interface GenerateContext<M extends Messages> {
   readonly random: Random;
   /** The number of the client, from 0. It stays the same after a timeout. */
   readonly client: number;
-  /** The number of requests that all clients have sent so far, and so a unique value. */
+  /** The number of requests that all clients have sent so far. You can use it as a unique value. */
   readonly index: number;
   /** This client's previous call, if it has made one. */
   readonly last: Call<M> | undefined;
@@ -167,10 +170,10 @@ type ExpectedReply<Reply> =
     : { readonly reply: Partial<Reply> };
 
 /**
- * Applies a request to a state, which it must not change. Returns a list if several results are correct, and
- * an empty one if none is, as for a request that has to wait.
+ * Applies a request to a state, without mutating the state. Return a list if several results are correct.
+ * Return an empty list if no result is correct, for example if the request must wait.
  *
- * @param observed - the node's reply, if there was one, for values that the node may choose
+ * @param observed - the node's reply, if any. Use it for values that the node is free to choose.
  */
 export type Step<M, State> = (
   state: State,
@@ -195,8 +198,9 @@ export interface Model<M extends Messages, State> {
    * Whether a read-only request could return `reply` after further updates to this state. For example, the
    * log "ab" can lead to a read of "abc".
    *
-   * States that lead to no observed read count as equal, which makes concurrent appends much faster to check.
-   * This is correct only if updates always succeed, and their replies reveal nothing about the state.
+   * If a state cannot lead to any read in the history, the checker treats it as equal to all other such
+   * states. This makes concurrent appends much faster to check. It is correct only if updates always succeed,
+   * and their replies reveal nothing about the state.
    */
   readonly leadsTo?: (state: NoInfer<State>, reply: ReadReply<M>) => boolean;
   /**
@@ -214,7 +218,7 @@ export interface Violation<M extends Messages> {
   readonly message: string;
   /** Names the broken property, such as "total". `glomers failures` groups runs by it. */
   readonly name?: string;
-  /** The calls that show it. */
+  /** The calls that demonstrate the violation. */
   readonly calls: readonly Call<M>[];
 }
 

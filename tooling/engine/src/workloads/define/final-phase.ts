@@ -28,8 +28,8 @@ export function createFinalPhase(definition: Definition): FinalPhase {
   const rules: FinalPhaseRules = {
     allowsSingleLeader: true,
     isRegularFailure(completion) {
-      // Accept an unknown outcome. Retrying the update is unsafe, and it may legitimately block, for example
-      // on a lock.
+      // Accept an unknown outcome, because retrying an update is unsafe. Also, a correct update may block,
+      // for example on a lock.
       if (completion.type === "info" || RESULTS.has(readErrorName(completion))) return true;
       const message = messages.get(completion.f);
       return message !== undefined && findDeclaredError(message, completion) !== undefined;

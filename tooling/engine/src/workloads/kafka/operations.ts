@@ -20,7 +20,10 @@ import type { WorkloadOptions } from "../workload-options.ts";
 import { findKnownOffsets, getPolledOffsets, type Offsets, updateUnread, withoutReached } from "./offsets.ts";
 
 const DEFAULT_ASSIGN_SHARE = 1 / 64;
-/** Some assigns also take every key with unread messages. Otherwise the oldest keys would never be read. */
+/**
+ * The probability that an assign also includes every key with unread messages. Without such assigns, clients
+ * would never read the oldest keys.
+ */
 const ASSIGN_UNREAD_PROBABILITY = 1 / 3;
 /** The mean time between two crashes of one client. */
 const CRASH_INTERVAL_SECONDS = 30;

@@ -16,7 +16,7 @@ export interface Patch {
   readonly file: string;
   /** The start of the function's first line. */
   readonly declaration: string;
-  /** If set, patch the closure in that function whose first line contains this text. */
+  /** If set, patch a closure inside the function instead. The closure's first line must contain this text. */
   readonly closure?: string;
   readonly statement: string;
 }

@@ -1,4 +1,4 @@
-/** Builds a Go program for this machine, for a run that moves to real time. */
+/** Builds a native executable from a Go program, for runs that fall back to real time. */
 import { devNull } from "node:os";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { listPackageFiles, resolveTarget } from "./target.ts";

@@ -12,7 +12,10 @@ export interface VersionRequirement {
   readonly minorVersion: number;
 }
 
-/** Returns the highest requirement of the workspace and the modules, or null if the toolchain meets them all. */
+/**
+ * Returns the highest Go version that the workspace or any module requires. Returns null if the toolchain is
+ * new enough.
+ */
 export function findUnmetRequirement(
   toolchain: GoToolchain,
   packages: readonly GoPackage[],
@@ -33,8 +36,8 @@ export function findUnmetRequirement(
 }
 
 /**
- * Returns the minor version in the `go` directive, or 0 without a file. Go reports a missing file as "off" or
- * the null device.
+ * Returns the minor version in the file's `go` directive, or 0 if there is no file. In that case, Go gives us
+ * "off" or the null device as the path.
  */
 function readGoDirective(path: string): number {
   if (!/\.(mod|work)$/.test(path) || !existsSync(path)) return 0;

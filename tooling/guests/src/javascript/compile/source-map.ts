@@ -1,8 +1,8 @@
 /**
  * Turns a source map (ECMA-426) into a table of lines.
  *
- * The generated code is broken up until each of its lines comes from one line of one source. Later steps move columns
- * but never lines, so the table stays true and no step needs a map of its own.
+ * We split the generated code until each line maps to a single source line. Later transforms may shift
+ * columns, but never line numbers. The table therefore stays valid, and those transforms need no source maps.
  */
 import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload } from "node:module";
@@ -14,7 +14,10 @@ import { findProgramFolder } from "../build/program-folder.ts";
 import type { Origin } from "../run/program.ts";
 import type { Compiled } from "./tsc.ts";
 
-/** A line break after or before these tokens would change the meaning, or split `import.meta`. */
+/**
+ * Tokens next to which we must not insert a line break. A break would change the code's meaning, or split
+ * `import.meta`.
+ */
 const NO_BREAK_AFTER = /^(async|await|break|continue|import|return|throw|using|yield)$/;
 const NO_BREAK_BEFORE = /^(=>|\+\+|--|`|\$\{|meta)$/;
 

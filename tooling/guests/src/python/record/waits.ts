@@ -15,8 +15,8 @@ import { MIN_WAIT_NS } from "../../process/instrumentation.ts";
 import { toLineKey } from "../../record/drafts.ts";
 
 /**
- * How a lock will be released: the holder leaves a `with` block, the holder calls `release`, or anyone may
- * release it.
+ * How a lock will be released. `block`: the holder leaves a `with` block. `call`: the holder calls `release`.
+ * `anyone`: any thread or task may release it.
  */
 export const RELEASES = ["block", "call", "anyone"] as const;
 
@@ -24,7 +24,7 @@ export interface Hold {
   readonly lock: LockCall;
   readonly release: (typeof RELEASES)[number];
   readonly hasEnded: boolean;
-  /** The lock's name on the waiting line. */
+  /** The name that the waiter's source line uses for the lock. */
   readonly awaitedAs: string;
 }
 
@@ -68,13 +68,15 @@ export function findDeadlocks(waiters: readonly Waiter[]): Deadlock[] {
 }
 
 /**
- * Whether a wait can count towards a deadlock. A thread cannot escape waiting for a lock that a `with` block
- * holds. Other waits count only after the client timeout, because they may still end: a task can be
- * cancelled, and the last of several readers may release a lock that the first acquired.
+ * Whether a wait can count towards a deadlock. If a thread waits for a lock held by a `with` block, the wait
+ * counts immediately, because the thread has no way out.
+ *
+ * Other waits may still end, so they count only after the client timeout. For example, a task can be
+ * cancelled. Or the first of several readers may acquire a lock, and the last reader may release it.
  */
 function isCertain({ unit, age }: ThreadWait, { release, hasEnded }: Hold): boolean {
-  // If the holder ended inside a `with` block, the block must be in a generator that was passed on. The
-  // generator may still release the lock.
+  // A holder can end inside a `with` block only if the block is in a generator that was handed to other code.
+  // That generator may still release the lock.
   if (release === "anyone" || (release === "block" && hasEnded)) return false;
   return (release === "block" && unit === "thread") || age >= MIN_WAIT_NS;
 }

@@ -1,6 +1,6 @@
 /**
- * Groups the basic blocks that a Rust process runs into executions. Each block is recorded as the statements
- * at its start.
+ * Records which basic blocks a Rust process runs, and groups them into executions. A block is represented by
+ * the statements at its start address.
  */
 import { getOrAdd, type SendEvent, type SourceLocation } from "@gossip-glomers/history";
 import {
@@ -19,8 +19,8 @@ import { Stalls } from "./stalls.ts";
 import type { StatementTable } from "./statements.ts";
 
 /**
- * Number threads above `MAIN_GOROUTINE`, because `finishDraft` may give that thread's lines the role
- * `plumbing`.
+ * Thread numbers start above `MAIN_GOROUTINE`. If a Rust thread had that number, `finishDraft` might mark its
+ * lines as `plumbing`.
  */
 const FIRST_THREAD = MAIN_GOROUTINE + 1;
 
@@ -64,8 +64,8 @@ export class ProcessRecorder implements ProcessObserver {
     thread.hasLines = true;
     this.latestDraft = draft ?? undefined;
     if (draft === null) return;
-    // Add only the frames that differ from the previous block. Otherwise a call would be listed again for
-    // each block, and on return.
+    // Add only the frames that changed since the previous block. Otherwise we would repeat a call's line for
+    // every block in the callee, and again when the call returns.
     let start = statements.findIndex((statement, depth) => statement !== previous?.statements[depth]);
     if (start === -1 && previous?.draft === draft) return;
     if (start === -1) start = statements.length - 1;
@@ -146,8 +146,8 @@ export class ProcessRecorder implements ProcessObserver {
 
   #addLine(draft: Draft, statement: Statement, thread: number): void {
     if (draft.type === "init") this.#initialization = draft;
-    // A statement that runs for both `init` and other messages is plumbing: it just reads, dispatches or
-    // replies.
+    // If a statement runs for both `init` and other messages, it only reads, dispatches or replies. Mark it
+    // as `plumbing`.
     if (!draft.isSetup && draft.message !== null && this.#initialization?.counts.has(statement))
       this.#log.run.plumbing.add(statement);
     // Keep the execution marked as running, because no hook reports when a handler returns.

@@ -44,7 +44,8 @@ export class SourceReader {
 }
 
 /**
- * Create one instance per process. It learns from each write, and results must not depend on earlier runs.
+ * Create a new instance for each process. An instance remembers every write, so reusing it would make results
+ * depend on earlier runs.
  */
 export class Senders {
   readonly #reader: SourceReader;

@@ -16,7 +16,9 @@ export interface Columns {
 export const WALL_WIDTH = 50;
 /** The extra distance between two lifelines that have a wall between them. */
 const WALL_SPACING = 54;
-/** The minimum distance between lifelines, unless all available widths are too narrow for it. */
+/**
+ * The minimum distance between lifelines. We go below it only if the diagram fits none of `availableWidths`.
+ */
 const MIN_COLUMN_SPACING = 48;
 
 function preferredSpacing(columnCount: number): number {
@@ -26,8 +28,8 @@ function preferredSpacing(columnCount: number): number {
 
 /**
  * @param groups - see `groupBySide`
- * @param availableWidths - limits on the distance from the first lifeline to the last, the preferred
- * one first
+ * @param availableWidths - the widths to try, in order of preference. Each limits the distance from the first
+ * lifeline to the last.
  */
 export function layOutColumns(
   groups: readonly (readonly string[])[],
@@ -74,7 +76,10 @@ export function groupBySide(
   return [...ordered.slice(0, -1), [...(ordered.at(-1) ?? []), ...services]];
 }
 
-/** Returns the partition that dropped one of the steps' messages, or else one that a step starts. */
+/**
+ * Returns the partition that dropped a message in `steps`. Falls back to a partition that begins in one of
+ * the steps.
+ */
 export function findRelevantPartition(
   steps: readonly StoryStep[],
   partitions: readonly Partition[],

@@ -114,7 +114,10 @@ export function findUnfoldedOperations({ operations }: Tracks, scale: TimeScale)
   return operations.filter((operation) => overlaps(operation, scale) && !isFolded(scale, operation));
 }
 
-/** Counts the messages that a fold leaves out or, if there are none, the operations. */
+/**
+ * Counts the messages hidden in a folded span of the timeline. If there are none, counts the hidden
+ * operations instead.
+ */
 export function countRepeats({ messages, operations }: Tracks, fold: Span): number {
   const scale = { ...fold, folds: [fold] };
   const hiddenMessages = messages.filter((message) => isFolded(scale, getFlight(message)));

@@ -13,7 +13,7 @@ import { getGoal } from "../part-options.ts";
 import type { Assignment } from "./assign-programs.ts";
 import { describeReplacement, findReplacement, listRecordEntries } from "./replacement.ts";
 
-/** Remembers a program that has been built, if the command line names it or its build. */
+/** Remembers a built program if the user named it on the command line or passed `--build`. */
 export async function rememberIfNamed(
   program: BuiltProgram,
   parts: readonly Part[],
@@ -40,9 +40,9 @@ async function canLoad(program: BuiltProgram): Promise<boolean> {
 }
 
 /**
- * Returns the parts for which to remember the program. A program from outside the folder is not remembered
- * for parts that have a local one. Otherwise, a user who tries someone else's solution once would keep seeing
- * its passes. A program with a build command counts as local, wherever its output goes.
+ * Returns the parts for which to remember the program. A program from outside the folder never replaces a
+ * part's local program. Otherwise, after trying someone else's solution once, a user would keep seeing that
+ * solution's passes. A program with a build command counts as local, wherever its output goes.
  */
 function selectPartsToRemember(
   { subject, path }: BuiltProgram,

@@ -1,4 +1,7 @@
-/** `challenges --changed`: takes the parts with a valid pass out of the table. It builds nothing. */
+/**
+ * Implements `challenges --changed`: skips the parts that passed before and have not changed since. It builds
+ * nothing.
+ */
 import { resolve } from "node:path";
 import type { Context } from "../../cli/context.ts";
 import { printChoice, toResultProgram } from "../../program/describe-program.ts";

@@ -63,9 +63,9 @@ function matchesName({ id, challenge }: Part, name: string): boolean {
 /**
  * Returns the table from part to solution. Each part has the targets that apply to its solution.
  *
- * @param includeOpen - whether to run challenges that their package marks as open
- * @throws {OptionError} if a package.json is invalid, or if no challenge has a program. The working directory
- *   is then probably wrong, and a table of skipped challenges would exit with 0.
+ * @param includeOpen - whether to run a challenge even if its package marks it as open (unsolved)
+ * @throws {OptionError} if a package.json is invalid, or if no challenge has a program. The latter usually
+ * means a wrong working directory. Without the error, we would skip every challenge and exit with 0.
  */
 export async function findSolutions(
   parts: readonly Part[],
@@ -110,7 +110,8 @@ export function isSolutionTable(table: ReadonlyMap<Part, ChosenProgram | NoChoic
 }
 
 /**
- * Drops the `server bytes` targets. A workspace without `glomers.json` predates them, and must keep passing.
+ * Drops the `server bytes` targets. A workspace without `glomers.json` was created before these targets
+ * existed, so they must not make it fail.
  */
 function omitByteTargets(part: Part): Part {
   const targets = part.targets.filter(
@@ -149,8 +150,8 @@ function hasSolutions(workspace: string): boolean {
 }
 
 /**
- * Whether the folder is in the user's own monorepo, which counts as a solutions workspace only with
- * `--solutions`.
+ * Whether the folder is in the user's own monorepo. We treat such a monorepo as a solutions workspace only if
+ * the user passes `--solutions`.
  */
 export function isInOwnMonorepo(directory: string): boolean {
   const root = findWorkspace(directory);
@@ -168,8 +169,8 @@ export async function findPackageProgram(
 }
 
 /**
- * Whether the folder is the root of a solutions workspace, or under its `packages` or `tooling`. Other
- * folders in our clone may be the user's.
+ * Whether the folder is the root of a solutions workspace, or is inside its `packages` or `tooling` folder.
+ * Other folders do not count, because users may keep their own code in a clone of our repository.
  */
 export function isInWorkspace(directory: string): boolean {
   const root = findWorkspace(directory);

@@ -36,7 +36,7 @@ export interface ProcessSettings extends Pick<PartContext, "waitUntilAlone"> {
 }
 
 export interface ProcessRunner extends Runner {
-  /** Starts a run in parallel with the simulated runs. `begin` finishes it. */
+  /** Starts a run in parallel with the simulated runs. A later call to `begin` awaits its result. */
   startEarly(planned: PlannedRun, conditions: Conditions): void;
 }
 
@@ -44,8 +44,8 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
   const { part, plan, overlapsWith, signal } = settings;
   const runs = new EarlyRuns(executor);
   /**
-   * Computed only once, when first needed. Recomputing could pick up a source file that the user has since
-   * edited.
+   * The files to hide from the nodes. We list them only once, when first needed. A later listing could
+   * include a source file that the user has edited in the meantime.
    */
   let hiddenFiles: readonly string[] = [];
 
@@ -139,8 +139,8 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
   return {
     begin(position, conditions) {
       executor.follow(position.planned, position.earlier);
-      // Start nothing in parallel with the first run. Most failures occur in that run, and we would have to
-      // retry them to rule out interference.
+      // Let the first run execute alone, because most failures occur in it. If another run overlapped it, we
+      // would have to retry each failure to rule out interference.
       if (position.earlier.length > 0) startLaterRuns(adapt(position.planned, conditions), conditions);
       return attemptRun(position, conditions);
     },
@@ -163,7 +163,7 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
 }
 
 /**
- * Whether this is the first run since the part began, so any new file must be its own. False if the run had
+ * Whether this is the part's first run. If so, this run must have created any new files. False if the run had
  * to wait for other parts to finish.
  */
 function isFirstRun(earlier: Position["earlier"], { isAlone }: Conditions): boolean {

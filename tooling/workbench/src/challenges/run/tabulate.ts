@@ -51,7 +51,8 @@ function tabulatePart(part: Part, results: PartResults, lookUpMetrics: LookUpMet
 
   const { outcome, shortfalls, screenShortfalls, metrics, interference } = result.verdict;
   const measures = new Map(metrics);
-  // Compare with other parts only now. Comparisons cannot fail a part, so the verdict did not wait for them.
+  // Compare this part with the others. The verdict was decided without these comparisons, because they cannot
+  // fail a part.
   const { comparisons, screenComparisons, unjudged } = gradeRun(part, true, measures, lookUpMetrics);
   const notes = [
     ...(interference === null ? [] : [describeInterference(interference)]),
@@ -70,8 +71,8 @@ function tabulatePart(part: Part, results: PartResults, lookUpMetrics: LookUpMet
 
 /**
  * Finds the baseline for a requirement such as "fewer messages than in 5b". Prefers a stored pass from
- * different code. The current command runs the same code in both parts, so it would compare that code with
- * itself.
+ * different code over the current results. The current command runs the same code for both parts, so its
+ * results would only compare that code with itself.
  */
 function createMetricsLookup(
   parts: readonly Part[],
@@ -85,7 +86,8 @@ function createMetricsLookup(
     if (result?.kind !== "decided") return stored;
     if (result.verdict.outcome !== "passed") return `part ${id} has not passed`;
     const isSameProgram = parts.some((part) => part.id === id);
-    // Skip the comparison. A workspace solution serves both parts, so there is no earlier version to beat.
+    // Skip the comparison if the same workspace solution runs both parts, because there is no earlier version
+    // to compare it with.
     if (isSameProgram && lookUpStored === null) return `same arguments as in part ${id}`;
     return { metrics: new Map(result.verdict.metrics), name: id, isSameProgram };
   };

@@ -9,7 +9,7 @@ export type Fit = "this part" | "this challenge" | "unknown" | "another part" | 
 /** The workload or part that we need a program for. */
 export interface Goal {
   readonly workload: string;
-  /** A part's id, such as 3d. Null for `test` and `sweep`. */
+  /** A part's ID, such as 3d. Null for `glomers test` and `glomers sweep`. */
   readonly part: string | null;
 }
 

@@ -21,10 +21,7 @@ export interface OwnerCommand extends Claim {
   readonly isComment: boolean;
   /** The words of the command and of the lines that lead up to it, such as a `cd` and a build. */
   readonly context: readonly string[];
-  /**
-   * The file's commands that build the executable, split into words. For example:
-   * `go build -o bin/a ./cmd/a`.
-   */
+  /** The words of every command in this file that builds `bin`, such as `go build -o bin/a ./cmd/a`. */
   readonly builders: readonly string[];
 }
 
@@ -39,7 +36,7 @@ const ASSIGNMENT = /^\s*(?:export\s+)?(\w+)\s*[:?]?=\s*(.*)$/;
 /** `$(NAME)`, `${NAME}`, `{{NAME}}` and `$NAME`. */
 const VARIABLE = /\$\((\w+)\)|\$\{(\w+)\}|\{\{\s*\.?(\w+)\s*\}\}|\$(\w+)/g;
 
-/** A rule of Make or just, with its prerequisites, or a task in YAML. */
+/** Matches a Makefile or justfile rule and its first prerequisite. Also matches a YAML task. */
 const RULE = /^ {0,4}([\w./%+-]+):(?!=)\s*(\S*)/;
 
 /**
@@ -48,7 +45,10 @@ const RULE = /^ {0,4}([\w./%+-]+):(?!=)\s*(\S*)/;
  */
 const MAX_LINE_LENGTH = 2_000;
 
-/** Enough for a typical recipe. In a long script, earlier lines concern other programs. */
+/**
+ * How many lines a command's `context` covers. This fits a typical recipe. In a long script, lines further
+ * back are about other programs.
+ */
 const MAX_CONTEXT_LINES = 6;
 
 const SHELL_OPERATOR = /^(&&?|\|\|?|;|\d?[<>&].*|#.*)$/;
@@ -56,7 +56,9 @@ const SHELL_OPERATOR = /^(&&?|\|\|?|;|\d?[<>&].*|#.*)$/;
 /** Maelstrom's default. */
 const DEFAULT_NODE_COUNT = 5;
 
-/** @param workflows - the names of the files in `.github/workflows`, which the tree leaves out as hidden */
+/**
+ * @param workflows - the file names in `.github/workflows`. `tree` omits that folder because it is hidden.
+ */
 export function listCommandFiles(tree: SourceTree, workflows: readonly string[]): readonly string[] {
   return [
     ...tree.files.filter((path) => COMMAND_FILES.test(basename(path))),
@@ -72,7 +74,10 @@ export function listTaskNames(file: string, text: string): readonly string[] {
   return [file, ...rules.map((rule) => join(dirname(file), rule))];
 }
 
-/** Whether a command targets the goal. A part-specific command does not match a goal without a part. */
+/**
+ * Whether a command tests the goal's workload and part. If the goal names no part, the command must not name
+ * one either.
+ */
 export function isForGoal({ workload, letters }: OwnerCommand, goal: Goal): boolean {
   const letter = getPartLetter(goal.part);
   return workload === goal.workload && (letter === null ? letters === "" : letters.includes(letter));
@@ -191,7 +196,10 @@ function listLeadingWords(command: readonly string[]): readonly string[] {
   return words.slice(words.findLastIndex((word) => word.endsWith(";")) + 1);
 }
 
-/** Returns the arguments after `--`, stopping at any Maelstrom option, which users often misplace there. */
+/**
+ * Returns the program's arguments after `--`. Stops at the first Maelstrom option, because users often put
+ * those after `--` by mistake.
+ */
 function readProgramArguments(command: readonly string[]): readonly string[] {
   if (!command.includes("--")) return [];
   const words = command.slice(command.indexOf("--") + 1);
