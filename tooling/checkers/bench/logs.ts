@@ -24,9 +24,10 @@ const POLL = keyword("poll");
 /** Generates a history of correct logs with about `lines` entries. */
 function generateHistory(lines: number): readonly Operation[] {
   const random = randomFrom(lines);
-  // One slot for each key in use. A send to a full log first replaces it with an empty one under a new key.
+  // The logs currently in use. When a send finds its log full, an empty log with a new key takes over the
+  // slot.
   const live = Array.from({ length: KEYS }, (_, key) => ({ key: String(key), length: 0 }));
-  // The length of every log that has a message, including those that have left `live`.
+  // The length of every non-empty log, including logs that are no longer in `live`.
   const logLengths = new Map<string, number>();
   // For each client, the next offset to poll from each key that is assigned to it.
   const positions = Array.from({ length: CLIENTS }, () => new Map<string, number>());
@@ -95,7 +96,7 @@ function storedTwice(operations: readonly Operation[]): readonly Operation[] {
   });
 }
 
-/** The message at offset n is stored at 2n, which its send reports, and again at 2n + 1. */
+/** Stores the message from offset n at both 2n and 2n + 1. The send reports only offset 2n. */
 function duplicateMessage([offset, message]: readonly [number, number]): readonly Datum[] {
   return [
     [2 * offset, message],

@@ -82,7 +82,7 @@ const MICROSECONDS_PER_MS = 1_000;
  * Chooses how long a hub collects entries before sending them.
  *
  * With `batchDelayMs`, a busy hub sends each peer one message per delay. The first node is normally the only
- * hub. A partition can add several substitute hubs, so they send half as often.
+ * hub, but a partition can create several substitute hubs. To limit traffic, substitutes wait twice as long.
  *
  * Without `batchDelayMs`, the rounds already limit the messages, so all hubs use the same delay.
  */
@@ -211,7 +211,8 @@ export class GossipLog<T extends Json> {
   #isPushDue(peer: Peer, version: VersionVector, now: number): boolean {
     if (!this.needsPush(peer, version, now)) return false;
     if (peer.isPushInFlight(version, now)) return false;
-    // Pushes to the hub need no backoff: a silent hub is replaced, and holding them back would add latency.
+    // Never back off from the hub, because that would add latency. If the hub stays silent, failover replaces
+    // it anyway.
     if (peer.id === this.#failover.hubId) return true;
     return this.pushesToAll() && !peer.isBackingOff(now);
   }
@@ -250,10 +251,11 @@ export class GossipLog<T extends Json> {
     const isNewHub = this.#failover.recordReceived(senderId);
     if (sender.hasMissedLatest(gossip.ack, now)) sender.link.suspectLoss("old ack");
     if (sender.link.showsSingleLoss(gossip.seq)) this.#losses.recordMissing(senderId, gossip.seq - 1, now);
-    // Whether a late packet still counts as lost depends on `batchDelayMs`. Without the option, it counts:
-    // our outgoing packets are reordered too, and sending them redundantly avoids resyncs. With the option,
-    // it does not count: followers send far more often than the hub, so incoming reordering says nothing
-    // about outgoing packets.
+    // Without `batchDelayMs`, a late packet still counts as lost. It suggests that our outgoing packets are
+    // reordered too, and sending them redundantly avoids resyncs.
+    //
+    // With `batchDelayMs`, a late packet does not count as lost. Followers then send far more often than the
+    // hub, so reordering in one direction says nothing about the other.
     if (this.#options.batchDelayMs !== undefined) this.#losses.recordArrived(senderId, gossip.seq, now);
 
     const isNewest = sender.link.isNewest(gossip.seq);
@@ -267,7 +269,7 @@ export class GossipLog<T extends Json> {
     if (!isNewest) return;
 
     // An ack normally waits for the next flush. Send it now if waiting would delay entries or clients, or if
-    // the peer may time out. In eager mode, only a push with entries has a client waiting for the ack.
+    // the peer may time out. In eager mode, a client is waiting only if the push contained entries.
     const awaitsAck = gossip.wantsAnswer && sender.isOwedAck;
     const isUrgent = mayHaveRestarted || (this.#options.eager === true && gossip.entries !== undefined);
     if (sender.link.isReplyDue || (awaitsAck && isUrgent)) {
@@ -296,8 +298,9 @@ export class GossipLog<T extends Json> {
   }
 
   /**
-   * Whether a peer may treat us as its hub and time out before our next flush. Such a peer would flap between
-   * taking over and following us again. In a partial partition, this can happen even if we are not a hub.
+   * Whether a peer may time out if we delay its ack until our next flush. The peer would then flap between
+   * taking over as hub and following us. In a partial partition, a peer may follow us even though we are not
+   * a hub.
    */
   #mayTimeOutOnUs(peer: Peer): boolean {
     if (!this.#failover.mayBeHubOf(peer.id)) return false;
@@ -334,16 +337,20 @@ export class GossipLog<T extends Json> {
     if (hasTakenOver) this.#announceTakeover(hub);
   }
 
-  /** Sends every peer our entries. All followers tend to take over at once, which costs n² messages. */
+  /**
+   * Sends our entries to every peer. All followers tend to take over at once, so one failover can cost n²
+   * messages.
+   */
   #announceTakeover(formerHub: Peer): void {
     const now = this.node.runtime.now();
     for (const peer of this.peers) {
-      // A follower rarely hears from the other followers, so their vectors here are stale. Presume that they
-      // have what the hub had. Sending the whole log to everyone could keep nodes so busy that they miss
-      // their own timeouts and become hubs too.
+      // Presume that each peer has the former hub's entries. Our copy of the peer's version vector is stale,
+      // because followers rarely talk to each other. If we sent everyone the whole log, overloaded nodes
+      // could time out and become hubs too.
       peer.presumeVersion(formerHub.presumedVersion);
-      // Most new hubs soon step down for a higher-ranked one. So request no acks, and send batches only to
-      // peers that follow us. Only the former hub is asked for an ack, in case it is still reachable.
+      // We will probably step down soon for a higher-ranked hub. Treat each peer as unreachable, so that it
+      // gets no batches until it follows us. Ask only the former hub for an ack, in case it is still
+      // reachable.
       peer.presumeUnreachable();
       this.#sendDelta(peer, { wantsAck: peer === formerHub }, now);
       peer.deferProbe(now);
@@ -351,8 +358,8 @@ export class GossipLog<T extends Json> {
   }
 
   /**
-   * Pushes to an extra peer. In a partial partition, some nodes are reachable only through another hub's
-   * follower.
+   * Pushes to one peer besides the hub. In a partial partition, our only route to some nodes may be a peer
+   * that follows a different hub.
    */
   #pushPastHub(): void {
     const now = this.node.runtime.now();

@@ -12,7 +12,8 @@ import type { Usage } from "./usage-counts.ts";
 export interface Configuration<Op> {
   readonly value: number;
   /**
-   * How many entries of `completed` have been invoked at this point. Later entries are not linearized yet.
+   * The number of operations invoked so far. They form a prefix of `completed`, and the remaining entries are
+   * not linearized yet.
    */
   readonly invoked: number;
   /** The invoked operations that must still be linearized, in the order of their completions. */

@@ -27,7 +27,7 @@ export interface ElementTimeline {
    * count.
    */
   readonly lastPresent: SetRead | null;
-  /** Among the same reads, the last invoked that lacks the element. */
+  /** Like `lastPresent`, but for reads that lack the element. */
   readonly lastAbsent: SetRead | null;
 }
 
@@ -35,7 +35,7 @@ export interface ElementOutcome {
   readonly timeline: ElementTimeline;
   readonly outcome: "stable" | "lost" | "never-read";
   /**
-   * Milliseconds from `known` to the last read that missed a stable element, or that contained a lost one.
+   * Milliseconds from `known` to `lastAbsent` for a stable element, or to `lastPresent` for a lost element.
    */
   readonly latency: number | null;
 }
@@ -164,7 +164,9 @@ class ElementTracker {
   }
 }
 
-/** For each rank, returns the greatest completion index among the reads of that or a higher rank. */
+/**
+ * Returns suffix maxima: entry `i` is the greatest completion index among the reads of rank `i` or higher.
+ */
 function lastCompletionFromRank(latestFirst: readonly SetRead[]): readonly number[] {
   const maxima: number[] = [];
   for (const { completion } of latestFirst.toReversed()) {

@@ -25,7 +25,7 @@ export interface Call {
   /** `info` means indeterminate: the client timed out, or the history ends before the completion. */
   readonly status: "ok" | "fail" | "info";
   readonly process: number;
-  /** The same as `completion` if the history begins after the invocation. */
+  /** If the history does not contain the invocation, this field holds the completion. */
   readonly invocation: Operation;
   /** The same as `invocation` if the history ends before the completion. */
   readonly completion: Operation;
@@ -41,7 +41,8 @@ export interface Transaction extends Call {
 export interface CallHistory<T extends Call = Call> {
   readonly calls: readonly T[];
   /**
-   * In the order of the history: a call's `id` for its invocation, and the negative `~id` for its completion.
+   * All invocations and completions, in history order. An invocation is stored as its call's `id`. A
+   * completion is stored as `~id`, a negative number.
    */
   readonly events: readonly number[];
 }

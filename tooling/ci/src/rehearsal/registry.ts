@@ -8,8 +8,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { run } from "./run.ts";
 
 /**
- * Verdaccio is installed on demand, so that not every clone installs its hundreds of dependencies. `--before`
- * pins their versions in place of a lockfile.
+ * Verdaccio has hundreds of dependencies, so we install it on demand rather than in every clone. There is no
+ * lockfile, so `--before` pins the dependency versions.
  */
 const VERDACCIO = ["verdaccio@6.10.4", "--before=2026-10-01"];
 

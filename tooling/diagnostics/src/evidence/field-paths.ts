@@ -12,10 +12,10 @@
  *   `{"n1":[5],"n2":[7]}`.
  * - A string or a field name that is an integer counts as a number. Some nodes send a set as `{"5":true}`.
  *
- * In workloads with keys, a number is visited once for each possible key, and the path includes where that
- * key is. In `{"key":"9","msg":7,"offset":3}`, the 7 may belong to key 9 or to key 3. A key is a sibling of
- * the number or of an ancestor, a field name above it (`{"log-9":[7]}`), or a field of the request that is
- * answered.
+ * In workloads with keys, a number is visited once for each possible key, and the path includes the key's
+ * location. In `{"key":"9","msg":7,"offset":3}`, the 7 may belong to key 9 or to key 3. We look for keys
+ * among the siblings of the number and of its ancestors, and in enclosing field names (`{"log-9":[7]}`). For
+ * a reply, we also look in the request.
  */
 import {
   type ExactJson,
@@ -58,13 +58,16 @@ const NO_KEYS: readonly PossibleKey[] = [];
 /** A longer list is a collection, even if its items have different types. */
 const MAX_TUPLE_LENGTH = 8;
 
-/** Enough for `[key, value, time, node]`. Longer lists of numbers are more likely sets of the same size. */
+/**
+ * Allows rows such as `[key, value, time, node]`. Longer lists of numbers are probably sets that just happen
+ * to have equal sizes.
+ */
 const MAX_ROW_LENGTH = 4;
 
 interface FieldPathOptions {
   /** Whether the workload's values belong to keys, as in Kafka and in transactions. */
   readonly isKeyed?: boolean;
-  /** Finds the request that a message answers. A reply need not repeat the key that its request named. */
+  /** Finds the request for a reply. We need it because the key may appear only in the request. */
   readonly findRequest?: (reply: SendEvent) => SendEvent | undefined;
 }
 
@@ -127,7 +130,7 @@ export class FieldPaths {
     const names = Object.keys(record);
     const siblingKeys = this.#withKeysIn(record, names, path, keys);
     for (const name of names) {
-      // A field's name may be a value, as in `{"5":true}`, or the key of what is below it.
+      // A field name may be a value, as in `{"5":true}`, or a key, as in `{"log-9":[7]}`.
       if (isIntegerText(name))
         this.#visitNumber(Number(name), this.#childPath(path, FIELD_NAME), keys, visit);
       const fieldKeys = this.#isKeyed

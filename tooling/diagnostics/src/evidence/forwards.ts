@@ -94,7 +94,7 @@ export class Forwards {
     return firstRejected < 0 ? chain : chain.slice(0, firstRejected);
   }
 
-  /** Whether the votes say, on balance, that the node computes the results of the requests sent to it. */
+  /** Whether the node computes results itself, judging by the sum of the votes. */
   #isHandler(node: string): boolean {
     return getOrAdd(this.#isHandlerByNode, node, () => {
       let voteSum = 0;
@@ -165,8 +165,8 @@ export class Forwards {
   }
 
   /**
-   * Prefers a message that names the client, which a peer needs to reply directly. Others may match the
-   * arguments by chance.
+   * Prefers a message that contains the client's address, because the peer needs the address to reply
+   * directly. Other messages may match the arguments by chance.
    */
   #pickDirectForward(sent: readonly SendEvent[], client: string): readonly Candidate[] {
     const namingClient = sent.filter((message) => mentions(message, client));
@@ -175,8 +175,8 @@ export class Forwards {
   }
 
   /**
-   * Considers the messages that were answered before `outerReply` was sent. Picks the last, preferring those
-   * whose reply contains `results`.
+   * Picks the last message that was answered before `outerReply` was sent. A message takes priority if its
+   * reply contains `results`.
    */
   #pickAnswered(sent: readonly SendEvent[], outerReply: SendEvent, results: readonly string[]) {
     const journal = this.#journal;
@@ -197,8 +197,8 @@ export class Forwards {
   }
 
   /**
-   * Keeps the messages with the fewest values. For example, `cas 3 to 4` contains the argument of `write 3`,
-   * but belongs to another client.
+   * Keeps the messages with the fewest values, because larger messages may match by chance. For example, a
+   * search for `write 3` also matches another client's `cas 3 to 4`.
    */
   #keepSmallest(messages: readonly SendEvent[]): readonly SendEvent[] {
     const sizes = messages.map((message) => this.#getNestedValues(message).length);
@@ -225,7 +225,10 @@ export class Forwards {
   }
 }
 
-/** Abstains if the operation has no result. For example, a handler and a backup reply alike to a write. */
+/**
+ * Abstains if the operation has no result. For example, the reply to a write looks the same from a handler as
+ * from a backup.
+ */
 function castVote(results: readonly string[], areInPeerReply: boolean): number {
   if (results.length === 0) return NO_VOTE;
   return areInPeerReply ? VOTE_FOR : VOTE_AGAINST;

@@ -50,8 +50,9 @@ export function listHandlerReads(run: Run, handling: Handling): readonly Service
 }
 
 /**
- * The nodes and services to which `node` made a round trip between two positions: one of its messages reached
- * them, and a message that they sent afterwards came back. This needs no knowledge of the node's protocol.
+ * Lists the nodes and services that completed a round trip with `node` between `start` and `end`. A peer
+ * counts if it received a message from `node`, and then sent any message that reached `node`. This works for
+ * any protocol.
  */
 export function listRoundTripPeers(
   run: Run,

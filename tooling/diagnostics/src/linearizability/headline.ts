@@ -9,8 +9,8 @@
  *     one that completed before   write 5, and then read 3               register-stale-result
  *     any others                  read 5, read 3, read 5                 register-results-conflict
  *
- * An *observation* is a reply that Maelstrom ignores, although it reports the register's state: error 20,
- * error 22, or a read of null. A conflict that has one is named by it:
+ * An *observation* is error 20, error 22, or a read of null. These replies reveal the register's state, but
+ * Maelstrom ignores them. If a conflict includes an observation, these ids apply instead:
  *
  *     write 3, and then a read gets error 20                             register-key-reported-missing
  *     write 3, and then cas 3 to 4 gets error 22                         register-matching-cas-rejected

@@ -1,6 +1,7 @@
 /**
- * Parses a node's stderr into entries. An exception with its stack trace is one entry, and every other line
- * is its own. All log analysis uses entries, so a stack trace line is never mistaken for a separate error.
+ * Parses a node's stderr into entries. Each line is one entry, except that an exception and its stack trace
+ * form a single entry. All log analysis uses entries, so a stack trace line is never mistaken for a separate
+ * error.
  */
 import {
   type ClientRequest,
@@ -17,7 +18,7 @@ import {
 import { removeColours } from "../wording/excerpts.ts";
 import { findTraces, type LoggedError } from "./stack-trace.ts";
 
-/** An exception's entry has the position and text of the trace's first line. */
+/** For an exception, `position` and `line` refer to the first line of its stack trace. */
 export interface LogEntry extends LogEvent {
   readonly position: TracePosition;
   readonly exception?: LoggedError;
@@ -31,8 +32,8 @@ const MESSAGE_RECORD =
   /(^|[<>]|\b(recv|receiv(ed?|ing)|sen(t|d|ding)|got)( (message|msg|request|reply|line))?)\W*(\w+\W{1,2})?\{/i;
 
 /**
- * Maelstrom's libraries for Go and Clojure print a handler's error on the line after this one. Go's header is a dump
- * of the request's bytes.
+ * Matches the header line that Maelstrom's Go and Clojure libraries print before a handler's error. In Go,
+ * the header is a dump of the request's bytes.
  */
 const HANDLER_ERROR_HEADER = /\bException handling \w+\.Message\{|^#error \{$/;
 const CLOJURE_CAUSE_KEY = /^ :cause /;
@@ -83,8 +84,8 @@ export function listEntriesWhileOpen(run: Run, { node, at, until }: ClientReques
 /** Whether the trace proves that a node logged nothing while a client waited. */
 export function wasQuietWhileOpen(run: Run, request: ClientRequest): boolean {
   if (run.isReconstructed || listEntriesWhileOpen(run, request).length > 0) return false;
-  // The tail of a very long log is stamped with the run's end time. Such an entry may really have been logged
-  // during the request.
+  // In a very long log, the last entries all get the run's end time as their timestamp. The node may actually
+  // have logged them during the request.
   const next = listEntries(run, request.node).find(({ at }) => at > request.until);
   return next === undefined || next.at < (run.history.at(-1)?.time ?? 0);
 }

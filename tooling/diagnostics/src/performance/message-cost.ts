@@ -53,7 +53,7 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
   // Messages to and from services count towards the limit, so they are part of the cost.
   const messages = [...run.messages.values()].filter((message) => !involvesClient(message));
   if (valueCount === 0 || messages.length === 0) return [];
-  // The advice is about gossip, so it rests only on the requests between nodes.
+  // Base the advice only on requests between nodes, because the advice is about gossip.
   const requests = messages
     .filter(isBetweenNodes)
     .filter((message) => isExactRecord(message.body) && !Journal.of(run).isReply(message));
@@ -100,7 +100,7 @@ function explainWaste(
 
   // One value serves as a sample. The middle one is least affected by the start and the end of the run.
   const value = routes.values[Math.floor(routes.values.length / 2)] ?? 0;
-  // A lost message has to be sent again, so only those that were not lost can be redundant.
+  // Do not count lost messages as waste, because the node has to resend them.
   const isNotLost = ({ id }: SendEvent) => !run.drops.has(id);
   const carriers = routes.carriersOf(value).filter(isNotLost);
   const links = countByLink(carriers);
@@ -110,11 +110,12 @@ function explainWaste(
     return [phrase("value-sent-repeatedly", { ...busiestLink, value })];
   }
 
-  // If values travel only in replies, nodes fetch them, and advice on how to pass them on does not apply.
+  // If values appear only in replies, the nodes use pull gossip. The advice below applies only to push
+  // gossip.
   const isFetched = carriers.length > 0 && !carriers.some((carrier) => requests.includes(carrier));
   if (isFetched) return [];
 
-  // Without batching, a value needs one request for each node but the first.
+  // Without batching, spreading a value to all other nodes takes one request per receiver.
   const unbatchedMinimum = routes.values.length * (nodeCount - 1);
   if (requests.filter(isNotLost).length > unbatchedMinimum * (1 + TOLERATED_EXCESS_SHARE))
     return [phrase("advice-one-request-per-node")];

@@ -79,7 +79,7 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     explainSafely(run, () => explainVerdict(run, part, options.isCutShort), part);
   const parts = new Map(verdict.parts);
   if (omitsCostly) parts.delete("workload");
-  // Claim no verdict for a run that was cut short, because Maelstrom would have continued it.
+  // If the run was cut short, we cannot know Maelstrom's verdict, because Maelstrom would have kept running.
   const hasMaelstromVerdict = !options.isCutShort && !options.isUnknownToMaelstrom;
   const findings = [
     ...explainPart(verdict.nodeFaults),
@@ -110,8 +110,8 @@ function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<number>
 }
 
 /**
- * Whether the finding is reliable only in a complete run. If a run is cut short, a missing update or
- * successful read might still have come. `wrong-total` is exempt, because it is based on a final read.
+ * Whether the finding is reliable only in a complete run. Had the run continued, a missing update might have
+ * arrived, or a read might have succeeded. `wrong-total` is exempt, because it is based on a final read.
  */
 function needsEndOfRun(finding: Finding): boolean {
   const { absence } = getTraits(finding);
@@ -147,7 +147,7 @@ function explainSafely(run: Run, explain: () => readonly Finding[], part?: PartV
     if (error instanceof MalformedOperationError) return explainMalformedOperation(run, error);
     const text = error instanceof Error ? error.message : String(error);
     const because = [phrase("detail-error-message", { text })];
-    // "untold" means "not explained". Like every kind, it is part of the JSON output.
+    // The kind "untold" means "not explained". Kind names are part of the JSON output.
     if (part === undefined || part.valid === true) {
       return [plainFinding("untold", "warning", { headline: phrase("findings-unexplained"), because })];
     }

@@ -32,7 +32,7 @@ export function explainReplies(
 }
 
 function mayLackReply(run: Run, op: Operation): boolean {
-  // Faults and the crashes of Kafka's clients are recorded as `info` too, but send no request.
+  // Skip injected faults and Kafka client crashes. They also have the type `info`, but they send no request.
   if (op.process === "nemesis" || op.f === "crash") return false;
   return op.type === "info" || isTimeout(run, op);
 }

@@ -2,8 +2,9 @@
  * Recognises failures that a correct node would also have: ordinary errors, and those caused by injected
  * faults.
  *
- * In a short run, every cas may find another value, or every read may go to a node that is down. Maelstrom
- * calls such a run invalid. Triage uses these predicates to keep that finding from hiding a real anomaly.
+ * In a short run, every cas may fail its precondition, or every read may go to a node that is down. Maelstrom
+ * calls such a run invalid. Triage uses these predicates so that expected failures do not hide a real
+ * anomaly.
  */
 import {
   bodyField,
@@ -49,7 +50,8 @@ export function foundNodeDown(run: Run, failure: Operation): boolean {
 /** Whether a correct node would also have had all the failures that the finding reports. */
 export function reportsExpectedFailures(run: Run, { kind, operations: [first] }: Finding): boolean {
   const failures = listFailures(run);
-  // Lost messages are no excuse here, because an availability test requires success despite them.
+  // Do not call `mayFollowFromLoss` here. An availability test requires operations to succeed even when
+  // messages are lost.
   if (kind === "unavailable") return failures.every((failure) => isExpectedFailure(run, failure));
   if (kind !== "never-ok") return false;
   const name = failures.find(({ index }) => index === first)?.f;

@@ -96,8 +96,8 @@ export function describeInvocation(run: Run, operation: Operation): Phrase {
 }
 
 /**
- * Quotes a Kafka request's message, since the history omits what was asked: the offsets of a `poll`, or the
- * `list_committed_offsets` sent for an `assign`.
+ * Quotes the raw message of a Kafka request. The history omits details such as the offsets in a `poll`, or
+ * the `list_committed_offsets` request behind an `assign`.
  */
 function quoteLogRequest(run: Run, { f, index }: Operation): Phrase | null {
   const { request } = exchangeOf(run, index);
@@ -108,18 +108,19 @@ function quoteLogRequest(run: Run, { f, index }: Operation): Phrase | null {
 /** `n0 returns 7`, or `n0 does not reply`. */
 export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}): Step {
   const event = run.operationEvents.get(completion.index);
-  // An operation may make several RPCs, such as a poll and its commit. If a later one failed, that is shown.
+  // An operation may make several RPCs, such as a poll followed by a commit. If a follow-up RPC failed, show
+  // that RPC instead of the first.
   const followUp = findFailedFollowUp(run, completion);
   const replyId = followUp === undefined ? event?.reply : followUp.reply?.id;
   const reply = replyId === undefined ? undefined : run.messages.get(replyId);
   // A leader may reply in place of the node that was asked.
   const node = senderOf(reply) ?? event?.node;
   const replier = node ?? `process ${completion.process}`;
-  // Check the completion before claiming that the node did not reply. A history without a trace records no
-  // reply messages.
+  // A missing reply message does not prove that the node was silent, because a history without a trace has no
+  // messages. Check the completion too.
   const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
-  // The exception in a Maelstrom history may show that the client rejected a reply, even if no event links
-  // that reply to the operation.
+  // In a Maelstrom history, a reply may not be linked to its operation. The operation's exception can still
+  // show that the client received a reply and rejected it.
   const hasRejectedReply = () => {
     const failure = classifyFailure(run, completion);
     return failure === "malformed-reply" || failure === "error-reply";
@@ -221,7 +222,8 @@ function clientMessageStep(run: Run, message: SendEvent, marks: StepMarks): Step
   const src = isClient(dest) ? senderOf(message) : message.src;
   for (const { op, request, reply } of run.operationEvents.values()) {
     if (request === id) return requestStep(run, op, marks);
-    // If the operation failed in a later RPC, its outcome does not describe this reply.
+    // Skip `replyStep` if a follow-up RPC failed, because it would describe that failure instead of this
+    // reply.
     if (reply === id && findFailedFollowUp(run, op) === undefined) return replyStep(run, op, marks);
   }
   // The message belongs to no operation. Examples are `init` and a misaddressed reply.

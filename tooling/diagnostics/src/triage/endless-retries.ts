@@ -7,8 +7,9 @@
  *     1.0 s   n0 → n1   gossip   message 5
  *     1.3 s   n0 → n1   gossip   message 6
  *
- * Heartbeats and periodic gossip repeat themselves too, and may have a `msg_id` although they expect no reply. But
- * they share one timer, and a new state replaces the old. Retries pile up, and each has a timer of its own.
+ * Heartbeats and periodic gossip also repeat, and may have a `msg_id` although they expect no reply. Retries
+ * differ in two ways. Each retried request has a separate timer, while periodic messages share one. And
+ * retries accumulate, while newer gossip replaces older gossip.
  */
 
 import {
@@ -24,12 +25,15 @@ import { fingerprintMessage } from "../evidence/message-body.ts";
 import { maxBy } from "../performance/max-by.ts";
 
 /**
- * The minimum number of distinct requests on a link, and of copies of the oldest one. Fewer could look like
- * retries by chance.
+ * A link needs at least this many distinct requests, and this many copies of its oldest request. Fewer
+ * messages could look like retries by chance.
  */
 const MIN_PILE_SIZE = 5;
 
-/** Jitter lets the delays before the first retries differ by up to this factor. */
+/**
+ * Each request waits before its first retry. To allow for jitter, these waits may differ by up to this
+ * factor.
+ */
 const MAX_JITTER_FACTOR = 2;
 
 /**
@@ -41,7 +45,7 @@ const MIN_SILENT_SHARE = 3 / 4;
 /** The copies of one request, oldest first. */
 type Copies = readonly SendEvent[];
 
-/** The requests of one type on one link, all of which were still being resent when the run ended. */
+/** Requests that were still being resent when the run ended. They all have the same type and link. */
 export interface EndlessRetries {
   readonly requestCount: number;
   /** The first two delivered copies of the oldest request. */

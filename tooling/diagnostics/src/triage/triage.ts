@@ -56,9 +56,9 @@ export function triage(
  * crash, because it is a definite bug with a known line. All other errors are kept, because the node
  * continued and the failure may be unrelated.
  *
- * There are two special cases. A storm outranks the library's refusal to send an invalid reply, because the
- * storm may have produced the bad value. A timeout during a fault stays a warning, because correct nodes time
- * out too.
+ * There are two special cases. If the library threw because a reply was invalid, a storm still comes first,
+ * since the storm may have produced the bad value. A timeout during a fault stays a warning, because correct
+ * nodes time out too.
  */
 function addExceptions(
   findings: readonly Finding[],
@@ -87,7 +87,7 @@ function restates(finding: Finding, exception: Finding): boolean {
   return exception.messages.some((id) => finding.messages.includes(id));
 }
 
-/** Lists the errors other than `lead` that neither follow from an earlier error nor restate one. */
+/** Lists the errors besides `lead`, skipping consequences and duplicates of earlier errors. */
 export function listIndependentErrors(lead: Finding, findings: readonly Finding[]): readonly Finding[] {
   const earlier = [lead];
   const independent: Finding[] = [];
@@ -143,7 +143,8 @@ function accountsFor(first: Finding, second: Finding): boolean {
   if (classifyFailure(first) === classifyFailure(second)) return true;
   if (rank(first) === ANOMALY_RANK && rank(second) === ANOMALY_RANK) return sharesEvidence(first, second);
   if (isStormFinding(first)) return getTraits(second).mayBeDueToLoad;
-  // All nodes run one program, so the mistake that failed some requests may fail the others too.
+  // All nodes run the same program, so the bug behind `first` may also explain the failed requests in
+  // `second`.
   if (getTraits(first).reach !== null && classifyFailure(second) === "failed-requests") return true;
   // A failed request cannot explain the loss of an acknowledged update.
   if (getTraits(first).reach === "requests" && getTraits(second).absence === "update") return false;
@@ -183,7 +184,7 @@ function compareByQuestion(a: Finding, b: Finding): number {
   return rank(a) === ANOMALY_RANK ? 0 : (a.at ?? 0) - (b.at ?? 0);
 }
 
-/** Whether another finding says the same, and more. */
+/** Whether another finding already reports the same problem in more detail. */
 function isRedundant(finding: Finding, findings: readonly Finding[]): boolean {
   if (finding.severity === "error") return false;
   const { kind, signature } = finding;
@@ -226,7 +227,8 @@ function mayCause(cause: Finding, effect: Finding): boolean {
   if (reach === "anything" && isLater) return true;
   const { absence, mayBeDueToLoad } = getTraits(effect);
   if (question === null) return absence === "success" && sharesEvidence(cause, effect);
-  // "Nothing checked" cites no evidence, so any of the `QUESTIONS` counts as its cause.
+  // A "nothing checked" finding cites no evidence to compare. Assume that any problem in `QUESTIONS` may have
+  // caused it.
   if (absence === "read") return true;
   const isLateOrMissing = absence !== null || mayBeDueToLoad;
   // A node that has begun to hang fails later requests too.
@@ -269,13 +271,14 @@ function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Findi
   const { absence } = getTraits(finding);
   // An operation that failed or got no reply never excuses a wrong answer.
   if ((absence === "success" || absence === "reply") && anomalies.some(violatesSafety)) return true;
-  // If the node rejected a request and later stopped replying to it, the missing reply cannot explain the
-  // rejection.
+  // The node rejected a request first, and only later stopped replying. The missing reply therefore cannot
+  // have caused the rejection.
   if (absence === "reply" && anomalies.some((anomaly) => wasRefusedBefore(anomaly, finding))) return true;
   // Faults may excuse failed operations, but not a node that stays dead after them.
   const staysDead = anomalies.some(({ kind }) => kind === "no-final-answer");
   if (staysDead && (absence === "success" || absence === "read") && mayHaveDiedOfFault(run)) return true;
-  // A wrong answer is certainly a bug, while regular errors and the test's own kills are not.
+  // Put wrong answers first, because they are certainly bugs. Even a correct node returns ordinary errors, or
+  // fails requests when the test kills it.
   const hasWrongAnswer = anomalies.some((anomaly) => getTraits(anomaly).absence !== "read");
   return hasWrongAnswer && absence === "success" && reportsExpectedFailures(run, finding);
 }
@@ -292,8 +295,8 @@ function violatesSafety(anomaly: Finding): boolean {
 }
 
 /**
- * Whether an injected fault may have stopped the cluster. This requires a kill or at least one successful
- * operation. Otherwise, the first failed operation is the better explanation.
+ * Whether an injected fault may have stopped the cluster. Unless the fault is a kill, some operation must
+ * have succeeded. If none did, the first failed operation is the better explanation.
  */
 function mayHaveDiedOfFault(run: Run): boolean {
   if (listKillsByTest(run).length > 0) return true;

@@ -8,7 +8,7 @@ import { getOfficialOptions } from "./official-options.ts";
 
 /** Options that do not affect which challenge a run matches. */
 const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv", "even-turns", "start-date"];
-/** Options that the challenges allow, but that distort the metrics to which limits apply. */
+/** The challenges allow these options, but they distort the metrics that we compare with the limits. */
 const DISTORTING_OPTIONS = ["preempt", "probe-recovery"];
 /** Together, these options add a final phase. Everything before that phase still matches Maelstrom's run. */
 const FINAL_PHASE_OPTIONS = ["final-phase", "official-figures"];

@@ -25,7 +25,8 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     valid,
     results,
     countServerBytes,
-    // Keep the notes about assumed settings for a history file, whose verdict makes no sense without them.
+    // For a bare history file, also keep the notes on which settings we assumed. The reader needs them to
+    // understand the verdict.
     findings: checked.isBareHistory ? findings : findings.filter(isAboutRun),
     again,
     workloadFile,

@@ -163,7 +163,7 @@ export class MemoryDisk {
     this.#dropName(inode);
   }
 
-  /** Moves an inode in one step, and releases the one that it replaces. */
+  /** Moves an inode atomically. If the destination already exists, releases its old inode. */
   rename(from: Place, to: Place, inode: Inode): void {
     const replaced = to.parent.entries.get(to.name);
     this.#setEntries(to.path, [

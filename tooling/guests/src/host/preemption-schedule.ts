@@ -1,10 +1,10 @@
 /**
  * Decides where a program with threads or goroutines is preempted, and for how long.
  *
- * As in PCT (Burckhardt, Kothari, Musuvathi and Nagarakatte, "A Randomized Scheduler with Probabilistic
- * Guarantees of Finding Bugs", ASPLOS 2010), the choice is a random number of steps, whatever those steps do.
- * It is drawn from the seed and the time alone. So when the shrinker removes other operations or nodes, the
- * remaining ones are still preempted at the same lines.
+ * The program pauses after a random number of steps, regardless of what those steps do. This follows PCT
+ * (Burckhardt, Kothari, Musuvathi and Nagarakatte, "A Randomized Scheduler with Probabilistic Guarantees of
+ * Finding Bugs", ASPLOS 2010). The number depends only on the seed and the time. When the shrinker removes
+ * operations or nodes, the remaining operations are therefore still preempted at the same lines.
  */
 import { type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
@@ -24,9 +24,9 @@ const STEP_BIAS = 4;
 const LOCK_CHOICES = 4;
 
 /**
- * A node is *spinning* once it has been resumed this many times in one instant, and until it idles for a
- * millisecond. We never preempt a spinning node. A pause would make the network and the message storm limit
- * assume that the spin had ended.
+ * A node starts *spinning* when it is resumed this many times in one instant. It stops spinning when it idles
+ * for a millisecond. We never preempt a spinning node, because the network and the message storm limit would
+ * mistake the pause for the end of the spin.
  */
 const SPIN_RESUMES = 1_000;
 const SPIN_GAP_NS = 1e6;
@@ -35,7 +35,7 @@ const SPIN_GAP_NS = 1e6;
 export interface PlannedPause {
   /** The number of preemption sites to pass before pausing. */
   readonly steps: number;
-  /** The number of `Lock` calls to pass before pausing, not counting each thread's first. */
+  /** The number of `Lock` calls to pass before pausing. The first call in each thread does not count. */
   readonly locks: number;
   readonly pauseMs: number;
 }
@@ -44,8 +44,8 @@ export class PreemptionSchedule {
   readonly #maxPauseMs: number;
   readonly #random: Random;
   /**
-   * No pause is planned up to this time. That includes node setup at time 0, where a pause would shift all
-   * operations.
+   * Pauses are allowed only after this time. The initial value protects node setup at time 0, because a pause
+   * during setup would delay all operations.
    */
   #restsUntil: Nanoseconds = 0;
   #lastResumedAt: Nanoseconds = 0;
@@ -57,7 +57,7 @@ export class PreemptionSchedule {
     this.#random = random;
   }
 
-  /** Plans the pause for a program that is resumed now. Returns null if there must be none. */
+  /** Plans the next pause when the program resumes. Returns null if the program must not be paused now. */
   plan(now: Nanoseconds, siteCount: number): PlannedPause | null {
     this.#noteResume(now);
     if (this.#maxPauseMs === 0 || this.#isSpinning || now <= this.#restsUntil) return null;

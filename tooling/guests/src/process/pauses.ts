@@ -40,7 +40,7 @@ export class Pauses {
     this.#unreported = pause && { ...pause, duration: this.#measure() };
   }
 
-  /** Reports the latest pause, unless that has been done. */
+  /** Reports the latest pause if it has not been reported yet. */
   report(gap: LockGap | null): void {
     if (this.#unreported === null) return;
     this.#system.reportPreemption({ ...this.#unreported, age: this.#measure(), gap, unit: "thread" });

@@ -96,8 +96,9 @@ export class ProcessLog {
   }
 
   /**
-   * Whether the line only dispatches messages. We assume this if it also ran for `init`. The stdin reader may
-   * block on such a line, for example on a full channel, but then the channel's receiver is really at fault.
+   * Whether the line only dispatches messages. Any line that also ran for `init` counts. If the stdin reader
+   * blocks on such a line, the cause lies elsewhere. For example, a full channel is the fault of its
+   * receiver.
    */
   isDispatch({ statement }: DraftLine): boolean {
     return this.#drafts.find(({ type }) => type === "init")?.counts.has(statement) === true;
@@ -131,8 +132,9 @@ export class ProcessLog {
   }
 
   /**
-   * Whether recording can skip a statement. True in late iterations of a long loop, unless the report cites
-   * the message being handled. Such loops dominate when a node gossips its whole state.
+   * Whether the recorder can skip a statement. We skip late iterations of long loops, because they dominate
+   * the recording when a node gossips its whole state. We skip nothing if the report cites the message being
+   * handled.
    */
   isDispensable({ message, counts }: Draft, statement: Statement): boolean {
     const isCited = message !== null && this.run.cited.has(message);

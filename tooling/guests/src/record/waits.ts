@@ -65,8 +65,8 @@ export class Waits {
   }
 
   /**
-   * Makes the sending line current again. In `send(build())`, the most recently started line is inside
-   * `build`.
+   * Attributes the thread's next wait to the sending line. Otherwise a wait in `send(build())` would be
+   * blamed on the last line of `build`.
    */
   noteSend(line: DraftLine): void {
     const stop = this.#stops.get(line.thread);
@@ -113,8 +113,9 @@ export class Waits {
         this.#waitingLoops.add(loop);
       if (this.#waitingLoops.has(loop)) return next.draft === previous.draft ? next : undefined;
     }
-    // Do not blame a `return`: in `sleep(backoff())`, the last line started is the `return` in `backoff`. A
-    // `return` in a message helper is fine, because a helper's waits are attributed to its caller.
+    // Do not blame a `return`, because the wait may have happened in the caller. In `sleep(backoff())`,
+    // `previous` is the `return` in `backoff`. Message helpers are exempt, because their waits are attributed
+    // to the caller anyway.
     const { statement, messages } = previous;
     const mayHaveReturned = statement.action === "jump" && messages.length === 0;
     return mayHaveReturned && !this.#run.plumbing.has(statement) ? undefined : previous;

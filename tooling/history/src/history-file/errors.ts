@@ -5,7 +5,7 @@ export class HistorySyntaxError extends Error implements TextPosition {
   override readonly name: string = "HistorySyntaxError";
   readonly line: number;
   readonly column: number;
-  /** How to fix the problem, if that takes something other than correcting the line. */
+  /** How to fix the problem. Undefined if the user only needs to correct the line. */
   readonly advice: string | undefined;
 
   constructor(problem: string, bytes: Uint8Array, offset: number, advice?: string) {

@@ -142,8 +142,8 @@ function listInjectedFaults(run: Run): readonly Fault[] {
       if (current?.kind === "clock") {
         close(key, at, null);
       } else if (current !== undefined) {
-        // The fault is already active. Merge overlapping partitions. For other faults, skip the second start,
-        // because it is just a completion that repeats its invocation's value.
+        // The fault is already active. If it is a partition, merge the old and new partitions. Otherwise skip
+        // this duplicate start: both the invocation and the completion recorded the same fault.
         if (!("grudge" in current && "grudge" in targeted)) continue;
         targeted = { ...targeted, grudge: mergeGrudges(current.grudge, targeted.grudge) };
         close(key, at, null);
@@ -183,7 +183,7 @@ function splitByTarget(injection: Injection): readonly Targeted[] {
   }
 }
 
-/** A partition that starts during another adds its links to those that are cut already. */
+/** Merges two overlapping partitions. A link is cut if either partition cuts it. */
 function mergeGrudges(earlier: Grudge, later: Grudge): Grudge {
   const merged = new Map(earlier);
   for (const [receiver, sources] of later) {

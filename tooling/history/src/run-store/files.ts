@@ -22,7 +22,7 @@ export function joinPath(folder: string, name: string): string {
   return folder.endsWith("/") ? `${folder}${name}` : `${folder}/${name}`;
 }
 
-/** Reads a file that glomers or Maelstrom wrote, and that is therefore UTF-8. */
+/** Reads a file written by glomers or Maelstrom. Both always write UTF-8. */
 export function readUtf8(files: Files, path: string): string {
   return new TextDecoder("utf-8", { ignoreBOM: true }).decode(files.read(path));
 }

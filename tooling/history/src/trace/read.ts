@@ -88,8 +88,8 @@ function parseHeader(line: string): TraceHeader {
 }
 
 /**
- * Matches every line with a key that starts with `$`, also if it is escaped as `\u0024`. The values on other
- * lines are plain JSON, and need no decoding by `datumFromJson`.
+ * Matches any line that may contain a key starting with `$` or its escape, `\u0024`. Only these lines need
+ * `datumFromJson`. All other lines contain plain JSON.
  */
 const MAY_HAVE_DOLLAR_KEY = /"[$\\]/;
 

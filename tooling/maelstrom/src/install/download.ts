@@ -1,8 +1,8 @@
 /**
  * Resumable HTTP download, with exponential backoff after transient failures.
  *
- * A partial file left by an earlier attempt or process is continued with a range request. The caller verifies
- * the checksum afterwards, so the rest may come from a different server than the beginning.
+ * If an earlier attempt or process left a partial file, we resume it with a range request. Resuming from a
+ * different server is safe, because the caller verifies the checksum afterwards.
  *
  * This uses `node:http` because `fetch` has no proxy support on Node 20.
  */

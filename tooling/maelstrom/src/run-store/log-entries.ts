@@ -76,8 +76,8 @@ export function* parseLog(lines: Iterable<string>): Iterable<LogEntry> {
       continue;
     }
     if (head !== null) yield { ...head, message: message.trimEnd(), frames };
-    // Stick to the file's layout. Lines in other layouts are quoted from nodes, which may use the same logger
-    // as Jepsen.
+    // If the first entry uses `FILE_LAYOUT`, accept only that layout from now on. Lines in other layouts are
+    // quoted node output, since a node may use the same logger as Jepsen.
     else if (FILE_LAYOUT.test(line)) layouts = [FILE_LAYOUT];
     head = next;
     message = next.message;

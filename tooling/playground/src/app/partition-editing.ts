@@ -43,7 +43,10 @@ export function continueDrag(
   return { from: roundToTenths(Math.min(from, to)), to: roundToTenths(Math.max(from, to)) };
 }
 
-/** Moves one edge, as the arrow keys do. It stops at the end of the run and short of the other edge. */
+/**
+ * Moves one edge for an arrow key press. The edge stays within the run, and at least `MIN_DURATION_SECONDS`
+ * from the other edge.
+ */
 export function nudgeEdge({ from, to }: Interval, edge: Edge, delta: number, runLength: number): Interval {
   if (edge === "from") return { from: roundToTenths(clamp(from + delta, 0, to - MIN_DURATION_SECONDS)), to };
   return { from, to: roundToTenths(clamp(to + delta, from + MIN_DURATION_SECONDS, runLength)) };

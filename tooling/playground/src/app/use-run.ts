@@ -41,7 +41,7 @@ interface Scheduling {
   lastStarted: Workspace | null;
   /** Several can be pending at once, because the runner queues a request behind the running one. */
   pendingRequestCount: number;
-  /** Either starts the run after a pause, or reveals a pending error. */
+  /** Fires when the user pauses typing. It either starts a run or shows the pending error. */
   typingTimer: number;
   slowTimer: number;
 }

@@ -1,9 +1,9 @@
 /**
  * The page's side of the worker.
  *
- * One request runs at a time, and the queue holds only the newest: dragging a partition makes many requests, and
- * those in between are never run. A worker is terminated if its run is cancelled or stopped, if it does not
- * respond, and after a long run. A spare worker is started ahead of time, so that the next run need not wait for it.
+ * One request runs at a time, and only the newest request waits in the queue. This skips intermediate
+ * requests while the user drags a partition. We terminate a worker if it does not respond, or if its run was
+ * cancelled, stopped or long. A spare worker starts in advance, so that the next run need not wait.
  */
 import { documentParsed, loadEditorBundle } from "../embedded.ts";
 import {

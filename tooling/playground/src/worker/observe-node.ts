@@ -98,7 +98,8 @@ export function observeTimers(timers: Timers, runtime: Runtime, observer: CodeOb
     runtime.reportException?.({ origin: "callback", error });
   };
   const wrap = (task: TimerTask): TimerTask => {
-    // Pass a non-function through. Calling it here would fail with no line of the user's code to blame.
+    // Do not wrap a non-function. The wrapper would throw later, and the error would not point to the user's
+    // code.
     if (typeof task !== "function") return task;
     return (...args) => {
       observer.onTimerCall();
@@ -180,7 +181,8 @@ function reportSlips(
   observer: CodeObserver,
 ): AnyHandler {
   const { type, replyType } = definition;
-  // The node ignores a result such as a number if the reply needs no payload.
+  // If the reply needs no payload, a handler may return a non-object such as a number. The node ignores that
+  // value.
   const needsPayload = definition.checkReply?.({ type: replyType, in_reply_to: 0 }) !== null;
   const optionalFields = findFieldsWithDefaults(handler);
   const readField = (request: object, field: string | symbol): unknown => {

@@ -17,8 +17,8 @@ export class FoldCache {
   }
 
   /**
-   * @param needed - a line to include, even if its loop iteration is unrelated to the failure. Ignored if the
-   * execution is already folded, because lines from the chosen iteration may already be listed.
+   * @param needed - a line to include, even if its loop iteration is unrelated to the failure. Only the first
+   * call for an execution uses it, because the report may already list lines from that first result.
    */
   fold(execution: Execution, needed?: ExecutedLine): FoldedExecution {
     return getOrAdd(this.#folded, execution, () => {
@@ -49,7 +49,8 @@ export class FoldedExecution implements Excerpt {
   /** Returns the given lines and everything they depend on, nearest first. */
   slice(criteria: readonly ExecutedLine[]): ReadonlySet<ExecutedLine> {
     const slice = new Set(criteria);
-    // Ignore the results of calls that are still on the stack, since they return after the given lines.
+    // Ignore the results of calls that are still on the stack. They return later, so their results cannot
+    // affect `criteria`.
     const running = criteria.flatMap((line) => [...this.withContext(line)]);
     const runningScopes = new Set(running.map((line) => this.#outline.locate(line).scope));
     for (const line of slice) {
@@ -81,8 +82,8 @@ export class FoldedExecution implements Excerpt {
   }
 
   /**
-   * Returns a line with the context needed to read it: the calls that led to it, the enclosing conditions and
-   * loops, and, for a condition, the `return` or `continue` that it triggered.
+   * Returns `line` together with its callers and its enclosing conditions and loops. If `line` is a condition
+   * that triggered a `return` or `continue`, also includes that statement.
    */
   withContext(line: ExecutedLine): ReadonlySet<ExecutedLine> {
     const context = new Set([line]);
@@ -112,7 +113,10 @@ export class FoldedExecution implements Excerpt {
     return caller === undefined ? heads : [...heads, caller];
   }
 
-  /** Returns the lines of the functions whose result a line uses. Any of them may have shaped that result. */
+  /**
+   * If `line` uses a function's result, returns all executed lines of that function. Any of them may have
+   * affected the result.
+   */
   #listResultLines(line: ExecutedLine): ExecutedLine[] {
     const isPlainCall =
       line.action === "call" &&

@@ -63,7 +63,10 @@ function describeOutcome(valid: Validity, { passed, unjudged }: Grade): string {
   return unjudged.length > 0 ? "valid" : "met";
 }
 
-/** Returns one sentence that compares all limits if the challenge is met, or else one per missed limit. */
+/**
+ * For a pass, returns one sentence comparing the results with all limits. For a failure, returns one sentence
+ * per missed limit.
+ */
 function describeLimits(part: Part, grade: Grade, metrics: ReportedMetrics): readonly string[] {
   const values = new Map<MetricName, number>(metrics);
   if (!grade.passed) return describeMissedLimits(grade, values);

@@ -132,8 +132,8 @@ export async function checkCommand(
 interface FoundRun {
   readonly path: string;
   /**
-   * Whether this run has no history, but other runs in its folder do. Such runs do not affect the exit code,
-   * because the user's first attempts leave them in nearly every store.
+   * True if this run stored no history, while other runs in its folder did. Such a run does not affect the
+   * exit code, because nearly every store contains a few from the user's first attempts.
    */
   readonly isIncidental: boolean;
 }

@@ -53,7 +53,10 @@ interface Failure {
   readonly subject: FailureSubject;
   readonly isAtNamedLines?: boolean;
   readonly isWorthRepeating: boolean;
-  /** A storm gets no grace period, because its handlers may never finish, and it is slow to replay. */
+  /**
+   * If true, the replay skips the `GRACE` period. Storms are slow to replay, and their handlers may never
+   * finish.
+   */
   readonly isStorm?: boolean;
 }
 
@@ -116,12 +119,13 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const { judged } = outcome;
   const [first] = judged.findings;
   if (first === undefined) return null;
-  // A run that was stopped for sending too many messages is not valid, but its report lists no executed lines.
+  // `missed-limit` means that the run was stopped for sending too many messages. The run is not valid, but
+  // needs no code listing.
   const needsListing = hasExecution(first) || (judged.status !== "valid" && first.kind !== "missed-limit");
   const storm = judged.findings.find(isStormFinding);
   const isStorm = first === storm || (storm !== undefined && showsException(first));
-  // Avoid replaying a whole storm, which is slow. A finding about the storm itself, or its first exception,
-  // needs only the start. Any other finding may need all of it.
+  // Replaying a whole storm is too slow. If the finding is about the storm or its first exception, we replay
+  // only the start. Other findings may need the whole storm, so we skip their replay.
   const isSlow = !isStorm && (judged.interrupted !== null || storm !== undefined);
   return {
     run: judged.run,
@@ -154,7 +158,7 @@ async function recordStory(
   const followed = new Set(wrongSteps.flatMap(({ message }) => message ?? []));
   const visits = steps.flatMap(({ visit }) => visit ?? []);
   const { key, value } = subject;
-  // Record where the node was waiting only if no step already names a line.
+  // If no step points to a source line, record the line at which the node was waiting.
   const waiting = visits.length === 0 ? subject.waiting : undefined;
   const wait = waiting && { node: waiting.node, from: waiting.at, to: Math.min(waiting.until, storyEnd) };
   const request = {
@@ -187,8 +191,8 @@ async function record(
 }
 
 /**
- * Marks whether the execution received a message cited by the finding. We store this flag because computing
- * it requires the finding's steps, and a report may show the whole run instead.
+ * Sets `isWitness` if the execution received a message that the finding cites. We store the flag because a
+ * report may show the whole run, and then lacks the finding's steps to compute it from.
  */
 function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
   const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
@@ -211,8 +215,8 @@ function listIgnoredRequests(run: Run): number[] {
 function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
   if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) {
     if (hasEnded) return { kind: "no-reply" };
-    // The handler may still be running, and in JavaScript we can never tell. So rule out that the node or the
-    // run stopped before the reply.
+    // The handler may still be running (in JavaScript we can never tell). Report a missing reply only if the
+    // node had time to send it before the node or the run stopped.
     return isClient(request.src) && isIgnored(run, request) ? { kind: "unanswered" } : null;
   }
   const deadline = clientRequests(run).find((asked) => asked.request === request)?.until;

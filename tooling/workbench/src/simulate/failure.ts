@@ -26,7 +26,10 @@ export function createSimulationError(result: CompletedRun): Error {
   return error;
 }
 
-/** Adds the seed to the user's own error. It is changed in place, so the runner can still show its diff. */
+/**
+ * Adds the seed to an error thrown by the user's code. Mutates the error, so that the test runner can still
+ * show its diff.
+ */
 export function appendSeed(error: unknown, result: CompletedRun): unknown {
   if (!(error instanceof Error)) return error;
   const { message, stack } = error;

@@ -1,6 +1,6 @@
 /**
- * A `GossipLog` whose timestamps are offsets: small integers that put all entries into one order, and that
- * survive restarts. It adds two mechanisms, each in a file with its invariant:
+ * A `GossipLog` that uses offsets as timestamps. Offsets are small integers that order all entries and
+ * survive restarts. The class adds two mechanisms, and each file below states its mechanism's invariant:
  *
  * - `watermark.ts`  the prefix of the log that is final
  * - `recovery.ts`   how a restarted node keeps its promises, and how its old messages are fenced off
@@ -69,12 +69,18 @@ export class OffsetLog<T extends Json> extends GossipLog<T> {
     return super.append(value);
   }
 
-  /** This node has all entries up to this offset, and no more will be added there. */
+  /**
+   * The offset up to which the log is final. This node has every entry in that prefix, and no node will add
+   * another.
+   */
   get watermark(): number {
     return computeWatermark(this.replica.version, this.node.nodeIds);
   }
 
-  /** Returns the watermark that this node and `peerCount` others have reached. It needs `fullMesh`. */
+  /**
+   * Returns the highest watermark reached by both this node and at least `peerCount` peers. Requires
+   * `fullMesh`.
+   */
   getReplicatedWatermark(peerCount: number): number {
     if (peerCount === 0) return this.watermark;
     const watermarks = this.peers.map((peer) => computeWatermark(peer.reportedVersion, this.node.nodeIds));
@@ -119,8 +125,8 @@ export class OffsetLog<T extends Json> extends GossipLog<T> {
 
   #mergeUnlessFenced(delta: Delta<T>): boolean {
     if (!this.recovery.isFenced(delta.known)) return super.merge(delta);
-    // Record the sender's incarnations anyway. Otherwise two nodes that know different ones would reject each
-    // other forever.
+    // Reject the delta, but record the incarnations that it lists. Otherwise two nodes that know of different
+    // incarnations would reject each other's messages forever.
     this.replica.addWriters(delta.known);
     this.scheduleFlush();
     return false;

@@ -14,7 +14,7 @@ export type UncheckableReason = {
   | { readonly kind: "phantom-element"; readonly key: Datum; readonly value: Datum }
   /** Clients appended or wrote the same value to one key twice. */
   | { readonly kind: "duplicate-append" | "duplicate-write"; readonly key: Datum; readonly value: Datum }
-  /** A read of a list returned something else. */
+  /** A read should have returned a list, but returned another type of value. */
   | { readonly kind: "read-is-no-list"; readonly key: Datum; readonly value: Datum }
   /** Two keys have different types, such as `1` and `"1"`. */
   | { readonly kind: "mixed-keys"; readonly keys: readonly [Datum, Datum] }

@@ -40,7 +40,8 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   if (omission === undefined || !mayBeForOtherValue(flow, omission))
     return { ...silence, node: senderOf(omission) ?? origin, omission, rootCause: omission ?? request };
 
-  // A message meant for another value is not at fault, so blame the handler that received the missing value.
+  // The node sent this message to spread a different value, so the message is not at fault. Blame the handler
+  // that received the missing value instead.
   const { dest: to } = omission;
   const node = senderOf(omission);
   const arrival = arrivals.get(node);
@@ -89,8 +90,8 @@ function explainIsolation(missing: MissingValue): Cause | undefined {
   const withError = addLoggedError(missing, isolation);
   if (withError !== undefined) return withError;
 
-  // The trace cannot show whether the node never tries to send, or knows no peers. So just say where to find
-  // the peers: in the `topology` message for broadcast, or in `init` for g-set.
+  // The node either never tries to send or does not know its peers, and the trace cannot tell which. Just
+  // tell the user where the peers are listed: in `topology` for broadcast, or in `init` for g-set.
   const neighbours = describeNeighbours(missing);
   if (neighbours === undefined) return { ...isolation, advice: phrase("advice-init-names-nodes") };
   return joinCauses(isolation, { facts: [neighbours] });
@@ -106,8 +107,9 @@ function describeNeighbours({ flow, origin }: MissingValue): Phrase | undefined 
 }
 
 /**
- * Adds an error that the node logged after its last request to a peer, or returns undefined if there is none.
- * A crashed background task leaves the node running but silent.
+ * Looks for an error logged after the node's last request to a peer, and adds it to `silence`. Returns
+ * undefined if there is none. The error may have killed a background task, leaving the node running but
+ * silent.
  */
 function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause | undefined {
   const { run, journal } = flow;

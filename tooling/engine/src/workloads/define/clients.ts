@@ -66,8 +66,8 @@ async function invoke(
 }
 
 /**
- * Drops request fields that share a name with a reply field. The caller merges request and reply. If the
- * reply omitted an optional field, the request's value would take its place.
+ * Drops request fields that share a name with a reply field, before the caller merges request and reply.
+ * Otherwise, if the reply omitted an optional field, the request's value would look like the node's answer.
  */
 function omitReplyFields({ reply }: Message, request: Payload): Payload {
   return Object.fromEntries(Object.entries(request).filter(([name]) => !Object.hasOwn(reply, name)));

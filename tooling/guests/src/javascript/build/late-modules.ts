@@ -1,6 +1,6 @@
 /**
- * Compiles a module when the program first asks for it. The build scans the source for string literals, so it misses
- * a name that is computed, as in `require(join(__dirname, name))`.
+ * Compiles modules that the build missed, when the program first loads them. The build finds imports by
+ * scanning for string literals, so it misses computed names such as `require(join(__dirname, name))`.
  *
  * `require` is synchronous, so this file imports every compiler up front. It is loaded only for programs that
  * may need it.

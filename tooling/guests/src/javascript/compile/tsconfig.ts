@@ -19,7 +19,7 @@ const FILE_NAME = "tsconfig.json";
 /** Deno reads the same `compilerOptions` from these, and prefers them. */
 const DENO_FILE_NAMES = ["deno.json", "deno.jsonc"];
 
-/** In a shared configuration, this stands for the folder of the one that extends it. */
+/** A base config can use this placeholder to refer to the extending config's folder. */
 const CONFIG_FOLDER = /^\$\{configDir\}/;
 
 /** TypeScript rejects aliases with more than one wildcard. */
@@ -36,12 +36,15 @@ export interface CompilerSettings {
   readonly verbatimModuleSyntax: boolean;
 }
 
-/** A path that `paths` or `baseUrl` offers for a specifier. It may lack its extension, or not exist. */
+/**
+ * A candidate path for an import, derived from `paths` or `baseUrl`. The path may lack an extension, and the
+ * file may not exist.
+ */
 export interface Alias {
   readonly path: string;
   /**
-   * Whether the alias overrides an installed package. False if the alias comes from a config that covers only
-   * other files.
+   * Whether the alias overrides an installed package. False if the alias's config includes neither the
+   * importer nor the main file.
    */
   readonly isPreferred: boolean;
 }
@@ -106,7 +109,10 @@ export function listAliases(
   return [...aliases, ...listImportMapAliases(importer, specifier)];
 }
 
-/** Resolves the `imports` in `deno.json` that point to a local file or, with a trailing slash, a folder. */
+/**
+ * Resolves a specifier using `imports` in `deno.json`. Only local targets count. An entry with a trailing
+ * slash maps a whole folder.
+ */
 function listImportMapAliases(importer: string, specifier: string): readonly Alias[] {
   const file = findDenoFile(importer);
   if (file === undefined) return [];

@@ -38,9 +38,9 @@ export function compileTypeScript(
   entry: string,
   overrides: Partial<CompilerSettings> = {},
 ): Compiled {
-  // A field initializer can use a parameter property only if it is moved into the constructor. Make both
-  // compilers move it, or adding a namespace to the file (which switches compilers) would change the class's
-  // behavior.
+  // Field initializers must move into the constructor to be able to read parameter properties. Make Sucrase
+  // and TypeScript both move them. Otherwise an edit that switches compilers, such as adding a namespace,
+  // would change how the class behaves.
   const movesFields = PARAMETER_PROPERTY.test(text);
   const settings = { ...findCompilerSettings(path, entry), ...overrides };
   const code = removeTypes(text, settings, movesFields);
@@ -68,8 +68,8 @@ function parseScript(code: string): Program {
 }
 
 /**
- * Removes fields without an initializer. Before ES2022 they only declare a type, but native fields would
- * erase what a base class assigned.
+ * Removes fields without an initializer. For targets before ES2022, such a field only declares a type. If we
+ * kept it, it would overwrite the base class's value with undefined.
  */
 function removeBareFields(code: string): string {
   let result = code;

@@ -163,7 +163,7 @@ function chooseAction(statement: AnyNode, nodes: readonly AnyNode[]): LineAction
   return nodes.some(({ type }) => type === "CallExpression") ? "call" : "copy";
 }
 
-/** Whether a node makes a new value, picks one from a collection, or replaces one. */
+/** Whether an AST node computes a value, selects a value from a collection, or overwrites a value. */
 function isComputation(node: AnyNode): boolean {
   switch (node.type) {
     case "BinaryExpression":

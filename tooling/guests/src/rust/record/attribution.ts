@@ -1,9 +1,10 @@
 /**
  * Attributes each thread's work to an execution, or to none if that would be a guess.
  *
- * A thread spawned for a message is a *handler*, and stays with that execution. Other threads, such as a main
- * loop or tokio workers, are *shared*, and take work from queues that we cannot see. But a turn lasts until
- * all threads block, so if it has a single *cause*, all shared work is attributed to that cause.
+ * A thread spawned for a message is a *handler*, and always belongs to that message's execution. Other
+ * threads, such as a main loop or tokio workers, are *shared*. They take work from queues that we cannot see,
+ * so we attribute their work by *turn*. A turn lasts until all threads block. If a single message or timer
+ * started the turn, all shared work belongs to that *cause*.
  */
 import { bodyField } from "@gossip-glomers/history";
 import type { Draft } from "../../record/drafts.ts";
@@ -24,7 +25,7 @@ interface Turn {
   hasSent: boolean;
 }
 
-/** The pause of a shared thread. Work may pile up behind it. */
+/** A pause of a shared thread. Work may queue up while the thread is paused. */
 interface Pause {
   readonly turn: Turn;
   readonly draft: Draft | null;
@@ -71,8 +72,8 @@ export class Attribution {
     const draft = this.#log.receive(others.length === 0 ? id : undefined);
     this.#unread = [];
     const isOnlyCause = others.length === 0 && turn.hasInput && !turn.hasTimer && this.#pause === null;
-    // After this reply, the waiting thread may go on to requests that were queued meanwhile, so the cause is
-    // ambiguous.
+    // Requests may have queued up while a thread waited for this reply. The thread may now handle them too,
+    // so the turn has no single cause.
     const mayEndBacklog = !turn.hasRequest && this.#silentCounts.get(draft) !== this.#silentCount;
     turn.cause = isOnlyCause && !mayEndBacklog ? draft : null;
   }
@@ -94,18 +95,21 @@ export class Attribution {
     this.#pause = { turn: this.#turn, draft: this.find(thread), isOvertaken: false };
   }
 
-  /** Returns the paused thread's execution if we have lost track of it, and null otherwise. */
+  /**
+   * If we can no longer tell which execution the thread is running, returns its execution from before the
+   * pause. Otherwise returns null.
+   */
   endPause(thread: number): Draft | null {
     const pause = this.#pause;
     this.#pause = null;
     if (pause === null) {
-      // The paused thread was a handler. Shared threads may have been blocked on it and now resume unrelated
-      // work, so the cause is unknown.
+      // The paused thread was a handler. It may have blocked shared threads, and they may now resume
+      // unrelated work. The turn's cause is therefore unknown.
       this.#turn.cause = null;
     } else if (!pause.isOvertaken) {
       this.#turn.cause = pause.draft;
     } else if (thread === this.#reader) {
-      // The reader keeps its execution, because it gets no other work until it reads again.
+      // The stdin reader is still handling the same message, because it gets no new work until its next read.
       this.#handlers.set(thread, pause.draft);
     } else {
       return pause.draft;
@@ -113,7 +117,7 @@ export class Attribution {
     return null;
   }
 
-  /** Returns the execution for which a running thread works, or null. */
+  /** Returns the execution that a thread is running, or null if unknown. */
   find(thread: number): Draft | null {
     const own = this.#handlers.get(thread);
     if (own === undefined) return this.findCause();

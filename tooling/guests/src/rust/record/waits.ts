@@ -59,8 +59,8 @@ export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds)
 }
 
 /**
- * Sorts lines with fewer waiters first. Deadlocked threads each hold a lock and so wait alone, while
- * bystanders pile up.
+ * Puts lines with fewer waiting threads first. A thread in a deadlock holds a lock, so it waits alone at its
+ * line. Lines with many waiters are just queues behind the deadlock.
  */
 function compareLines(a: readonly Waiter[], b: readonly Waiter[]): number {
   return a.length - b.length;
@@ -72,6 +72,7 @@ function classify({ call }: Waiter): ThreadWait["on"] | undefined {
 
 function mayWaitForWork(waiter: Waiter): boolean {
   const kind = classify(waiter);
-  // A channel receive counts as idle, except in the stdin reader or in a handler that is awaiting a reply.
+  // A thread that waits to receive from a channel is idle, unless it is the stdin reader or a handler
+  // awaiting a reply.
   return kind === "receive" ? !waiter.isReader && !waiter.isInCall : kind === undefined;
 }

@@ -45,8 +45,8 @@ class CourseWatch {
   readonly #tools: CourseTools;
   readonly #context: Context;
   /**
-   * The context for commands that the user would type. It keeps the shell's working directory, even after
-   * watch mode moves to another folder.
+   * The context for commands that we suggest or run on the user's behalf. It keeps the shell's working
+   * directory, even after watch mode moves to another folder.
    */
   readonly #shell: Context;
   /** The number of hints that the user has seen, by the part's id. */

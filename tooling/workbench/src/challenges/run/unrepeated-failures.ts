@@ -24,7 +24,7 @@ interface EarlierFailure extends Failure {
   readonly keep: () => string | null;
 }
 
-/** Stores the failed attempts whose failure differs from the shown run's, and returns their warnings. */
+/** Stores each attempt that failed in a different way than `shown`, and returns a warning for each. */
 export function keepReplacedRuns(
   part: Part,
   runs: readonly ExecutedRun[],
@@ -34,8 +34,8 @@ export function keepReplacedRuns(
   const replaced = runs.flatMap((run) => {
     const cause =
       run.planned.name === "process" && run !== shown ? run.evidence.interference?.cause : undefined;
-    // If the part passes although its last run as a real process failed, warn about that failure too. Nothing
-    // else reports it.
+    // A part can pass even though its last real-process run failed. Warn about that failure here, because
+    // nothing else reports it.
     const unshown = cause === undefined || run.signs.obstacle !== undefined ? [] : [{ failed: run, cause }];
     return [...run.unexplained, ...unshown].map((failure) => ({
       ...failure,

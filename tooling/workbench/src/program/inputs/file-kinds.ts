@@ -18,7 +18,10 @@ export const KERNEL_FOLDERS = /^\/(proc|sys|dev)(\/|$)/;
 /** Vendored libraries are not searched, because they are large and never refer to the project's files. */
 export const VENDORED = /(^|\/)(vendor|third[_-]party|deps)\//;
 
-/** Task files mention every program in a repository, so they are searched only if the program has a build. */
+/**
+ * Shell scripts, Makefiles and Justfiles mention every program in a repository. We therefore search them only
+ * if the program has a build step.
+ */
 export const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
 
 export function isCompiled(path: string): boolean {

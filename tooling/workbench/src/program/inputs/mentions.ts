@@ -12,7 +12,7 @@ export interface Mentions {
 }
 
 const BARE_PATH = /[\p{L}\d_@./-]+/gu;
-/** Matches only unquoted paths with a dot or slash, which avoids copying most words in a source file. */
+/** Matches unquoted paths. It requires a dot or slash, so that we do not copy every word of a source file. */
 const DOTTED_PATH = /(?<![\p{L}\d_@./-])[\p{L}\d_@-]*[./][\p{L}\d_@./-]*/gu;
 const QUOTED_PATH = /["'`][\p{L}\d_@./ -]+(?=["'`])/gu;
 const PARENT_PATH = /["'/]\.\.\/?["']|sys\.path|LOAD_PATH/;
@@ -30,7 +30,7 @@ export function findMentions(text: string, hasBarePaths: boolean): Mentions {
   return { hasWord: (word) => containsWord(text, word), paths, reachesUp: PARENT_PATH.test(text) };
 }
 
-/** Callers ask for few words, so a search is cheaper than an index of them all. */
+/** Scans the text on each call. Callers look up only a few words, so building an index would cost more. */
 function containsWord(text: string, word: string): boolean {
   if (word === "") return false;
   for (let start = text.indexOf(word); start !== -1; start = text.indexOf(word, start + 1)) {

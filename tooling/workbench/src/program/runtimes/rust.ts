@@ -104,7 +104,7 @@ async function isUnsupported(path: string, directory: string): Promise<boolean> 
   return binary !== null && (await findToolchainNeed(binary)) !== null;
 }
 
-/** Recognises an executable in its usual place, such as `target/release/echo`. */
+/** Finds the main source file for an executable in Cargo's output folder, such as `target/release/echo`. */
 async function findSource(bin: Subject, directory: string): Promise<string | null> {
   const program = resolve(directory, bin.file);
   const target = dirname(dirname(program));

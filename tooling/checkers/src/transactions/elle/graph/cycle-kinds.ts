@@ -22,7 +22,10 @@ import { edgeTo, type Graph, relationsBetween, relationsOf, subgraph, targetOf }
 import { cyclicComponentsOfExtension } from "./product-graph.ts";
 import { DATA, PROCESS, type Precedence, preferredRelation, REALTIME, RW, WR, WW } from "./relation.ts";
 
-/** `vertices[i]` precedes the next vertex by `relations[i]`, and the last precedes the first. */
+/**
+ * `relations[i]` labels the edge from `vertices[i]` to the next vertex. The last edge leads back to the first
+ * vertex.
+ */
 export interface ClassifiedCycle {
   readonly kind: CycleName;
   readonly vertices: Cycle;

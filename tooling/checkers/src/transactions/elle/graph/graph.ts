@@ -63,8 +63,8 @@ export class GraphBuilder {
  */
 export function subgraph(graph: Graph, vertices: readonly number[]): Graph {
   const newNumbers = new Map(vertices.map((vertex, number) => [vertex, number]));
-  // For each target, its index in the last edge list that contained it. Entries can be stale, so they are
-  // checked before use.
+  // `slots[target]` is the index in `edges` of the edge to `target`. All vertices reuse this array without
+  // clearing it, so check each entry before use.
   const slots = new Int32Array(vertices.length);
   return vertices.map((vertex) => {
     const edges: Edge[] = [];
