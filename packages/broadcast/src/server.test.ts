@@ -34,7 +34,7 @@ test.each([
     const stepMs = 50;
     const line = await createLine(createServer({ profile }));
     await line.advance(2_000);
-    // The values that fall due span more than a round of either profile.
+    // Check enough values to cover more than one round in either profile.
     for (const value of VALUES.slice(0, 80)) {
       await write(line, `n${value % line.nodes.length}`, value);
       await line.advance(stepMs);

@@ -1,4 +1,4 @@
-/** The README's "Guarantees" and "Under crashes", as checks of each read. */
+/** Checks each read against the README sections "Guarantees" and "Under crashes". */
 import assert from "node:assert/strict";
 import type { Json } from "@gossip-glomers/protocol";
 
@@ -40,7 +40,7 @@ export class Model {
         readCount >= dueCount,
         `Violated: a node reads its own values, and all that have spread\n${witness}`,
       );
-      // A read with fewer copies does not tell which of the equal broadcasts it shows.
+      // If the read lacks some copies of the value, we cannot tell which broadcasts the node received.
       if (readCount < broadcasts.length) continue;
       for (const { holders } of broadcasts) holders.add(nodeId);
     }

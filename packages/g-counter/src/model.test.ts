@@ -23,7 +23,10 @@ async function play(scenario: CounterScenario): Promise<Operation[]> {
   const history: Operation[] = [];
   const dice = new TestRuntime({ seed });
   const network = new FaultyNetwork(scenario, dice);
-  /** A node that has lost a message may back off for a while, so this lasts until the next calm. */
+  /**
+   * Stays true until the next fault-free period, because a node may back off for a while after losing a
+   * message.
+   */
   let isDisturbed = false;
 
   function loses(message: SentMessage): boolean {

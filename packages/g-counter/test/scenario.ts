@@ -22,7 +22,10 @@ export interface CounterScenario extends Scenario<Request> {
   readonly duplicateRate: number;
   /** The share of requests that seq-kv refuses with error 11. */
   readonly refusalRate: number;
-  /** The share of requests for which seq-kv chooses the stalest state that it may, and not a random one. */
+  /**
+   * The share of requests that seq-kv serves from the stalest allowed state. Other requests get a random
+   * state.
+   */
   readonly stalestRate: number;
   readonly lostStates: LostStates;
 }

@@ -125,7 +125,7 @@ describe.each([1, 2])("with %d acks", (acks) => {
     await advance(midRoundAt - node(id).world.now);
     node(id).deliver("c2", { type: "send", msg_id: 100, key: "k", msg: "a" });
     await advance(1);
-    // Only a send that has left the node survives this.
+    // The send survives the restart only if it has already left the node.
     await node(id).restart();
     await advance(SYNC_MS);
 

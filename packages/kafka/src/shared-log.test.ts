@@ -82,7 +82,7 @@ test("a winner stores the announced commands of all losers, even if they never w
   await settle(Promise.all(helped));
   expect(applied.toSorted()).toEqual(["a", "b", "c"]);
 
-  // The announcements are still in the store, but their commands need no further slot.
+  // The announcements are still in the store, but n0 must not store their commands again.
   const slotCount = listRequests("n0", "cas").length;
   await settle(log.append("d"));
   await advance(1_000);
@@ -94,7 +94,7 @@ test("a loser announces nothing more once a winner has stored its command", asyn
     loses: ({ src, body }) => src === "n1" && body.type === "cas",
   });
   const helped = startLog("n1").log.append("b");
-  // n1 has given up its first claim and announced the command, and waits for its second claim.
+  // After this wait, n1 has abandoned its first claim and announced the command. Its second claim is pending.
   await advance(1_500);
   await settle(Promise.all([startLog("n0").log.append("a"), helped]));
   await advance(2_000);

@@ -1,4 +1,7 @@
-/** A client that records its requests in a history. They overlap, because none advances the time. */
+/**
+ * A client that records its requests in a history. Requests overlap, because sending does not advance the
+ * clock.
+ */
 import { isRpcError, kafka, type Node } from "@gossip-glomers/protocol";
 import { TestNode, type World } from "@gossip-glomers/protocol/testing";
 import type { History, Operation } from "./history.ts";

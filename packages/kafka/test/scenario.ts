@@ -35,13 +35,14 @@ export interface KafkaScenario extends Scenario<Request> {
   readonly keys: readonly string[];
 }
 
-/** A scenario that leaves out some kinds of event tests the others more densely. */
+/** Selects the kinds of event in a scenario. With fewer kinds, each is tested more often. */
 interface Mix {
   readonly requests: "logs" | "offsets" | "both";
   readonly hasRestarts: boolean;
   /**
-   * If so, every cut leaves the same node hearing nobody. It still sends its promises, so in time the watermark
-   * passes messages that it lacks. `acks` then includes that node, so no poll may show them.
+   * Whether every partition drops all messages to one fixed node. The deaf node still sends promises, so the
+   * watermark eventually passes messages that it never received. `acks` includes the deaf node, so polls must
+   * hide those messages.
    */
   readonly hasDeafNode: boolean;
 }

@@ -44,7 +44,8 @@ test("without distinct, a cas that gets no reply is not resent and has an unknow
 test("known limit: without distinct, a duplicated cas can make an update apply twice", async () => {
   const store = createFilledStore();
   const { node, resultAfter } = await setUp((request, count) => {
-    // The first cas arrives twice, and the rejection of the duplicate is the reply that the client gets.
+    // The first cas arrives twice. The store rejects the duplicate, and the client receives only that
+    // rejection.
     if (count === 2) store(request);
     return store(request);
   });
@@ -168,7 +169,7 @@ describe("with distinct", () => {
   });
 });
 
-// That the two rules suffice is tested under network faults in `model.test.ts`.
+// `model.test.ts` checks that the two rules are also sufficient under network faults.
 describe("both rules of distinct are necessary", () => {
   test("if the key can return to an old value (ABA), a cas is applied twice", async () => {
     const { node, requests, resultAfter } = await setUp(dropFirstCasReply(1));

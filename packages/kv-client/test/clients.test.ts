@@ -53,7 +53,8 @@ test("a write to lww-kv eventually becomes visible", async () => {
   await expect(settle(kv.cas("missing", 1, 2))).rejects.toMatchObject({ code: 20 });
 });
 
-// A maximum obeys the rules of `distinct` although its values repeat, both across calls and within one.
+// Taking a maximum can produce the same value twice, in one call or across calls. It still obeys the rules of
+// `distinct`.
 test("under loss and reordering, a distinct maximum never falls below an acknowledged value", async () => {
   const candidates = fc.array(fc.nat(4), { minLength: 6, maxLength: 12 });
   await fc.assert(

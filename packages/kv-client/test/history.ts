@@ -22,7 +22,7 @@ export type Outcome =
 
 /** One call of a client's method. A node makes one at a time, so each of its requests belongs to one call. */
 export interface Call extends Pick<Request, "nodeId" | "method" | "key" | "value"> {
-  /** The content that a `cas` names, or that the change of an `update` got last. */
+  /** For `cas`, the `from` value. For `update`, the last value passed to its callback. */
   expected: Content;
   readonly retry: boolean;
   readonly distinct: boolean;

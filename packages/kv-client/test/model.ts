@@ -1,4 +1,7 @@
-/** The README's "Clients" and "Timeouts and retries", as checks of each call against what the service did. */
+/**
+ * Checks each call against what the service did. The rules come from the README sections "Clients" and
+ * "Timeouts and retries".
+ */
 import assert from "node:assert/strict";
 import { isDeepStrictEqual as isEqual } from "node:util";
 import type { Call, Content, History } from "./history.ts";
@@ -112,7 +115,8 @@ export class Model {
       ensure(call.hasServiceFailed, "only the service refuses a call", call);
     } else {
       ensure(!isDefinite || (code === ABORT && call.method === "update"), "only an update aborts", call);
-      // After an error of the service, or another client's change, the outcome may be impossible to find out.
+      // The client may be unable to learn the outcome if the service failed or another client changed the
+      // key.
       const isInDoubt = call.hasServiceFailed || (call.distinct && this.#hasHeldThirdValue(call));
       const mayGiveUp = !isDefinite && !isReadOnly(call) && isInDoubt;
       const isOutOfTime = call.endedAt >= call.deadlineAt - MAX_CUTOFF_MS;
@@ -125,7 +129,7 @@ export class Model {
     return contents.some((content) => !isEqual(content, call.expected) && !isEqual(content, call.value));
   }
 
-  /** Lists the contents of the call's key that the store may show it. */
+  /** Lists the values that the store may return for the call's key. */
   #listVisible(call: Call): Content[] {
     return this.#listContents(call, this.#findFreshness(call));
   }

@@ -31,7 +31,7 @@ export interface Request {
   readonly value: Json;
   /** The value that a `cas` expects. Without it, a `cas` expects the key's latest value. */
   readonly from: Json | undefined;
-  /** Whether the call passes `retry` or `distinct`, as far as the scenario allows that. */
+  /** Whether the call sets `retry` or `distinct` when the scenario allows it. */
   readonly mayResend: boolean;
   readonly deadlineMs: number | undefined;
   readonly abortAfterMs: number | undefined;
@@ -41,7 +41,10 @@ export interface KvScenario extends Scenario<Request> {
   readonly store: StoreName;
   readonly options: ClientOptions;
   readonly hasSchema: boolean;
-  /** If so, no value is stored twice, which `distinct` requires. Otherwise a few values keep returning (ABA). */
+  /**
+   * If true, values never repeat, as `distinct` requires. If false, a few values are reused (the ABA
+   * problem).
+   */
   readonly areValuesUnique: boolean;
   /** The share of requests that the service refuses, or answers with an indefinite error. */
   readonly errorRate: number;
@@ -86,8 +89,9 @@ export function drawKvScenario(store: StoreName): fc.Arbitrary<KvScenario> {
 }
 
 /**
- * Draws a scenario in which a resent compare-and-set races its own first copy, and another client's change.
- * That takes contention, timeouts shorter than the delays and no other fault, which seldom meet by chance.
+ * Draws a scenario in which a resent compare-and-set races both the original request and another client's
+ * write. The race needs contention, timeouts shorter than the delays, and no other faults. Random scenarios
+ * rarely combine all three.
  */
 export function drawResendingScenario(store: StoreName): fc.Arbitrary<KvScenario> {
   const nodeIds = listNodeIds(3);
@@ -120,8 +124,9 @@ export function drawResendingScenario(store: StoreName): fc.Arbitrary<KvScenario
 }
 
 /**
- * Draws a scenario in which a reader syncs after each of another node's writes, and often restarts in between.
- * seq-kv remembers the reader's earlier lives, so a barrier that repeats one of their writes changes nothing.
+ * Draws a scenario in which one node writes and another syncs after each write. The reader often restarts in
+ * between. seq-kv still holds the reader's earlier writes, so a barrier has no effect if it repeats one of
+ * them.
  */
 export function drawBarrierScenario(): fc.Arbitrary<KvScenario> {
   function createCall(nodeId: string, method: Request["method"], value: Json = null): Request {

@@ -1,4 +1,7 @@
-/** The guarantees of `docs/gossip.md`, as checks of what each log returns and applies. No check reads a message. */
+/**
+ * Checks what each log returns and applies against the guarantees in `docs/gossip.md`. The checks never
+ * inspect messages.
+ */
 import assert from "node:assert/strict";
 import { type GossipLog, OffsetLog, type StateMachine } from "../src/gossip/index.ts";
 import { isRpcError, type Json, type Node } from "../src/index.ts";
@@ -42,7 +45,10 @@ export class Model {
   #lastFillerTimestamp = 0;
   /** The value of the `append` in progress, as JSON. */
   #appending: string | undefined;
-  /** A node catches what its state machine throws, so the first violation there waits for `check`. */
+  /**
+   * The first violation found in a state machine. The node would swallow an exception there, so `check`
+   * throws it later.
+   */
   #violation: unknown;
 
   constructor({ options, compacts }: LogScenario) {

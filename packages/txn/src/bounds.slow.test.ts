@@ -1,4 +1,4 @@
-/** The README's bounds on time, each after a random history of partitions and restarts. */
+/** Tests that the README's time bounds hold after random partitions and restarts. */
 import {
   type Aftermath,
   BACKLOG,
@@ -12,10 +12,10 @@ import { server } from "./index.ts";
 /** The time after which a cluster without faults has one hub again, and nothing left to repair. */
 const SETTLE_MS = 15_000;
 
-/** No write of a history has this value. */
+/** The random histories never write this value. */
 const LAST_VALUE = 0;
 
-/** Each value has a register of its own, so that no write hides the loss of another. */
+/** Writes each value to a separate register, so that a later write cannot hide a lost write. */
 function write({ node }: Cluster, nodeId: string, value: number): Promise<unknown> {
   return node(nodeId).request("c1", { type: "txn", txn: [["w", value, value]] });
 }

@@ -1,4 +1,7 @@
-/** The guarantees at the limits of the replicated log, which the model's short backlogs stay below. */
+/**
+ * Tests the guarantees at the replicated log's size limits. The model test's backlogs are too short to reach
+ * them.
+ */
 import { txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster, type TestNode } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";

@@ -27,7 +27,9 @@ import { withComparableErrors } from "./kafka/comparable-errors.ts";
 interface Workload {
   readonly workload: string;
   readonly check: Checker;
-  /** Reduces a result to what the history determines. Without this, the texts must be identical. */
+  /**
+   * Removes the details that the history does not determine. By default, results are compared as exact text.
+   */
   readonly normalize?: (result: DatumRecord) => Datum;
 }
 

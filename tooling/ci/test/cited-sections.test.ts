@@ -25,7 +25,7 @@ function listSections(text: string): ReadonlySet<string> {
   return sections;
 }
 
-/** Finds the citations in a source file, named as in `listSections`. */
+/** Returns the section numbers that a source file cites, in the format of `listSections`. */
 function findCitations(source: string): readonly string[] {
   const text = source.replace(/\s*\n\s*(?:\*|\/\/)?\s*/g, " ");
   const citation = /MAELSTROM\.md(?: sections?)?((?:(?:,| and)? \d+(?:\.\d+)?)+)/g;

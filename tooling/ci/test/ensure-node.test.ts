@@ -9,7 +9,7 @@ import { runProgram } from "./run-program.ts";
 const PINNED_NODES = ["node_modules/.bin/node", "tooling/config/node_modules/.bin/node"];
 const CANNOT_START = "echo 'error while loading shared libraries' >&2; exit 127";
 
-/** Runs the script, and then both links to the toolchain's Node. */
+/** Runs `.ci/ensure-node`, and then runs each Node in `PINNED_NODES`. */
 function ensureNode(pinnedScript: string, userVersion: string) {
   const folder = mkdtempSync(join(tmpdir(), "glomers ensure-node-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -1,4 +1,7 @@
-/** An editor reaches a package's sources by a condition in its `exports`, which no tarball may have. */
+/**
+ * Editors find a package's sources through a condition in `exports`. Published tarballs must not contain that
+ * condition.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";

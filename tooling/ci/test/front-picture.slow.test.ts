@@ -1,4 +1,4 @@
-/** Repeats the run behind the README's picture. `--update` draws what it gives now. */
+/** Repeats the run shown in the README's picture. `--update` redraws the picture. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
@@ -47,7 +47,7 @@ test("the README's picture shows the report of its run", async () => {
   });
   expect(code, stdout).toBe(1);
 
-  // The lines before the report are progress, and those after it have paths.
+  // Keep only the report. Earlier lines show progress, and later lines contain paths.
   const lines = stdout.split("\n");
   const first = lines.findIndex((line) => stripVTControlCharacters(line).startsWith("✗ 2"));
   const closing = lines.findIndex((line) => line.startsWith("Challenge 2 failed"));

@@ -1,4 +1,6 @@
-/** `.ci/exec`, behind the root's scripts, in a repository whose tools are stand-ins that print their arguments. */
+/**
+ * Tests `.ci/exec`, which the root package's scripts call. The tools are stubs that print their arguments.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -15,7 +17,7 @@ const TOOLS = {
 interface Launch {
   readonly manager: "npm" | "pnpm";
   readonly script?: string;
-  /** The paths in `TOOLS` that only an install brings. */
+  /** The paths in `TOOLS` that do not exist until the install runs. */
   readonly missing?: readonly string[];
   readonly install?: string;
 }

@@ -1,4 +1,7 @@
-/** Everything names the same oldest Node. `.ci/old-nodes` runs the bins on real old Nodes; here the version is faked. */
+/**
+ * Checks that the minimum Node version is the same everywhere. These tests fake the version; `.ci/old-nodes`
+ * runs the executables on real old releases.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";

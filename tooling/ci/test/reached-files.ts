@@ -5,10 +5,16 @@ import { dirname, join, matchesGlob } from "node:path";
 const CODE_FILE = /\.(tsx?|m?js)$/;
 const RELATIVE_IMPORT = /\b(?:from |import[ (])"(\.\.?\/[^"]+)"/g;
 
-/** Other packages are imported as builds, on which a task depends. These two export sources. */
+/**
+ * Only these two packages export source files. Other packages export build output, which task dependencies
+ * already cover.
+ */
 const SOURCE_IMPORT = /\bfrom "@gossip-glomers\/(config|playground)\/([^"]+)"/g;
 
-/** A path of nothing but dots counts only beside `import.meta`, because others start in temporary folders. */
+/**
+ * A bare path such as `../..` matches only after `import.meta.dirname`. Elsewhere, such paths are relative to
+ * temporary folders.
+ */
 const RELATIVE_PATH = /(?<=["`])(?:\.\.\/)+\.?\w[^"`\s]*|(?<=import\.meta\.dirname, ")[./]+(?=")/g;
 const PLACEHOLDER = /\$\{[^}]*\}/g;
 
@@ -45,7 +51,10 @@ function readExports(folder: string): Readonly<Record<string, string>> {
   return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).exports;
 }
 
-/** A folder stands for all files in it. A wildcard does not stand for tests, which no other package reads. */
+/**
+ * A folder pattern covers all files inside it. A wildcard skips test files, because no other package reads
+ * them.
+ */
 function covers(pattern: string, file: string): boolean {
   const [prefix = ""] = pattern.split("*");
   if (prefix === pattern) return pattern === "." || `${file}/`.startsWith(join(pattern, "/"));

@@ -1,6 +1,6 @@
 /**
- * Pairs a page's commands with the output that it shows for them, as Python's doctest does. Every fenced block
- * is such a sample unless its label says otherwise, so that a new one is tested by default.
+ * Pairs a page's commands with their sample output, like Python's doctest. Every fenced block counts as
+ * sample output unless its label says otherwise. New blocks are therefore tested by default.
  */
 
 interface Sample {
@@ -80,11 +80,14 @@ export function parseSteps(page: string): readonly Step[] {
   return steps;
 }
 
-/** Tests whether a step's `glomers` commands ended as its label says, given their exit codes other than 0. */
+/**
+ * Whether a step's `glomers` commands passed or failed as labelled. `codes` lists only the nonzero exit
+ * codes.
+ */
 export function acceptsExitCodes({ fails, samples }: Step, codes: readonly number[]): boolean {
   if (!fails) return codes.length === 0;
   if (samples.length > 0) return codes.length > 0;
-  // Without a sample, the run is shortened, and may end before it fails.
+  // Accept any verdict. A run without sample output is shortened, and may end before it fails.
   return codes.every((code) => code <= LAST_VERDICT_CODE);
 }
 
@@ -94,15 +97,15 @@ export function parseExcerpts(page: string): readonly Excerpt[] {
     .map(({ label, line, content }) => ({ file: label.slice(EXCERPT_PREFIX.length), line, content }));
 }
 
-/** Tests whether the excerpt is a run of the source's lines, but for indentation. `// …` skips lines. */
+/** Whether the excerpt matches consecutive source lines, ignoring indentation. `// …` skips lines. */
 export function matchesExcerpt(source: string, excerpt: string): boolean {
   const unindent = (text: string): string => text.replace(/^ +/gm, "");
   return matchesSample(unindent(source), unindent(excerpt).replace(/^\/\/ …$/gm, ELLIPSIS));
 }
 
 /**
- * Tests whether the sample is a run of whole lines of the output. An ellipsis stands for any part of a line
- * or, alone on its line, for any number of lines.
+ * Whether the sample matches consecutive whole lines of the output. An ellipsis within a line matches any
+ * text there. An ellipsis on its own line matches any number of lines.
  */
 export function matchesSample(output: string, sample: string): boolean {
   const pattern = sample.split("\n").map(compileLine).join("");

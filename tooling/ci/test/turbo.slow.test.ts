@@ -75,7 +75,8 @@ test("a build's inputs include its configuration, and exclude tests and docs", (
   }
 });
 
-// An explicit glob also matches ignored files. `.ci/run` could then not reuse the results of `.ci/bare-machine`.
+// An explicit glob also matches ignored files. `.ci/bare-machine` adds `.DS_Store` files, so hashing them
+// would stop `.ci/run` from reusing its results.
 test("a task that hashes a whole folder excludes Finder's files", () => {
   for (const { taskId, resolvedTaskDefinition } of tasks) {
     const globs = resolvedTaskDefinition.inputs;
@@ -207,7 +208,7 @@ test.each(["test:slow", "test:real"])("bumping a pinned language reruns %s", (na
   }
 });
 
-/** Returns the files that a task's hash covers, itself or through its dependencies, as paths from the root. */
+/** Returns the files hashed by a task or its dependencies. Paths are relative to the root. */
 function collectHashedFiles(task: Task): ReadonlySet<string> {
   const files = new Set(globalFiles);
   const reached = new Set([task]);
@@ -218,7 +219,7 @@ function collectHashedFiles(task: Task): ReadonlySet<string> {
   return files;
 }
 
-/** Returns the files of its own package with which a task starts. */
+/** Returns a task's entry files within its own package. */
 async function listEntryFiles({ task, directory, inputs }: Task): Promise<string[]> {
   let files = Object.keys(inputs).filter((file) => !file.startsWith("../"));
   if (task.startsWith("test")) {

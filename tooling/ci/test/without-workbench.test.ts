@@ -19,7 +19,7 @@ const packageFolders = listFolder(join(root, "packages")).map((name) => `package
 const keptFolders = [...packageFolders, "tooling/config"];
 const keptNames = keptFolders.map((folder) => readManifest(folder).name);
 
-/** Lists the paths into the deleted folders that a script names. */
+/** Lists a script's references to `tooling/`, except those to `tooling/config`. */
 function listDeletedPaths(script: string): readonly string[] {
   return script.match(/tooling\/(?!config\/|\*)[^\s"]+/g) ?? [];
 }

@@ -17,7 +17,7 @@ const NODE = `require("node:readline").createInterface({ input: process.stdin })
   console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + "_ok", in_reply_to: body.msg_id, echo } }));
 });`;
 
-/** Stands in for this repository. It links to the present build, so that no step needs the network. */
+/** Creates a fake copy of this repository. It links to the current build, so no step needs the network. */
 function createOrigin(folder: string): void {
   cpSync(join(root, ".github/actions"), join(folder, ".github/actions"), { recursive: true });
   symlinkSync(join(root, "tooling"), join(folder, "tooling"));

@@ -1,6 +1,6 @@
 /**
- * The write-ups are the tests of the parts' solutions: `commands-in-documents.slow.test.ts` runs their commands.
- * This file checks that no part is left out, which is cheaper than running each a second time.
+ * `commands-in-documents.slow.test.ts` tests each part's solution by running the commands in its write-up.
+ * This file checks that the write-ups cover every part. That is cheaper than running the parts again.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -23,7 +23,7 @@ const parts = Object.entries(PARTS_BY_PACKAGE).flatMap(([name, ids]) => ids.map(
 
 test.each(parts)("the write-up of $name shows part $id passing, with its extra tests", ({ name, id }) => {
   const steps = parseSteps(readFileSync(join(root, "packages", name, "README.md"), "utf8"));
-  // A block without a sample is shortened, and would prove less.
+  // Skip commands without sample output, because their runs are shortened and prove less.
   const passes = steps.filter(({ fails, samples }) => !fails && samples.length > 0);
   // Echo has only one solution.
   const selection = name === "echo" ? "" : ` -- --part ${id}`;

@@ -18,7 +18,7 @@ interface Operation {
   readonly result: Datum;
 }
 
-/** Builds an operation from a number that no other operation has, and a small one that others may have. */
+/** Builds an operation. `unique` differs for every operation, while `small` may repeat. */
 type CreateOperation = (unique: number, small: number) => Operation;
 
 function operation(type: string, fields: ExactRecord, argument: Datum, result = argument): Operation {

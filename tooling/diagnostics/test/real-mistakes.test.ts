@@ -1,4 +1,4 @@
-/** Miniatures of mistakes that were once explained wrongly. */
+/** Minimal reproductions of mistakes that we once explained wrongly. */
 
 import {
   checkCounter,
@@ -10,7 +10,10 @@ import { keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "./run-builder.ts";
 
-/** n0 gets a value every 200 ms, and sends its set to n1 after every second one. The last is left over. */
+/**
+ * n0 receives a value every 200 ms, and sends its set to n1 after every two values. The last value is never
+ * sent.
+ */
 function gossipInBatches(delayMs: number): RunBuilder {
   const run = new RunBuilder();
   const values: number[] = [];

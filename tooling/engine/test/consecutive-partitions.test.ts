@@ -1,4 +1,4 @@
-/** An extra test excuses the availability that timeouts across several partitions cost, and nothing else. */
+/** An extra test excuses lost availability only when it comes from timeouts that span several partitions. */
 import { type Node, RpcError, uniqueIds } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { judgeExtraTest } from "../src/challenges/judge-extra-test.ts";

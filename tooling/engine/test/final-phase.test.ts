@@ -87,7 +87,7 @@ const proxiedStore: Server = (node) =>
     cas: async ({ key, from, to }) => void (await node.rpc("lin-kv", linKvWorkload.cas, { key, from, to })),
   });
 
-/** A log in which n0 serves the sends and polls of all nodes, and their commits if those are shared. */
+/** Every node forwards sends and polls to n0. With `sharesCommits`, it also forwards commits. */
 function createProxiedLog(sharesCommits: boolean): Server {
   const forwarded = ["send", "poll", ...(sharesCommits ? ["commit_offsets", "list_committed_offsets"] : [])];
   return wrap(unreplicatedNodes.kafka, async (node, type, next, request) => {
@@ -614,7 +614,7 @@ describe("a type of request that hangs", () => {
       expectRefusal(result, type);
       const copies = listAskedAgain(result).map((copy) => JSON.stringify(copy));
       const hasOwnValues = ["broadcast", "g-set", "kafka"].includes(workload);
-      // The copy of a cas changes once, when it gets an error.
+      // A repeated cas changes once, after an error, so lin-kv has two distinct requests.
       const sharedCount = workload === "lin-kv" ? 2 : 1;
       expect(new Set(copies).size).toBe(hasOwnValues ? copies.length : sharedCount);
     });
@@ -655,7 +655,10 @@ describe("a type of request that hangs", () => {
     expect(result.valid).toBe(true);
   });
 
-  /** From 2 s on, each add takes `durationMs`. The library drops a reply that is so late, unless it is bypassed. */
+  /**
+   * From 2 s on, each add takes `durationMs`. The library drops such late replies unless `bypassesLibrary` is
+   * set.
+   */
   function slowDownAdds(durationMs: number, bypassesLibrary: boolean): Server {
     return wrap(unreplicatedNodes["g-counter"], async (node, type, next, _, context) => {
       if (type !== "add" || node.runtime.now() < 2000) return next();
@@ -746,7 +749,7 @@ describe("a final poll that outlasts its client", () => {
     const server = wrap(createProxiedLog(true), async (node, type, next, _, context) => {
       const start = node.runtime.now();
       const reply = await next();
-      // A slow listing makes the run outlast the final polls.
+      // Delay this reply so that the run continues after the final polls.
       if (node.id === "n1" && type === "list_committed_offsets") await node.sleep(4500);
       // Only a final poll has messages, because the script assigns no key.
       if (node.id !== "n1" || type !== "poll" || !isSlow || !JSON.stringify(reply).includes("["))

@@ -1,4 +1,4 @@
-/** For each workload, a node that keeps its state to itself. One is correct, and a cluster of several is not. */
+/** An unreplicated node for each workload. It is correct alone, but wrong in a cluster. */
 import {
   broadcast,
   echo,

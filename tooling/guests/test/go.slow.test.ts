@@ -1,4 +1,6 @@
-/** Go programs in virtual time. All tests share one build of fixtures/go-node, also with those of the workbench. */
+/**
+ * Tests Go programs in virtual time. These tests and the workbench tests share one build of fixtures/go-node.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
@@ -115,7 +117,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
       "--at",
       "1.2-1.3s kill n0",
     ];
-    // The clients whose requests the kill has lost go on after their timeout of 5 s.
+    // The kill loses some requests. Their clients continue only after a 5 s timeout.
     const outcome = await run(["plain"], [...faults, "--time-limit", "8"]);
     expect(outcome).toMatchObject({ judged: { valid: true } });
     const replyTimesMs = outcome.events.flatMap((event) =>

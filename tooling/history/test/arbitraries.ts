@@ -54,7 +54,10 @@ export const datum: fc.Arbitrary<Datum> = fc.letrec<{ datum: Datum }>((tie) => (
   ),
 })).datum;
 
-/** Also records with arbitrary keys, which a JSON body may have but EDN cannot print as keywords. */
+/**
+ * Extends `datum` with records that have arbitrary keys. JSON allows such keys, but EDN cannot print them as
+ * keywords.
+ */
 export const jsonDatum: fc.Arbitrary<Datum> = fc.oneof(datum, fc.dictionary(key, datum));
 
 const time: fc.Arbitrary<number> = fc.nat();

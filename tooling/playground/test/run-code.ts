@@ -7,8 +7,8 @@ import { createStoppedRun, type RunResponse } from "../src/worker/messages.ts";
 import { simulate } from "../src/worker/simulate.ts";
 
 /**
- * A finished run has its verdict in `data.valid`, its events and logs in `trace`, and its marked line in `error`, or
- * else in `blame`. Code that the playground refuses gives a stopped run.
+ * A finished run stores its verdict in `data.valid`, and its events and logs in `trace`. The marked line is
+ * in `error`, or else in `blame`. If the playground rejects the code, the result is a stopped run.
  *
  * @param options - arguments of `glomers test`, without `--module` and `--seed`
  */

@@ -1,6 +1,6 @@
 /**
- * A correct node is never accused. The other tests of a solution look only at the verdict, so this one looks at the
- * findings: under the faults that a solution promises to survive, a sweep must have nothing to report.
+ * Checks that correct nodes get no findings. The other solution tests check only the verdict. Here, a sweep
+ * must report nothing under the faults that the solution promises to survive.
  */
 
 import { server as broadcast } from "@gossip-glomers/broadcast";

@@ -56,7 +56,7 @@ test.skipIf(!hasBrowser)(
   })`);
     // The solution of 3b sends each value only once, so the partition loses some.
     expect(exitCode).toBe(1);
-    // The page's code is in no file, so only the command line names the senders' lines.
+    // Strip source locations from the CLI's trace. The page records none, because its code has no file.
     const trace = directory.readCurrentRun("trace.jsonl").replaceAll(/,"source":\{[^}]*\}/g, "");
     expect(pageResult).toEqual([false, trace.trimEnd()]);
   },

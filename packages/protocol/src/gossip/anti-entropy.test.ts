@@ -102,7 +102,7 @@ test("no entry is lost when a delta is cut between two entries with the same tim
   const receiver = createReplica(2);
   let lastTimestamp = 0;
   for (const value of range(5_000)) lastTimestamp = before.replica.append(value);
-  // The next incarnation has seen all entries but the last, so it repeats that one's timestamp.
+  // The restarted node has missed the last entry, so it reuses that entry's timestamp.
   const delta = before.replica.computeDelta({});
   after.replica.merge({ ...delta, upTo: lastTimestamp - 3, entries: delta.entries.slice(0, -1) });
   expect(after.replica.append(5_000)).toBe(lastTimestamp);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createLogCluster, type LogCluster } from "../../test/log-cluster.ts";
 
-/** The bound of `docs/gossip.md` allows this much, and a round per node, for each link. */
+/** For each link, `docs/gossip.md` allows this delay plus one round per node. */
 const BASE_MS_PER_LINK = 15_000;
 
 const MAX_NODE_COUNT = 10;
@@ -10,7 +10,9 @@ const MAX_NODE_COUNT = 10;
 /** A working link between two nodes, in both directions. */
 type Edge = readonly [string, string];
 
-/** Generates a random spanning tree and a few more edges. In a denser network, the hubs alone would do. */
+/**
+ * Generates a random spanning tree plus a few edges. A denser network would converge through the hubs alone.
+ */
 function connectedNetwork(nodeCount: number): fc.Arbitrary<{ nodeIds: string[]; edges: Edge[] }> {
   const nodeIds = Array.from({ length: nodeCount }, (_, index) => `n${index}`);
   const anyNode = fc.constantFrom(...nodeIds);
@@ -87,7 +89,8 @@ test("two followers of different hubs exchange entries, with one push and one ac
 });
 
 test("in a long partition, a follower pushes to its other peers in turn, one per round", async () => {
-  // A turn of all peers takes longer than ten seconds, so several of them are due in every round.
+  // A peer is due for a push after ten seconds. Visiting all peers takes longer, so several are due in every
+  // round.
   const intervalMs = 4_000;
   const cluster = await createLogCluster(7, { intervalMs });
   keepOnly(cluster, [["n1", "n6"]]);

@@ -197,7 +197,8 @@ test.each([
     }
     return nodes.flatMap(({ testNode }) => testNode.sent).flatMap(({ body }) => body.entries ?? []).length;
   }
-  // Four times the time would give sixteen times the entries if each probe had the whole backlog.
+  // If each probe carried the whole backlog, running four times as long would send sixteen times as many
+  // entries.
   expect(await countEntriesSent(120)).toBeLessThan(6 * (await countEntriesSent(30)));
 });
 
@@ -307,7 +308,8 @@ test("a hub sends a heartbeat to a silent node, while it hears from the others",
   await advance(3_000);
   isolate("n1");
   const routes: string[] = [];
-  // Out of step with n1, these messages would keep resetting a heartbeat timer that all peers shared.
+  // Replay n2's heartbeat, out of step with n1. If all peers shared one heartbeat timer, each replay would
+  // reset it.
   const heartbeat = node("n2").testNode.sent.findLast(({ body }) => "since" in body);
   if (heartbeat === undefined) throw new Error("n2 has not gossiped");
   for (let count = 0; count < 4; count += 1) {

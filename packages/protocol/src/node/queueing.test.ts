@@ -6,9 +6,7 @@ import { QueueingBound } from "./queueing.ts";
 const ping = message<object>("ping");
 const work = message<object>("work");
 
-/**
- * The latency is 1 s and a request takes 4 s, so the reply is late if the request was blocked for all of it.
- */
+/** Handling a request takes 4 s. The reply is late if the request also queued for the full latency of 1 s. */
 test.each([
   { arrival: "on its own", pingsAtMs: [0], requestAtMs: 1_100, isAnswered: true },
   {

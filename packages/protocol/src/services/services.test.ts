@@ -47,7 +47,8 @@ describe("lin-kv and lin-tso", () => {
 
 describe("lww-kv", () => {
   /**
-   * The draws (merge source, merge destination, server) for a request that `replica` serves without a merge.
+   * Returns the random draws that make `replica` serve a request without merging: merge source, merge
+   * destination and server.
    */
   const withoutMerge = (replica: number) => [replica, replica, replica];
 
@@ -130,7 +131,7 @@ describe("lww-kv", () => {
 });
 
 describe("seq-kv", () => {
-  /** Writes 1, 2, …, so that the value at the key is the index of the state. Each write draws once. */
+  /** Writes 1, 2, …, so that state n holds value n. Each write consumes one random draw. */
   function writeUpTo(count: number, { write }: ServiceClient): void {
     for (let value = 1; value <= count; value++) write("writer", value);
   }

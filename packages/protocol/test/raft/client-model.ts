@@ -1,6 +1,6 @@
 /**
- * Checks each reply against a single server that executes the requests as they are committed, once each.
- * A request is committed between its invocation and its reply, so equal replies prove linearizability.
+ * Checks each reply against a reference server, which executes every request once, in commit order. A request
+ * commits between its invocation and its reply, so matching replies prove linearizability.
  */
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";

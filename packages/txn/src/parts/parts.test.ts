@@ -1,4 +1,7 @@
-/** Tests the guarantees of each solution, which include all earlier ones, and those that it leaves to the next. */
+/**
+ * Tests what each solution guarantees, and what only the next solution guarantees. Each solution keeps all
+ * earlier guarantees.
+ */
 import { type TxnRwRegisterRequest, txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";

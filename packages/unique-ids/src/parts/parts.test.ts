@@ -1,4 +1,4 @@
-/** Tests the guarantees of each solution, and those that it leaves to the next. */
+/** Tests what each solution guarantees, and what only the next solution guarantees. */
 import { uniqueIds } from "@gossip-glomers/protocol";
 import { cluster, probe, type TestNode } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";

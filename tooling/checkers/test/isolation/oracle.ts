@@ -26,8 +26,7 @@ export interface SmallHistory {
 }
 
 /**
- * Whether some choice of outcomes for the indeterminate transactions, and some commit order, explains all
- * reads.
+ * Whether some commit order explains all reads. Each indeterminate transaction may either commit or abort.
  */
 export function satisfies(history: SmallHistory, guarantee: Guarantee): boolean {
   const certain = history.txns.filter(({ status }) => status === "ok");
@@ -62,7 +61,7 @@ interface Observation {
   readonly seen: readonly number[];
   readonly own: readonly number[];
   readonly isFirstAccess: boolean;
-  /** The values that the transaction had read or written there before the last of `own`. */
+  /** The values of this key that the transaction read or wrote before its last write in `own`. */
   readonly beforeOwnWrite: readonly number[];
 }
 
@@ -152,7 +151,7 @@ class Executions {
             (commit) => !view.includes(commit.txn) || commit.visible.every((other) => view.includes(other)),
           );
         const views = subsets(done).filter(isTransitive).filter(explainsReads);
-        // Seeing more than necessary only obliges later transactions to see more.
+        // Keep only minimal views. A larger view would only force later transactions to see more.
         return views.filter(
           (view) => !views.some((other) => other !== view && other.every((seen) => view.includes(seen))),
         );
@@ -167,11 +166,11 @@ class Executions {
     }
   }
 
-  /** Whether a read returns what it did if it sees `view`, a part of `done`. */
+  /** Whether seeing the transactions in `view` explains the read's result. `view` is a subset of `done`. */
   #returns({ key, seen, own }: Observation, view: readonly Txn[], done: readonly Txn[]): boolean {
     const visible = [...view.flatMap(({ steps }) => writtenValues(steps, key)), ...own];
     if (!this.#isList) return areEqual(seen, visible.slice(-1));
-    // A list has one history: every state of it is a prefix of the next.
+    // A list's versions form a single chain: each is a prefix of the next.
     const all = [...done.flatMap(({ steps }) => writtenValues(steps, key)), ...own];
     const isWhole = own.length === 0 || visible.length === all.length;
     return isWhole && areEqual(seen, visible) && areEqual(seen, all.slice(0, seen.length));
@@ -194,7 +193,8 @@ class Executions {
     const [value] = seen;
     if (own.length > 0) {
       if (areEqual(seen, own.slice(-1))) return true;
-      // Another client's write may replace the transaction's own, unless it is known to be older or yet to come.
+      // Another client may overwrite this transaction's write. The other write must not be provably older, or
+      // lie in the future.
       return (
         value !== undefined &&
         !beforeOwnWrite.includes(value) &&
@@ -211,7 +211,8 @@ class Executions {
     return this.#history.txns.some((writer) => {
       const values = writtenValues(writer.steps, key);
       if (writer === txn || !values.includes(value)) return false;
-      // Writes follow reads: an installed version that was read comes before the reader's own.
+      // Writes follow reads: if a transaction reads an installed version and then overwrites it, the
+      // version's writer comes first.
       const isOnlyInstalled = order.includes(writer) && values.indexOf(value) === values.length - 1;
       return !overwrites || !isOnlyInstalled || order.indexOf(writer) < order.indexOf(txn);
     });

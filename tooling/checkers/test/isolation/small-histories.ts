@@ -14,7 +14,7 @@ const VIEWS = ["latest", "snapshot", "snapshot", "subset", "subset", "per-read",
 export interface HistoryShape {
   readonly dataType: DataType;
   readonly maxTransactions?: number;
-  /** Draws written values from this many, so that they repeat. By default every value is new. */
+  /** Limits the number of distinct written values, so that they repeat. By default, every value is unique. */
   readonly distinctValues?: number;
   /** The share of histories in which a read is corrupted. */
   readonly corruptionRate?: number;
@@ -97,7 +97,7 @@ function execute(dice: Dice, requests: readonly Txn[], dataType: DataType): Txn[
       if (step.f === "w" || !reportsReads) return step;
       const own = writesTo(step.key, txn.steps.slice(0, i));
       let visible = view === "per-read" || view === "dirty" ? chooseVisible() : snapshot;
-      // An append goes to the end of the whole list, so a later read of it shows all of that.
+      // An append extends the latest list, so the transaction's later reads show all applied writes.
       if (dataType === "list" && own.length > 0 && dice.chance(0.8)) visible = applied;
       const others = visible.filter((other) => other !== txn).flatMap((other) => other.steps);
       const values = [...writesTo(step.key, others), ...own];
@@ -136,9 +136,9 @@ function corruptOneRead(dice: Dice, txns: readonly Txn[]): Txn[] {
 }
 
 /**
- * Histories that pruning rarely decides, so that the search has to guess and backtrack. Each key has two
- * blind writers, and each write has a reader. Readers also depend on some writers of other keys, which ties
- * the order of one key's writes to that of another's.
+ * Generates a history that pruning can rarely decide, so the search must guess and backtrack. Each key has
+ * two blind writers, and each write has a reader. Readers also depend on some writers of other keys. The
+ * write orders of different keys therefore constrain each other.
  */
 export function generateEntangledHistory(seed: number): SmallHistory {
   const dice = new Dice(seed);

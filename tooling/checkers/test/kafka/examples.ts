@@ -69,7 +69,9 @@ export const SWAPPED_OFFSETS = `
         1 invoke poll [[:poll]]
         1 ok     poll [[:poll {"7" [[0 2] [3 1]]}]]`;
 
-/** The history.edn of Maelstrom 0.2.3: the final assign has an integer for its key, and the poll no result. */
+/**
+ * A history as Maelstrom 0.2.3 records it. The final assign uses an integer key, and the poll has no result.
+ */
 export const UNRECORDED_POLLS_LOG: string = `${VALID_LOG.slice(0, VALID_LOG.indexOf("13 invoke poll"))}
     14 invoke assign [7]
     14 ok     assign [7]

@@ -45,7 +45,7 @@ function randomSteps(maxLength: number): fc.Arbitrary<readonly Step[]> {
   return fc.array(step, { maxLength }).map(numberMessages);
 }
 
-/** Makes the n-th send of a key send the value n, and removes values that are never sent from polls. */
+/** Gives each key's sends the values 0, 1, 2, …. Drops any polled value that nobody sends. */
 function numberMessages(steps: readonly Step[]): readonly Step[] {
   return steps.map((step) => {
     const sends = steps.filter(({ f, key }) => f === "send" && key === step.key);
@@ -78,7 +78,7 @@ function isPollOf(key: string, step: Step): boolean {
   return step.f === "poll" && step.type === "ok" && step.key === key;
 }
 
-/** Returns the type of each anomaly of one key, once for each case. */
+/** Lists the anomaly types found in one key, with one entry per occurrence. */
 function anomaliesOfKey(steps: readonly Step[], key: string): string[] {
   const anomalies: string[] = [];
   const sends = steps.filter((step) => step.f === "send" && step.key === key);
@@ -86,7 +86,7 @@ function anomaliesOfKey(steps: readonly Step[], key: string): string[] {
   const polledMessages = polls.flatMap(({ polled }) => polled);
   const readValues = new Set(polledMessages.map(([, value]) => value));
 
-  // The log has the values at each known offset, without gaps.
+  // `log` holds one set of values per known offset, and skips unknown offsets.
   const messages = [...sends.filter(({ type }) => type === "ok").map(({ sent }) => sent), ...polledMessages];
   const offsets = [...new Set(messages.map(([offset]) => offset))].sort((a, b) => a - b);
   const log = offsets.map(

@@ -1,4 +1,7 @@
-/** Checks logs whose verdicts are known: a sample of ours, and in the full corpus those of Porcupine's tests. */
+/**
+ * Checks logs with known verdicts. The sample contains our own logs, and the full corpus adds Porcupine's
+ * test logs.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";

@@ -54,7 +54,7 @@ test("a long history gets a witness among its latest operations, which is contra
   const explained = broken.filter(({ witness }) => witness !== null);
   expect(explained.length).toBeGreaterThan(10);
   for (const { history, witness } of explained) {
-    // Without the other reads and errors, only the witness observes the register.
+    // Remove the reads and errors outside the witness, so that only the witness observes the register.
     const members = new Set(witness?.map(({ invocation }) => invocation));
     const kept = pairCalls(history).filter(
       ({ invocation, completion }) =>

@@ -48,7 +48,7 @@ test("the guided search finds an order only where there is one", () => {
     });
     const [partition] = partitionCalls(recordCalls(history), QUEUE.model);
     const status = createGuidedSearch(QUEUE.model, partition?.entries ?? [])?.run(10_000);
-    // The budget is too large for a history of this size to reach the guided search.
+    // This check never falls back to the guided search, because so small a history uses little of the budget.
     const { valid } = checkSpecification(runOfHistory(history), { model: QUEUE.model });
     if (status === "reached-goal") expect(valid, `seed ${seed}`).toBe(true);
     if (status === "reached-goal") counts.found++;

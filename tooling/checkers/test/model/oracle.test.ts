@@ -19,7 +19,10 @@ function agreesWith({ completion }: Call, { output, error }: Response): boolean 
   );
 }
 
-/** The definition, without a cache or a reduction. Operations that end after `until` need not be placed. */
+/**
+ * Decides linearizability by brute force, without caching or reductions. The order may omit operations that
+ * end after `until`.
+ */
 function hasOrder(object: TestObject, calls: readonly Call[], until = Number.MAX_VALUE, state = ""): boolean {
   if (calls.every((call) => endOf(call) > until)) return true;
   return calls.some((call) => {

@@ -17,8 +17,9 @@ const OTHER_JUDGES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Runs whose stored result is valid and yet has `not`: Elle ran out of time, which Maelstrom's wrapper then
- * forgets (MAELSTROM.md 15.4), and what it had found of stronger models stayed. The version was 0.1.6.
+ * Runs whose stored result is valid but still lists violated models under `not`. Elle 0.1.6 timed out, and
+ * Maelstrom's wrapper ignored the timeout (MAELSTROM.md 15.4). The result kept Elle's findings about stronger
+ * models.
  */
 const FORGOTTEN_TIMEOUT: ReadonlySet<string> = new Set([
   "txn-rw-register/003",
@@ -63,7 +64,8 @@ test("the stronger models that a valid stored result lists under `not` are ruled
       .map((name) => (name === "ROLA" ? "update-atomic" : name))
       .sort();
     expect(namesIn(result.not)).toStrictEqual(named);
-    // That version thought causal consistency stronger than update-atomic (ROLA), so its also-not holds more.
+    // Elle 0.1.6 ranked causal consistency above update-atomic (ROLA), so it lists more models under
+    // `also-not`.
     expect(namesIn(storedWorkload(run)["also-not"])).toEqual(
       expect.arrayContaining([...namesIn(result["also-not"])]),
     );
@@ -75,7 +77,7 @@ function judgeLikeMaelstrom({ name, directory, consistencyModels }: CorpusRun): 
   return check(runOfHistory(readHistory(directory)), { consistencyModels, maelstromCompat: true });
 }
 
-/** The workload's part of a stored result. If Maelstrom's check threw, that is the whole result. */
+/** Returns the `workload` field of a stored result, or the whole result if Maelstrom's check threw. */
 function storedWorkload({ directory }: CorpusRun): Readonly<Record<string, Datum | undefined>> {
   const results = readResults(directory);
   return isRecord(results.workload) ? results.workload : results;

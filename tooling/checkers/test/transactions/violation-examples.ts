@@ -1,7 +1,4 @@
-/**
- * Small histories that violate a model by its definition, and in which Elle finds nothing that the model
- * prohibits.
- */
+/** Small histories that violate a consistency model's definition. Elle misses these violations. */
 import type { Operation } from "@gossip-glomers/history";
 import type { WriteFunction } from "../../src/transactions/transaction.ts";
 import { concurrent, info, ok, serial, timed } from "./script.ts";

@@ -1,4 +1,4 @@
-/** The designs that each write-up compares in its table, and the figures of their official tests. */
+/** Lists the designs in each write-up's comparison table, and formats their official test measurements. */
 import { createServer as createBroadcast } from "@gossip-glomers/broadcast";
 import { createServer as createCounter } from "@gossip-glomers/g-counter";
 import { createServer as createKafka } from "@gossip-glomers/kafka";
@@ -18,7 +18,7 @@ export interface Comparison {
   readonly packageName: string;
   readonly load: SimulateOptions;
   readonly designs: readonly Design[];
-  /** The cells after those of messages and bytes. */
+  /** Returns the cells that follow the message and byte counts. */
   listOwnCells(run: SimulatedRun, server: Server): readonly string[] | Promise<readonly string[]>;
 }
 
@@ -126,7 +126,7 @@ function formatCosts(run: SimulatedRun): string[] {
   return [run.messagesPerOperation.toPrecision(3), (countServerBytes(run) / 1e6).toFixed(2)];
 }
 
-/** Returns a design's row, up to the last cell, which is prose. */
+/** Formats a design's table row. Omits the last cell, which contains prose. */
 export async function formatRow(comparison: Comparison, design: Design, run: SimulatedRun): Promise<string> {
   const ownCells = await comparison.listOwnCells(run, design.server);
   return `| ${[design.name, ...formatCosts(run), ...ownCells].join(" | ")} |`;

@@ -1,4 +1,4 @@
-/** The prices of a design that Maelstrom does not measure. */
+/** Measures the design costs that Maelstrom does not report. */
 import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "@gossip-glomers/workbench/simulate";
 import { listServerMessages, readPath } from "./run.ts";
 
@@ -14,7 +14,10 @@ function listSuccesses({ operations }: SimulatedRun, name: string): SimulatedOpe
   return operations.filter(({ f, outcome }) => f === name && outcome === "ok");
 }
 
-/** The share of sends whose offset is below that of a send to the same key that had ended before they began. */
+/**
+ * Returns the share of backward sends. A send is backward if another send to its key ended before it began,
+ * yet got a higher offset.
+ */
 export function findBackwardShare(run: SimulatedRun): number {
   const sends = listSuccesses(run, "send");
   const sendsByKey = new Map<unknown, { offset: number; endedAt: number }[]>();
@@ -30,7 +33,10 @@ export function findBackwardShare(run: SimulatedRun): number {
   return backwardCount / sends.length;
 }
 
-/** The longest time for which the acknowledged adds had exceeded a read's value, when that read began. */
+/**
+ * Returns the longest lag of any read. The lag starts when the acknowledged total exceeds the read's value,
+ * and ends when the read begins.
+ */
 export function findCounterLagMs(run: SimulatedRun): number {
   const adds = listSuccesses(run, "add").sort((a, b) => a.endedAt - b.endedAt);
   const totals: { sum: number; reachedAt: number }[] = [];
@@ -45,7 +51,10 @@ export function findCounterLagMs(run: SimulatedRun): number {
   return lagMs;
 }
 
-/** The longest time from the first write to a register until a transaction began that still found it empty. */
+/**
+ * Returns the longest lag of any transaction that found a register empty. The lag runs from the register's
+ * first write to the transaction's start.
+ */
 export function findRegisterLagMs(run: SimulatedRun): number {
   const writtenAt = new Map<unknown, number>();
   let lagMs = 0;

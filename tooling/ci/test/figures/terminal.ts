@@ -7,7 +7,7 @@ const COLUMN_PX = 9;
 const LINE_PX = 19;
 const MARGIN_PX = 10;
 
-/** A terminal is dark in either theme of the page. The border sets it off from a dark one. */
+/** The terminal is dark in both themes. Its border separates it from a dark page. */
 const STYLE = `
 text { font: ${FONT_PX}px Menlo, "DejaVu Sans Mono", "Liberation Mono", Consolas, monospace; fill: #e6edf3; }
 .bold { font-weight: bold; fill: #fff; }
@@ -25,7 +25,10 @@ const CLEARED_BY_CODE: Readonly<Record<string, readonly string[]>> = {
 
 const CONTROL_SEQUENCE = "\u001b[";
 
-/** A word of ASCII, or any other character alone: a fallback font may give that one another width. */
+/**
+ * Matches a run of ASCII words, or one non-ASCII character. Such a character may have a different width in a
+ * fallback font.
+ */
 const GLYPHS = /[!-~]+(?: [!-~]+)*|\S/gu;
 
 export function drawTerminal(title: string, lines: readonly string[]): string {

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { phrase } from "../wording/phrase.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "./build-findings.ts";
 
-/** Two reads: operations 0 and 1 at n0 by messages 0 and 1, operations 2 and 3 at n1 by messages 2 and 3. */
+/** Builds two reads. The read at n0 has operation and message ids 0 and 1. The read at n1 has 2 and 3. */
 function twoReads(): Script {
   const script = new Script();
   script.operation(0, 0, "n0", "read", null, { at: 5, type: "ok", value: 1, reply: { type: "read_ok" } });

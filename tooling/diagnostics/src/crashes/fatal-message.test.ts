@@ -58,7 +58,7 @@ test("among open requests, the one whose handler is in the frame is shown, whate
   run.callBroadcast("n0", 1);
   const read = run.call("n0", { type: "read" });
   run.callBroadcast("n0", 2);
-  // The folder is named after the other type of request, which must not count as a hint.
+  // The folder is named `broadcast`, but the report must not take that as a hint.
   const crashSite = { frame: "main.(*server).handleRead()", file: "/me/broadcast/main.go" };
   exit(run, panic("fatal error: concurrent map read and map write", crashSite));
   const { text, messages } = explain(run);

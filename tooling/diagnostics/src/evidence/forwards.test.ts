@@ -5,7 +5,10 @@ import { nameHandler } from "./handling.ts";
 
 type Exchange = readonly [request: object, reply: object];
 
-/** A client writes 4 to key 0 at n1, and reads it. For each, n1 has an exchange with n0. Names the writer. */
+/**
+ * A client writes 4 to key 0 at n1, then reads it. n1 contacts n0 during each operation. Returns the node
+ * that handled the write.
+ */
 function findWriter(write: Exchange, read: Exchange | null): string {
   const script = new Script();
   const addExchange = (at: number, exchange: Exchange | null) => {
@@ -53,7 +56,7 @@ test("a peer whose replies contain the results of reads is the handler", () => {
 test("a backup that only acknowledges is not the handler", () => {
   const replicate: Exchange = [{ type: "replicate", key: 0, value: 4 }, { type: "replicate_ok" }];
   expect(findWriter(replicate, null)).toBe("n1");
-  // A replicated log also sends reads to the backup, but its reply has no result.
+  // A replicated log also sends reads to the backup, but the backup returns no value.
   expect(findWriter(replicate, [{ type: "log", key: 0 }, { type: "log_ok" }])).toBe("n1");
 });
 

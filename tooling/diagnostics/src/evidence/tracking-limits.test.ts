@@ -1,4 +1,7 @@
-/** The inference of carriers leaves out some nodes and some paths. That must not lead to false statements. */
+/**
+ * We skip some nodes and field paths when inferring which messages carry a value. Reports must remain true
+ * despite that.
+ */
 
 import { Script } from "@gossip-glomers/checkers/testing";
 import { runOfEvents } from "@gossip-glomers/history";

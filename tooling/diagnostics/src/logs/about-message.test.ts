@@ -17,7 +17,10 @@ const TRACEBACK = [
   "KeyError: 'value'",
 ];
 
-/** The story has these messages, and marks the last one. Every quote is verified. */
+/**
+ * Verifies and returns the log quotes for a story. The story shows the messages in `ids`, and blames the
+ * last.
+ */
 function quote({ events }: RunBuilder, ids: readonly number[], stated: readonly Phrase[] = []): string[] {
   const run = runOfEvents(events);
   const messages = ids.flatMap((id) => run.messages.get(id) ?? []);

@@ -8,7 +8,7 @@ import { explainFailedOperation } from "./failed-operation.ts";
 function explainTimeout(addMessages: (script: Script) => void): string {
   const script = new Script();
   script.operation(10, 3, "n1", "generate", null, { at: 12, type: "info", error: keyword("net-timeout") });
-  // The completion is written last, after what happened until then.
+  // Move the completion to the end, after the added messages.
   const completion = script.events.pop();
   if (completion === undefined) throw new Error("the script has an operation");
   addMessages(script);

@@ -5,7 +5,7 @@ import { buildFindings } from "../cases/build-findings.ts";
 import { phrase } from "../wording/phrase.ts";
 import { messageStep } from "./steps.ts";
 
-/** Returns the story whose own steps are the messages that `write` returns. */
+/** Builds a story with one step for each message id that `write` returns. */
 function tell(write: (builder: RunBuilder) => readonly number[]) {
   const builder = new RunBuilder();
   const ids = write(builder);
@@ -42,7 +42,7 @@ test("of a script with many partitions, only the one that dropped a message is d
   const { sentences, quotes } = tell((run) => {
     const lost: number[] = [];
     for (const node of ["n1", "n2", "n3", "n4"]) {
-      // An invocation that names its targets is a script's.
+      // A fault counts as scripted if its invocation names the target nodes.
       run.nemesis("start-partition", [[node]]);
       run.nemesis("start-partition", isolate("n0", node));
       lost.push(run.wait(1).sendInFlight("n0", node, PING));

@@ -3,7 +3,7 @@ import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { explainReplies } from "../results/explain-replies.ts";
 
-/** One of these requests has no answer: `c1`'s at 100 ms. */
+/** The request that `c1` sends at this time, in ms, gets no reply. */
 const LEFT_OUT = 100;
 
 function echoes(script: Script, node = "n0"): Script {

@@ -11,7 +11,7 @@ const BROADCAST_TIMES_MS = [0, 300, 700, 1100, 1500, 1800, 2200, 2600];
 
 interface Moment {
   readonly nowMs: number;
-  /** The time since each value that n0 has was broadcast. */
+  /** For each value at n0, the time since its broadcast. */
   readonly agesMs: readonly number[];
 }
 

@@ -58,7 +58,7 @@ test("messages that no poll showed are all counted, even of keys of which anothe
 describe("one reply changed", () => {
   test.each(LOG_EDITS)("%s", (_, from, to, kinds) => {
     const result = checkEdited(from, to);
-    // Whatever Maelstrom counts, it is one fault.
+    // One edit must produce one finding, even if Maelstrom reports several errors.
     expect(kinds).toContain(result.findings[0]?.kind);
     expect(result.findings).toHaveLength(1);
   });

@@ -1,4 +1,4 @@
-/** A record that was only in memory is lost when its nodes are killed, although they also use a service. */
+/** Killing nodes loses a record that they held only in memory, even if they also use a service. */
 import { expect, test } from "vitest";
 import { LogRun } from "./log-run.ts";
 

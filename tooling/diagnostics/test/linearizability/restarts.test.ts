@@ -1,4 +1,4 @@
-/** Miniatures of a single node that confirms a change before it has saved it. */
+/** Minimal runs in which a single node acknowledges a change before saving it. */
 import { checkLinearizableByKey } from "@gossip-glomers/checkers";
 import { keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";

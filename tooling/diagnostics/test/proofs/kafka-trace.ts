@@ -36,7 +36,7 @@ export interface RawPoll {
 }
 
 const indexClientTraffic = cachePerTrace((raw) => {
-  // Any node may reply for the one that was asked, so replies are matched by their receiver alone.
+  // Ignore a reply's sender when matching it, because any node may answer the request.
   const replies = new Map<string, RawMessage>();
   for (const message of raw.messages) {
     if (isClient(message.dest)) replies.set(`${message.dest} ${message.body.in_reply_to}`, message);
@@ -80,7 +80,7 @@ function printRawValue(value: unknown): string {
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }
 
-/** Prints the value of a fact as `RawSend` and `RawRecord` have it. */
+/** Formats a fact's value for comparison with `RawSend` and `RawRecord`. */
 function printValue(value: RecordParams["value"]): string {
   return typeof value === "object" ? printRawValue(readEdn(value.edn)) : value;
 }
@@ -113,7 +113,7 @@ export function createRecordDecoder(events: readonly TraceEvent[]): ValueDecoder
   return ({ id }) => recordsByMessageId.get(id) ?? [];
 }
 
-/** @param key the key of the message's single record or single log, if it has one */
+/** @param key the key to use if the message carries a single record or log */
 function decodeRecords(body: Body, key: string): readonly number[] {
   const logs = Object.entries<Body>({ ...body.msgs, ...body.logs });
   return [

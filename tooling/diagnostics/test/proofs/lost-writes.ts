@@ -62,13 +62,13 @@ export const LOST_WRITE_PROOFS: Proofs = {
     }),
 };
 
-/** A story of a set has room for the last reads of only two nodes, so the read may have no step. */
+/** Falls back to the whole trace, because a story about a set shows the last reads of only two nodes. */
 function findRead(node: string, raw: RawTrace, shown: readonly RawMessage[]): RawMessage | undefined {
   const isRead = ({ dest, body }: RawMessage) => dest === node && /^(read|cas|poll|txn)$/.test(body.type);
   return shown.findLast(isRead) ?? raw.messages.findLast(isRead);
 }
 
-/** The messages of a story that ask the origin for the write. */
+/** Lists the story's requests for this write that were sent to `fact.origin`. */
 function listWrites(fact: Ends, shown: readonly RawMessage[]): readonly RawMessage[] {
   return shown.filter((write) => {
     const hasName = mentionsName(write, fact) && (fact.isDelta === true) === (write.body.delta !== undefined);

@@ -1,4 +1,4 @@
-/** Exercises the proofs of facts that no recorded run makes. */
+/** Tests the proofs for facts that appear in no recorded run. */
 
 import { Script } from "@gossip-glomers/checkers/testing";
 import { expect, test } from "vitest";

@@ -1,4 +1,4 @@
-/** The clients' calls by their positions in the history, for the proofs about reads of sets and counters. */
+/** Lists client calls with their history positions. The proofs about set and counter reads use them. */
 import type { Datum, OperationType } from "@gossip-glomers/history";
 import { cachePerTrace, type RawTrace } from "./raw-trace.ts";
 

@@ -167,7 +167,7 @@ export function isOnLink(message: Pick<RawMessage, "src" | "dest">, src: string,
   return message.src === src && message.dest === dest;
 }
 
-/** A fact or a step gives the empty string for a message without a type. */
+/** Facts and steps represent a missing message type as the empty string. */
 export function hasType({ body }: RawMessage, type: string): boolean {
   return (body.type ?? "") === type;
 }

@@ -27,7 +27,8 @@ function isAnsweredLocally(raw: RawTrace, call: RawCall, fact: { node: string; f
   const end = reply?.sendPosition ?? NEVER;
   if (request.dest === fact.node) return !makesRoundTrip(raw, fact.node, request.arrivalPosition, end);
 
-  // Behind a forwarder, the node handles the operation from some message's arrival until it next sends one.
+  // The request was forwarded. Handling starts when some message reaches the node, and ends at the node's
+  // next send.
   const forwards = raw
     .to(fact.node)
     .filter(({ src }) => isNode(src))

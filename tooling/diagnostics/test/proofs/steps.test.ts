@@ -10,7 +10,7 @@ import { readRawTrace } from "./raw-trace.ts";
 import { verifySteps } from "./steps.ts";
 import { decodeSetValues } from "./value-decoders.ts";
 
-/** Verifies a step about the only message of a run, which n0 sends to n1. */
+/** Whether a step passes verification. The run has a single message, from n0 to n1. */
 function isAccepted(step: Pick<Step, "role" | "phrase">, body: ExactRecord): boolean {
   const raw = readRawTrace(runFromMessages(["n0", "n1", body]).events, () => []);
   return verifySteps([{ ...step, sentence: render(step.phrase), at: 0, message: 0 }], raw).length === 0;

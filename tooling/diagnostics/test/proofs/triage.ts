@@ -11,7 +11,7 @@ import {
   wasDelivered,
 } from "./raw-trace.ts";
 
-/** "Then" covers at least this time. */
+/** The minimum period of silence that `logged-nothing-then` claims. */
 const MOMENT_NS = 1e8;
 
 type RequestFact = { readonly node: string; readonly type: string; readonly client: string };
@@ -111,7 +111,7 @@ export const TRIAGE_PROOFS: Proofs = {
     const unanswered = requests.filter(
       ({ arrivalPosition }) => lastReply === undefined || arrivalPosition > lastReply.sendPosition,
     );
-    // Another node may have replied to some in its place.
+    // `count` may be lower, because another node may have answered some requests.
     return count > 1 && count <= unanswered.length;
   },
   "logged-nothing-then": (fact, raw, shown) =>

@@ -65,7 +65,7 @@ function verifyCase({ facts, steps }: ReportedCase, raw: RawTrace): readonly str
   return facts.flatMap((fact) => verifyFact(fact, raw, shown));
 }
 
-/** The step of a reply names its client, so it stands for the request too. */
+/** A reply step names its client, so the request also counts as shown. */
 function listShownMessages(steps: readonly StoryStep[], raw: RawTrace): readonly RawMessage[] {
   const ids = new Set(steps.map(({ message }) => message));
   const operations = new Set(steps.map(({ operation }) => operation));

@@ -207,7 +207,10 @@ test("does not ask a node to keep its peers' values if no peer's message reached
   expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
 });
 
-/** n0 sends n1 20 values, and value 5. `between` runs before the last reads, in which n2 lacks 5. */
+/**
+ * n0 sends 20 values to both peers, but value 5 only to n1. `between` runs before the last reads, where n2
+ * lacks 5.
+ */
 function explainMissingAtN2(between: (run: RunBuilder) => void): Finding["story"] | undefined {
   const run = new RunBuilder();
   for (const [index, value] of VALUES.entries()) {

@@ -46,7 +46,7 @@ test("finds a value in a read that returned an EDN set, as Jepsen's do", () => {
   ]);
 });
 
-/** n0 acknowledges 7. Each of `reads` is then a node and its answer, or null for an error. */
+/** n0 acknowledges 7, and then `reads` run in order. A read with null `values` gets an error. */
 function addAndRead(
   ...reads: readonly (readonly [node: string, values: readonly number[] | null, final?: true])[]
 ): RunBuilder {

@@ -1,4 +1,7 @@
-/** The explanations infer which fields carry values. These tests compare them with the truth in many formats. */
+/**
+ * Explanations infer which fields carry values. These tests check them against the actual contents, in many
+ * message formats.
+ */
 import type { SendEvent } from "@gossip-glomers/history";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";

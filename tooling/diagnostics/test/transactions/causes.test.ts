@@ -1,4 +1,4 @@
-/** Miniatures for the causes that no recorded run in test/stories shows. */
+/** Minimal runs for causes that the recorded runs in test/stories do not cover. */
 import { keyword } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { TxnRunBuilder } from "./txn-run-builder.ts";

@@ -1,4 +1,4 @@
-/** Explanations of what only the complete checks find. */
+/** Tests the explanations of violations that only our complete checks find, and Elle misses. */
 
 import {
   concurrent,

@@ -1,4 +1,7 @@
-/** The limit that real time has, on a virtual clock. Each step of a node takes a moment, as that of a process does. */
+/**
+ * Tests the real-time storm limit on a virtual clock. Each node step takes a little time, to imitate a
+ * process.
+ */
 import { bodyField, type ExactRecord, type TraceEvent } from "@gossip-glomers/history";
 import {
   type Envelope,
@@ -27,7 +30,7 @@ interface FakeNode {
   every(ms: number, callback: () => void): void;
 }
 
-/** Starts a node, and returns its handler. Requests have been acknowledged when that is called. */
+/** Starts a node and returns its message handler. Each request is acknowledged before the handler runs. */
 type Behaviour = (node: FakeNode) => (message: Envelope) => void;
 
 async function run(behaviour: Behaviour, { durationSeconds = 5, isPartitioned = false } = {}) {
@@ -142,7 +145,7 @@ function gossip(periodMs: number, valueCount: number): Behaviour {
   };
 }
 
-/** Such a node falls silent when its message is held back, as one in a storm does. */
+/** Like a node in a message storm, this node stops sending when its message is held back. */
 function gossipAfterReply(pauseMs: number): Behaviour {
   return (node) => {
     const callNext = (turn: number): void =>

@@ -113,7 +113,7 @@ interface Wait {
   readonly isCalledBack?: boolean;
 }
 
-/** Lets n0 repeat one request, each time after the reply. A client's request is open meanwhile. */
+/** n0 resends the same request after every reply, while a client's request is pending. */
 function isWaitStopped(wait: Wait): boolean {
   const { dest = "lin-kv", calls = 10_000, latencyMs = 1, hopNs = 1e6, faults = [] } = wait;
   const limit = new StormLimit({ nodeCount: 2, latencyMs, isRealTime: false });

@@ -12,7 +12,7 @@ import {
 import { CLIENT_TIMEOUT_MS } from "../../src/challenges/machine-load.ts";
 
 export const OCCASIONS = ["at its first request", "at every request", "at each refill"] as const;
-/** The schedules isolate n0 and n1, so each of these two is both the isolated node and one of the others. */
+/** The schedules isolate both n0 and n1, so each is tested on both sides of a partition. */
 export const PEERS = ["n0", "n1", "a majority", "all peers"] as const;
 export const DURATIONS = [
   "for at most 1 s",

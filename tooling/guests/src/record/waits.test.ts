@@ -9,7 +9,7 @@ function createStatement(line: number, action: LineAction = "call"): Statement {
   return { ...createSendStatement({ file: "a.go", line }), action };
 }
 
-/** A process whose threads tell only which line they begin, as in Go. */
+/** Creates a Go-like process, whose threads report only the start of each line. */
 function createProcess() {
   let now = 0;
   const observer = new Recorder().addProcess({ node: "n0", now: () => now }, (log) => ({

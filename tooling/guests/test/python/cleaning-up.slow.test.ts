@@ -10,7 +10,10 @@ const COMMAND = join(import.meta.dirname, "fixtures/run-in-worker.ts");
 
 const POLL_OPTIONS = { timeout: 30_000 };
 
-/** So long a log is sent ahead. The loop is in C, where no handler of a signal runs and no other thread. */
+/**
+ * The log is long enough to be flushed immediately. The loop runs in C, so it blocks signal handlers and
+ * other threads.
+ */
 const STUCK = `
   import itertools, sys
   sys.stderr.write("stuck " * 100_000 + "\\n")

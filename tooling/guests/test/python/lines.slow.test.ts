@@ -1,4 +1,4 @@
-/** The lines and values that a Python program's messages and recordings have. */
+/** Tests the source lines and values recorded for a Python program and its messages. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type ExecutedLine, typeOf } from "@gossip-glomers/history";

@@ -20,7 +20,7 @@ export function locate(text: string, name: string): string {
   return `node.py:${index + 1}`;
 }
 
-/** Loads a program until the current test ends. Every finding of its runs must be true. */
+/** Loads a program for the current test. The returned function runs it and verifies every finding. */
 export function loadJudged(program: PythonProgram) {
   const loaded = loadPython(program);
   onTestFinished(loaded.close);

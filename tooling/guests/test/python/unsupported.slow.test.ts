@@ -4,7 +4,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { describeEnd, describeOnPythons, load } from "./run-python.ts";
 
-/** A statement, and the action that it is reported as. Each is stopped before it has an effect. */
+/**
+ * Pairs each unsupported statement with its description in the report. The statement is stopped before it
+ * takes effect.
+ */
 const UNSUPPORTED_CALLS: readonly (readonly [statement: string, action: string])[] = [
   ["open('log.txt', 'a')", "writes the file log.txt"],
   ["import logging; logging.FileHandler('log.txt')", "writes the file log.txt"],

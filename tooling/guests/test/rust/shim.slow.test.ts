@@ -15,11 +15,11 @@ import { buildCrates, canTestRust, compileFixture, load, type Run } from "./run-
 
 const BUILD_TIMEOUT_MS = 600_000;
 
-/** Requests so close together that most pauses are overtaken. */
+/** Sends requests so quickly that another request overtakes most paused handlers. */
 const BUSY = "--concurrency 4 --rate 300 --time-limit 3 --preempt 5 --availability total";
 const FAULTY = "--node-count 3 --rate 100 --preempt 5 --faults kill,pause,clock --nemesis-interval 0.2";
 
-/** A variant of `unsupported.rs`, and the action that it is reported as. */
+/** Pairs each variant of `unsupported.rs` with its description in the report. */
 const UNSUPPORTED_CALLS: readonly (readonly [variant: string, action: string])[] = [
   ["file", "writes to the file log.txt"],
   ["file-in-c", "writes to the file log.txt"],
@@ -40,7 +40,7 @@ function listTrace({ events }: RunOutcome): string[] {
   return events.map(traceLine);
 }
 
-/** Each compiler gives a program other sites, so no single seed is sure to find a race. */
+/** Tries several seeds. Preemption sites vary by compiler, so no single seed always finds a race. */
 async function findFailure(run: Run): Promise<string> {
   for (let seed = 1; seed <= 20; seed++) {
     const end = describeEnd(await run(BUSY, seed));

@@ -1,4 +1,6 @@
-/** Each step must reject a plausible wrong solution, for the right reason, and accept its own. */
+/**
+ * Each step must accept its reference solution, and reject a plausible wrong solution for the right reason.
+ */
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
@@ -15,7 +17,7 @@ function shorten(options: string): string {
   return withOption(options, "--time-limit", getNumberOption(options, "--rate", 0) >= 1000 ? "1" : "2");
 }
 
-/** Makes the short run, the extra tests and one shortened official test. Stops at the first failure. */
+/** Grades with the short run, the extra tests and one shortened official test. Stops at the first failure. */
 async function grade(
   stepId: string,
   code: string,
@@ -100,7 +102,7 @@ test("step 3c finds an acknowledgement that ends all resending to its sender, in
   );
   const workspace = { ...createWorkspace(step), code };
   const result = await gradeStep(step, ({ planned, options, seed }) => {
-    // Earlier runs may find the mistake by chance, so they get the solution.
+    // Use the correct solution in earlier runs, because they might catch the mistake by chance.
     const graded =
       planned?.name === "rolling partition" ? workspace : { ...workspace, code: editSolution("3c") };
     return runWorkspace({ ...graded, options, seed }, { isGrading: true, planned });

@@ -1,4 +1,4 @@
-/** Links of earlier releases hold JavaScript, and must get the verdicts that they got then. */
+/** Links from earlier releases contain JavaScript. Their verdicts must not change. */
 
 import { expect, test } from "vitest";
 import { matchNeverReceived } from "../../test/expected-failures.ts";

@@ -45,7 +45,7 @@ function explainSolution(stepId: string, ...edits: readonly Edit[]) {
   return explain(stepId, editSolution(stepId, ...edits));
 }
 
-/** The method that solves step 4, but not the name of the anomaly. */
+/** Matches the `update` method, which solves step 4. Does not match "Lost update". */
 const UPDATE_METHOD = /(?<!Lost )update/;
 
 describe("the wording", () => {

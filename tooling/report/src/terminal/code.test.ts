@@ -29,7 +29,7 @@ function createStep(fields: Partial<StoryStep>): StoryStep {
   return { role: "told", sentence: "", phrase, at: 0, node: "n0", ...fields };
 }
 
-/** Pass `key` sends the message 10 + `key`, and the reply is message 20. */
+/** Each loop iteration sends message 10 + `key`. The reply is message 20. */
 const summing = createExecution("n0", 1, [
   createLine(1, { role: "minor" }),
   createLine(2),

@@ -11,8 +11,8 @@ test("an acknowledged add counts exactly once, however many nodes crash", async 
     maxDown: 3,
     getCatchUpMs: (latencyMs) => 1_000 + 10 * latencyMs,
     acksBeforeReplicating: false,
-    // With powers of two, few sets of adds explain a total, so the checker sees a lost or double add. More
-    // than twelve different ones would give it too many totals to list.
+    // With powers of two, few sets of adds have the same total, so the checker notices a lost or duplicated
+    // add. More than twelve distinct deltas would produce too many possible totals.
     listOperations: (value) => [`add ${2 ** (value % 12)}`],
   });
   for (const plan of plans) {

@@ -107,7 +107,8 @@ test("a restarted node recovers a message by itself, before the other node resta
 
 test("acks 1: a poll hides a message that only its own node has", async () => {
   const script = [
-    // n0 promises to stay above n1's next offset, so the watermark alone would let a poll reach it.
+    // n0 promises to use only offsets above n1's next offset. The watermark alone would therefore expose n1's
+    // message to polls.
     '0.5s n0 send [[:send "9" 1]]',
     "1-3s cut n1->n0",
     '1.1s n1 send [[:send "0" 1]]',

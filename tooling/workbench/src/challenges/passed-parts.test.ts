@@ -78,7 +78,7 @@ describe("a pass", () => {
       JSON.stringify({ "../node.py": [{ row: "3c", code, digestMethod }] }),
     );
     expect(listPassedParts(await edit("retries")).current).toEqual(["3c"]);
-    // An earlier method skips this folder, and still arrives at the stored digest.
+    // An older digest method ignores this folder, so it would still match the stored digest.
     writeFileSync(join(store, "log.py"), "");
     expect(listPassedParts(await edit("retries")).outdated).toEqual(["3c"]);
   });
@@ -96,7 +96,7 @@ describe("a pass", () => {
   it("of release a22059f72 counts until a named file changes, before and after a run has replaced its digests", async () => {
     const { store, edit } = createFolder("broadcast");
     const write = (name: string, text: string) => writeFileSync(join(store, "..", name), text);
-    // That release also searched a script that the program does not load.
+    // Release a22059f72 also searched scripts that the program never loads, such as this one.
     write("tool.py", 'open("tool.csv")');
     write("tool.csv", "");
     write("table.csv", "");

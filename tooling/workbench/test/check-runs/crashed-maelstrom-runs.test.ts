@@ -1,7 +1,7 @@
 /**
- * `crashed-maelstrom-runs/` has what Maelstrom 0.2.4 stored for broken nodes and wrong commands. The logs
- * lack the test's options and most stack frames. In `out-of-memory`, the ids are cut from 80 KB each, and the
- * journal is left out.
+ * `crashed-maelstrom-runs/` contains runs that Maelstrom 0.2.4 stored for broken nodes and wrong commands.
+ * The logs omit the test options and most stack frames. In `out-of-memory`, the 80 KB ids are truncated and
+ * the journal is omitted.
  */
 
 import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** The choice of a program, where a guess or a command line must be started in real time. */
+/** Tests program selection when a guessed program or a command line must run in real time. */
 import { cpSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";

@@ -1,4 +1,7 @@
-/** A folder named `packages/echo` is anybody's. Only solutions get this project's stricter targets. */
+/**
+ * A user's repository may also contain `packages/echo`. The stricter targets apply only to this project's
+ * solutions.
+ */
 
 import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";

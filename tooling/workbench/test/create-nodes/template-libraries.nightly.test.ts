@@ -1,4 +1,4 @@
-/** The libraries of the templates that need a compiler, and every template with every workload. */
+/** Tests the template libraries that need a compiler. Also tests every template with every workload. */
 import { execFile } from "node:child_process";
 import { cpSync } from "node:fs";
 import { join } from "node:path";
@@ -42,7 +42,7 @@ it.skipIf(!TOOLCHAINS.rust.isTested)(
   "the template in Rust has an empty node for every workload that compiles without a warning",
   { timeout: BUILD_TIMEOUT_MS },
   async () => {
-    // As programs of one project, they need only one build of the library.
+    // Put all nodes in one project, so that the library is built only once.
     const cwd = await createFromTemplate(directory, "rust", "echo");
     for (const workload of workloadNames) {
       const folder = await createFromTemplate(directory, "rust", workload, "--empty");

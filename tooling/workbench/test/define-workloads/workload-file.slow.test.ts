@@ -1,4 +1,4 @@
-/** A workload file on its way through the commands, in folders that have no node_modules. */
+/** Runs the commands with a workload file, in folders without node_modules. */
 
 import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

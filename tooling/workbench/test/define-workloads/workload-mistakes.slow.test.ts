@@ -1,4 +1,7 @@
-/** A mistake in a workload file is reported with its line, ends with 254, and gives the node no verdict. */
+/**
+ * If a workload file has a mistake, the command reports the line and exits with 254. The node gets no
+ * verdict.
+ */
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -30,7 +33,7 @@ async function expectReported(result: CliResult, source: string): Promise<void> 
   expect(result).toEqual({ code: 254, out: "", err: `${await explainMistake(source)}\n` });
 }
 
-// The quick tests have every kind of mistake. These are the places where one is caught.
+// The quick tests cover every kind of mistake. These cases cover each place that catches mistakes.
 test.each([
   ["the file's syntax", 'name: "lock",', 'name: "lock" "service",'],
   ["the generator", CHOICE, "last.request.lock"],

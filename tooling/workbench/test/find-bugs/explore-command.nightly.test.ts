@@ -1,4 +1,4 @@
-/** `glomers explore` with a budget, which is real time. */
+/** Tests `glomers explore --budget`. The budget is measured in real time. */
 
 import { expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";

@@ -1,4 +1,4 @@
-/** Kills at events, power losses and skewed clocks, from the sweep to the shrunk script. */
+/** Tests sweeping and shrinking with event-triggered kills, power losses and clock skew. */
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTestArguments, splitShellWords, toTestArguments } from "@gossip-glomers/engine";

@@ -11,7 +11,10 @@ import { ANY_NUMBER, toPattern } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 
-/** Each node has a store of its own. `casCode` is the source of the error code that a cas gets, or of 0. */
+/**
+ * Each node has a separate store. `casCode` is a JavaScript expression that gives a cas's error code, or 0
+ * for success.
+ */
 function writeStore(casCode: string): string {
   const { path } = createDirectory();
   const source = `

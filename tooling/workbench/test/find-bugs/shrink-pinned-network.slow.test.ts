@@ -86,7 +86,8 @@ test("for any seed and faults, the pinned run has the history of its original", 
     const original = await runRegister(`--rate 50 --time-limit 2 --nemesis-interval 0.4 ${flags}`, seed);
     const run = getRun(original.outcome);
     expect((await rerun(original, pinDraws(run, original.options))).events).toEqual(run.events);
-    // Compare only up to the time limit, because the main phase of a script ends with its last line instead.
+    // Compare only up to the time limit. The original's main phase ends there, but the script's ends at its
+    // last line.
     const scripted = await rerun(original, pinDraws(run, toScript(original)));
     expect(describeHistory(scripted, 2e9)).toEqual(describeHistory(run, 2e9));
   });

@@ -1,4 +1,7 @@
-/** The shrinker's mechanisms, one at a time. Most failures here are patterns of messages, which a test can choose freely. */
+/**
+ * Tests each shrinker mechanism separately. Most tests define failure as a message pattern, because any
+ * pattern can be chosen.
+ */
 import { formatScript, parseTestArguments, type TestOptions } from "@gossip-glomers/engine";
 import { involvesClient, type Run } from "@gossip-glomers/history";
 import { expect, test, vi } from "vitest";

@@ -140,7 +140,7 @@ describe("a sweep", () => {
 });
 
 describe("failures", () => {
-  /** Returns the number of failures in the first group, which follows the folder of its example. */
+  /** Returns the first group's failure count. The output prints it after the example run's folder. */
   const readCount = (out: string): string | undefined => /^\d.*`store\/.*`\D*(\d+)/m.exec(out)?.[1];
 
   it.each([

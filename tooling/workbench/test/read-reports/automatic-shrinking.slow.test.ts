@@ -1,4 +1,4 @@
-/** Without a proven cause, `challenges` and `test` shrink a failure, and show all of the small run. */
+/** If a failure has no proven cause, `challenges` and `test` shrink it and show the whole shrunk run. */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -45,7 +45,10 @@ const NAIVE_WORKLOADS = [
   "txn-rw-register",
 ];
 
-/** The range of bench/raft.ts. A seed that fails there fails here too, unless that sweep redrew its options. */
+/**
+ * The same range as in bench/raft.ts. A seed that fails there also fails here, unless the benchmark redrew
+ * that seed's options.
+ */
 const SWEEP_RANGE: Omit<SweepRange, "subject"> = {
   workload: "lin-kv",
   isTargeted: true,
@@ -99,11 +102,14 @@ async function verifyClaims(completed: CompletedRun): Promise<void> {
   const report = verifyReport(run, findings, chooseDecoder(completed.options.workload, run.events));
   const experiments = await verifyExperiments(completed, findings);
   expect([...new Set([...report.problems, ...experiments.problems])]).toEqual([]);
-  // In real time, the machine decides whether a bug shows.
+  // In real time, the bug may not appear, depending on the machine's timing.
   if (completed.subject.kind !== "bin") expect(status).not.toBe("valid");
 }
 
-/** All languages have the same mistakes, so each takes a share of them, unless `CLAIM_RUNS` is set. */
+/**
+ * The templates have the same bugs in every language, so each language tests only some workloads.
+ * `CLAIM_RUNS` selects all.
+ */
 function selectWorkloads(...share: readonly string[]): readonly string[] {
   return IS_THOROUGH ? NAIVE_WORKLOADS : share;
 }
@@ -169,7 +175,8 @@ describe("all claims hold in JavaScript", () => {
     ),
   );
 
-  // Each sweep starts at a seed that fails. No sweep has shown counts-old-votes.
+  // Each sweep starts at a failing seed. The bug `counts-old-votes` is omitted, because no sweep has found
+  // it.
   test.each([
     ["votes-twice", 1023],
     ["longest-log-wins", 27],
@@ -245,7 +252,7 @@ describe.skipIf(!canTest("python3"))("all claims hold in Python", () => {
     ["int64_ids.py", "-w unique-ids --node-count 1", "repeat"],
   ])("about %s", (file, flags, mode) => verifyRun("--bin", fixture(file), `${flags} ${SHORT_RUN}`, mode));
 
-  // Whichever node leads, it is cut off while another one is elected.
+  // Isolate each node in turn, so that the leader is cut off while its successor is elected.
   test.concurrent("about stale_raft.py", () => {
     const load = "-w lin-kv --node-count 3 --concurrency 2n --rate 30 --time-limit 15";
     return verifyRun(

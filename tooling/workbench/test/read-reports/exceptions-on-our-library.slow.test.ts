@@ -1,4 +1,7 @@
-/** An exception of a node on our library is shown where it was thrown, as a module and as a program. */
+/**
+ * When a node built on our library throws, the report shows the throwing line. This holds for modules and for
+ * programs.
+ */
 
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -121,7 +124,7 @@ describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
 
   test("an invalid reply is shown with its value", async () => {
     const { project, markedLine, screen } = await run({ read: 'return { messages: "none" };' });
-    // That the reads have failed is no further finding.
+    // The failed reads must not produce a second finding.
     expect(screen).not.toContain("Also found");
     expect(markedLine).toBe(LINES.read);
     const [finding] = await readFindings(project);

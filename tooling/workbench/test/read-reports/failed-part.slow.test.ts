@@ -1,4 +1,4 @@
-/** The stored run of a part says which part it has failed, and why. */
+/** A stored run records which part failed, and why. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readTitle } from "@gossip-glomers/report/html";

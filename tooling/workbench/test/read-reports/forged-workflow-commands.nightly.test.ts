@@ -1,4 +1,4 @@
-/** GitHub's runner takes no orders from a node that runs in real time. */
+/** A node running in real time cannot inject workflow commands into GitHub's runner. */
 import { it } from "vitest";
 import { expectOnlyOurOrders } from "../utils/forged-workflow-commands.ts";
 

@@ -1,4 +1,4 @@
-/** The line that a report names after a process has crashed, in each language. */
+/** Tests which source line a crash report names, for a process in each language. */
 import { JAVASCRIPT_FILES, testCrashes } from "../utils/line-of-a-crash.ts";
 
 const GO_FILES = {

@@ -1,4 +1,7 @@
-/** Maelstrom mutes a node after a late reply, so the report says that it accepts the run only if a repeat shows that. */
+/**
+ * Maelstrom mutes a node after a late reply. The report may therefore claim that Maelstrom accepts the run
+ * only after a repeat confirms it.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase, render } from "@gossip-glomers/diagnostics";

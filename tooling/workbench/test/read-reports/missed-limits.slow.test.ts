@@ -1,4 +1,4 @@
-/** A valid run with the options of an official challenge that misses its limits. */
+/** Tests a valid run that uses an official challenge's options but exceeds the challenge's limits. */
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import type { MetricName } from "@gossip-glomers/engine";

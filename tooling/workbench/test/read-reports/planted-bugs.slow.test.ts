@@ -1,4 +1,4 @@
-/** Plants one bug in each kind of place that a value passes through, and expects its line on the screen. */
+/** Plants a bug at each stage of a value's path. The report must show the buggy line. */
 
 import { readFileSync } from "node:fs";
 import { createProject } from "@gossip-glomers/config/create-project";

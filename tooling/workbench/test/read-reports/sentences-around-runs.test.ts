@@ -1,4 +1,7 @@
-/** The sentences that commands word around their runs, after the shortest runs that lead to them. */
+/**
+ * Tests the text that commands print before and after their runs. Each test uses the shortest run that
+ * triggers the text.
+ */
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";

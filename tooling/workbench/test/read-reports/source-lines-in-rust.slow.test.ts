@@ -95,7 +95,7 @@ describe.runIf(isSupported)("a report on Rust", () => {
     const findings = await readFindings(folder.path);
     const line = expect.toBeOneOf([locate("reads", SOURCES), locate("writes", SOURCES)]);
     expectShown(text, findings, "handler-overtaken", { line });
-    // The repeat is used only if its trace is the same, with all of its pauses.
+    // Source lines come from a repeat of the run. The repeat must reproduce the trace, including all pauses.
     expect(listSenders(folder.path)).toContain(`init_ok ${locate("greets", SOURCES)}`);
   });
 
@@ -105,7 +105,7 @@ describe.runIf(isSupported)("a report on Rust", () => {
     const wait = { on: "mutex", line: expect.toBeOneOf(lines) };
     expectShown(text, await readFindings(folder.path), "handler-blocked", wait);
     for (const line of lines) expect(text).toContain(basename(line));
-    // The listing goes as far as the wait, which is in the middle of a basic block.
+    // The listing must reach the blocked line, although it is in the middle of a basic block.
     expect(text).toMatch(/<second-(next|issued)> \/\/ still waiting after [\d.]+ s ▲/);
     expect(text).not.toContain("goroutine");
   });

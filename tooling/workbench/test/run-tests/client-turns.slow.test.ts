@@ -1,4 +1,4 @@
-/** Clients take turns as Maelstrom's do, except in the repeat of a run in which they did not. */
+/** Clients take turns as in Maelstrom. But if a stored run used even turns, its repeat does too. */
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase, render } from "@gossip-glomers/diagnostics";

@@ -1,4 +1,4 @@
-/** On Linux, no process outlives `challenges`, even if that is interrupted or a child of it is killed. */
+/** On Linux, `challenges` leaves no process behind, even after an interrupt or a killed child process. */
 
 import { describe, expect, it } from "vitest";
 import { expectAllKilled, startRun } from "../utils/orphan-processes.ts";

@@ -46,8 +46,8 @@ test.skipIf(!hasBrowser)(
     appendFileSync(program, "\n# changed\n");
     await page.locator(".run-status", { hasText: "Running" }).waitFor();
 
-    // Another site's page must not run it, whether under its own host name (DNS rebinding) or by posting a
-    // form. The route exists only for JSON, which a form cannot send, so any other content type gets a 404.
+    // Other sites must not run the program through DNS rebinding or a form post. Forms cannot send JSON, so
+    // the route accepts only JSON and returns 404 for other content types.
     expect(await postRun(address, { Host: "elsewhere.example" })).toBe(403);
     expect(await postRun(address, { "Content-Type": "text/plain" })).toBe(404);
 

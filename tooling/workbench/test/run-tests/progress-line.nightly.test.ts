@@ -1,4 +1,4 @@
-/** The progress that the real process shows in a terminal, and not in a pipe. It needs time to appear. */
+/** The CLI process shows progress in a terminal, but not in a pipe. Progress appears only after a delay. */
 import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

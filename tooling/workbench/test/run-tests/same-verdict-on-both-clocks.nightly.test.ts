@@ -1,9 +1,10 @@
 /**
  * A differential test: each of the project's nodes gets the same verdict with `--module` as with `--bin`.
  *
- * Operations are scripted, a client sends them one after another, and those that must overlap wait behind a pause.
- * A node that replicates in the background runs alone, because a short recovery would be a race against it.
- * Only the clients' timeouts still depend on the machine's speed, so a run that reports a busy machine is repeated.
+ * A client sends scripted operations one after another. To make operations overlap, the script queues them at
+ * a paused node. A node with background replication runs alone, because replication might not finish within
+ * the short recovery. Only client timeouts still depend on the machine's speed, so we repeat any run that
+ * reports a busy machine.
  */
 import { execFile } from "node:child_process";
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -130,7 +131,7 @@ describe.for<[name: string, workload: WorkloadName]>([
   });
 });
 
-/** Whether the verdict needs a fault, a node's own timer or dozens of replies to come in time. */
+/** Whether the verdict depends on the timing of a fault, a node's timer, or dozens of replies. */
 function isTimed([command, { script }]: FixtureCase): boolean {
   return script.some((line) => !line.startsWith("0s ")) || /(waits-in-init|pads-history)$/.test(command);
 }

@@ -1,4 +1,7 @@
-/** Extra tests catch their bugs, and a part repeats a failure that may be ours. Also the latency of a program in virtual time. */
+/**
+ * Checks that extra tests catch their target bugs, and that a run is repeated if the workbench may have
+ * caused its failure. Also tests a program's latency in virtual time.
+ */
 
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -176,7 +179,8 @@ describe("a failure in real time that no repeat would show", () => {
   });
 
   it("is otherwise a warning that names its stored run", async () => {
-    // The repeat is silent during its recovery, so the short one explains nothing.
+    // In the repeat, the nodes send nothing during recovery. The first run's short recovery therefore cannot
+    // explain its failure.
     const executed = await runBrokenOnce("slow-gossip", PROGRAM, "no-retry");
     const warnings = executed
       .slice(-1)

@@ -1,4 +1,4 @@
-/** Each harmless edit, on nodes that it could affect. The nightly tier has the whole table. */
+/** Applies each harmless edit to nodes that it could affect. The nightly tests cover the full table. */
 import { testEditedNodes } from "../utils/edited-nodes.ts";
 
 testEditedNodes([

@@ -1,4 +1,4 @@
-/** In a terminal, `challenges --watch` and its keys lead through the course. */
+/** Tests that the keyboard shortcuts of `challenges --watch` guide a learner through the course. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";

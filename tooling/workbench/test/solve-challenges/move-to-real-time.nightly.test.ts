@@ -1,4 +1,4 @@
-/** When a run of a challenge moves from virtual to real time, and what it reports then. */
+/** Tests when a challenge run moves from virtual to real time, and how the move is reported. */
 import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
@@ -150,7 +150,7 @@ describe("a node that crashes in virtual time", () => {
   it("keeps the line of an endless loop, which only silences a process", async () => {
     vi.stubEnv("GLOMERS_STEP_SECONDS", "0.5");
     onTestFinished(() => void vi.unstubAllEnvs());
-    // As a process, the node sleeps, and so leaves the processor to other tests.
+    // As a process, the node idles instead of looping, to leave the CPU free for other tests.
     const folder = createProject({ "node.mjs": writeEcho("if (process.env.PATH) return; for (;;);") });
     const { report, ...result } = await runEcho(folder, "node.mjs", { isOfficialOnly: true });
     expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
@@ -284,7 +284,7 @@ describe("the budget", () => {
     expect(await findFirstMovedRun(createTask(KAFKA, "mine"), folder)).toBe("official test");
   });
 
-  /** A real run would take half a minute, so the part ends where it would begin. */
+  /** Stops the part just before its first run in real time, because that run would take half a minute. */
   async function findFirstMovedRun(task: PartTask, directory: string): Promise<string | undefined> {
     let stage: string | undefined;
     const program = { ...createProgram(task.subject, { directory }), loadProcess: forbidRealTime };

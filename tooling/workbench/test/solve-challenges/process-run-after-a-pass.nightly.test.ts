@@ -1,4 +1,7 @@
-/** The process run reaches code that passes in virtual time, and fails on the real runtime. */
+/**
+ * A program that passes in virtual time is rerun as a process. That run must reach code that fails only on
+ * the real runtime.
+ */
 import { appendFileSync, readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
@@ -84,7 +87,10 @@ it.skipIf(!hasGo)(
   },
 );
 
-/** It writes only in a scratch folder, because a write in virtual time would move the run. */
+/**
+ * This node writes only when run in a scratch folder. A write in virtual time would move the run to real
+ * time.
+ */
 const WRITES_AS_PROCESS = `import json, os, sys
 PATHS = ["data/a.txt", "../b.txt", os.path.expanduser("~/c.txt"), os.path.dirname(os.path.abspath(__file__)) + "/d.txt"]
 for path in PATHS:
@@ -112,7 +118,7 @@ it.skipIf(!canTest("python3")).each([
   for (const file of Object.keys(files)) expect(readFileSync(join(root, file), "utf8")).toBe("mine");
 });
 
-/** Without its table, or with an argument, a process answers wrongly and logs no error. */
+/** As a process, this node silently gives wrong answers if `table.bin` is missing or it gets an argument. */
 const LISTS_ITS_FOLDER = `import json, os, sys
 has_table = any(name.endswith("bin") for name in os.listdir())
 is_wrong = not has_table or (len(sys.argv) > 1 and "glomers-run-" in os.environ["HOME"])

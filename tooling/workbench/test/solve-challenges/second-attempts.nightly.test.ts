@@ -1,4 +1,7 @@
-/** Correct nodes that fail a first attempt in real time, and pass only through a rule of the table of attempts. */
+/**
+ * These correct nodes fail their first attempt in real time. They pass only because of a rule in
+ * `attempts/table.ts`.
+ */
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { createProject } from "@gossip-glomers/config/create-project";

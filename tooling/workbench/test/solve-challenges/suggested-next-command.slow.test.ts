@@ -1,4 +1,4 @@
-/** A learner gets through the challenges only by running the last line of each output. */
+/** A learner can get through the challenges just by running the command that ends each output. */
 
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -7,7 +7,7 @@ import { exitCode } from "../../src/cli/exit-code.ts";
 import { bunNode, denoNode, NODES } from "../utils/deno-and-bun.ts";
 import { glomersInChild } from "../utils/glomers.ts";
 
-/** Deno would ask its makers for a newer version. */
+/** Stops Deno from checking online for updates. */
 const OFFLINE = { DENO_NO_UPDATE_CHECK: "1" };
 
 const INSTALLED_PACKAGE = {

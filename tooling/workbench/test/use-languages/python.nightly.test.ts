@@ -1,4 +1,4 @@
-/** When a Python program runs in real time, and the limits of the machine that stop it in virtual time. */
+/** Tests when a Python program runs in real time, and which machine limits stop it in virtual time. */
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
 import { canTest } from "@gossip-glomers/config/languages";

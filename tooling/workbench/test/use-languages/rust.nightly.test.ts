@@ -1,4 +1,7 @@
-/** Which clock a Cargo project gets, and what it keeps in both. Each test compiles a program of its own. */
+/**
+ * Tests whether a Cargo project runs in virtual or real time, and which settings apply in both. Each test
+ * compiles its own program.
+ */
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +12,7 @@ import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";
 import { environment, glomers, glomersInChild, spawnGlomers } from "../utils/glomers.ts";
 import { createCrate, ECHO, isSupported, MANIFEST, WRONG_ECHO } from "../utils/rust-programs.ts";
 
-/** Returns the variables with which rustc is a script that runs these commands first. */
+/** Returns environment variables that replace rustc with a wrapper. The wrapper runs `commands` first. */
 function wrapRustc(commands: string) {
   const folder = createProject({ rustc: `#!/bin/sh\n${commands}\nexec rustc "$@"\n` });
   return { RUSTC: join(folder, "rustc"), XDG_CACHE_HOME: join(folder, "cache") };
@@ -17,7 +20,7 @@ function wrapRustc(commands: string) {
 
 describe.runIf(isSupported)("a Cargo project", () => {
   it("is not mistaken for a crate of the same name that shares its owner's build folder", async () => {
-    // Cargo takes a source for unchanged if it is older than the last build.
+    // Cargo assumes that a source file is unchanged if it predates the last build.
     const wrong = createCrate(WRONG_ECHO);
     const right = createCrate(ECHO);
     const env = { CARGO_BUILD_BUILD_DIR: createProject({}) };
@@ -189,7 +192,7 @@ describe.runIf(isSupported)("a Cargo project", () => {
   });
 
   it("runs as with --bin if no program can be started from the cache", async () => {
-    // To `access`, every file under a `noexec` mount looks like this one.
+    // Imitate a `noexec` mount with a non-executable file. `access` cannot tell the difference.
     const cache = createProject({ "glomers/rust/probe": "" });
     const { code, out } = await glomersInChild(
       { XDG_CACHE_HOME: cache },

@@ -1,6 +1,6 @@
 /**
- * A server gets one verdict, one marked line and one log, whether it runs as a module, as its `bin.ts` or in the
- * playground. The runs themselves may differ, so each server logs only lines that do not depend on timing.
+ * A server must get the same verdict, marked line and log as a module, through its `bin.ts`, and in the
+ * playground. The runs may differ, so the servers log only lines that do not depend on timing.
  */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -178,7 +178,7 @@ function listPrinted(trace: string): readonly string[] {
 async function runInTerminal({ workload, source }: Row, file: string): Promise<Outcome> {
   const path = createProject({ "package.json": '{ "type": "module" }', "server.ts": source, "bin.ts": BIN });
   symlinkSync(join(import.meta.dirname, "../../node_modules"), join(path, "node_modules"));
-  // With --json, a failure is not shrunk, as in the playground.
+  // --json turns off shrinking. The playground does not shrink either.
   const args = `test -w ${workload} ${OPTIONS} --module ${file} --seed 1 --json`;
   const { code, out } = await glomers(path, ...args.split(" "));
   expect([exitCode.valid, exitCode.invalid], out).toContain(code);

@@ -1,4 +1,6 @@
-/** A differential test: a module that exports `server` meets what the same code meets as a program. */
+/**
+ * A differential test: a server must face the same conditions whether it runs as a module or as a program.
+ */
 
 import { join } from "node:path";
 import { expect, test } from "vitest";

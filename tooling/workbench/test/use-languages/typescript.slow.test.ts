@@ -1,4 +1,4 @@
-/** TypeScript as `tsx` and `tsc` run it, and the source maps of a user's build. */
+/** Tests that TypeScript behaves as under `tsx` and `tsc`, and that a user's source maps work. */
 
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";

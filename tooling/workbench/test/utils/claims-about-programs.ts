@@ -1,7 +1,7 @@
 /**
- * Verifies the reports of the broken nodes that other tests and the write-ups use, as
- * read-reports/claims-under-random-faults.slow.test.ts does for its own. These are loaded from files, so
- * their reports also cite lines and have the results of experiments.
+ * Verifies the reports for the broken nodes from other tests and the write-ups.
+ * read-reports/claims-under-random-faults.slow.test.ts does the same for its own nodes. The nodes here are
+ * loaded from files, so their reports also include source lines and experiment results.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, isAbsolute, join } from "node:path";
@@ -20,7 +20,7 @@ import { verifyReport } from "./verify-report.ts";
 
 const { signal } = new AbortController();
 
-/** The first loses no messages, and the second may. */
+/** Seed 1 loses no messages. Seed 2 may lose some. */
 const SEEDS = [1, 2];
 
 interface BrokenNode {
@@ -102,7 +102,7 @@ const PROBE = `function probe(line) {
   return [];
 }`;
 
-/** Makes each line of a program that sends a message log its number when it first does so. */
+/** Instruments each line that sends a message. The line logs its number on its first send. */
 function addProbes(source: string): readonly string[] {
   return source.split("\n").map((line, index) => line.replace(SENDING_CALL, `$&...probe(${index + 1}), `));
 }
@@ -134,7 +134,7 @@ export async function verifyProgram(
 ): Promise<readonly string[]> {
   const original = isAbsolute(file) ? file : fixture(file);
   const source = readFileSync(original, "utf8");
-  // A module's imports would not resolve in a copy.
+  // Instrument only standalone programs. A copied module could not resolve its imports.
   const lines = source.includes("process.stdin") ? addProbes(source) : [];
   const program = lines.length === 0 ? original : join(path, basename(file));
   if (lines.length > 0) writeFileSync(program, [...lines, PROBE].join("\n"));

@@ -109,13 +109,14 @@ export const FIXTURE_CASES: readonly FixtureCase[] = [
     exitCode.invalid,
   ],
 
-  // One node with one client has no peer or rival to mishandle.
+  // With one node and one client, these bugs cannot appear: they need a peer or a concurrent request.
   ...listCases("mishandled-messages.mjs", "ignores-some refuses-some", inSequence("g-counter")),
   ...listCases("mishandled-messages.mjs", "moves-counter-back polls-stale-records", inSequence("kafka")),
   ["mishandled-messages.mjs ignores-all", { ...inSequence("g-counter"), nodeCount: 2 }, exitCode.invalid],
 
   ...listCases("durable-lin-kv.mjs", "correct", restart),
-  // Their mistakes show only under faults that real time lacks, or when a kill beats a timer.
+  // These bugs appear only under faults that real time does not support, or when a node is killed before its
+  // timer fires.
   ...listCases("durable-lin-kv.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "correct o-sync no-sync no-directory-sync trust-clock trust-log", restart),

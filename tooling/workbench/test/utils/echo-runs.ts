@@ -3,7 +3,7 @@ import { glomers, scriptOperations } from "./glomers.ts";
 
 export const ONE_ECHO = ["-w", "echo", "--node-count", "1", ...scriptOperations('n0 echo "a"')];
 
-/** Returns the result of challenge 1. With a wrong node, that ends at the first reply, also in real time. */
+/** Runs challenge 1 and returns the result. A wrong node fails at its first reply, even in real time. */
 export async function challenge(folder: string, ...args: readonly string[]) {
   const { code, out } = await glomers(folder, "challenges", "1", "--json", ...args);
   return { code, ...JSON.parse(out).tests[0] };

@@ -19,7 +19,10 @@ import { fixture, glomers } from "./glomers.ts";
 import { createContext, createTask } from "./move-to-real-time.ts";
 
 export const PROGRAM = fixture("subtle-nodes.mjs");
-/** With this seed, `plain-read` passes the smoke run, and `gives-up-on-cas` the stale reads run too. */
+/**
+ * With this seed, `plain-read` passes the smoke run. `gives-up-on-cas` passes both the smoke run and the
+ * "stale reads" run.
+ */
 export const LUCKY_COUNTER_SEED = 104;
 
 export function run(folder: string, command: string, mode: string, seed = 1) {
@@ -57,7 +60,9 @@ export async function execute(
   return runs;
 }
 
-/** Makes only the extra tests of a part, in virtual time. They may be scheduled as for `--bin`. */
+/**
+ * Runs only a part's extra tests, in virtual time. With `isRealTime`, they are scheduled like `--bin` runs.
+ */
 export async function runExtraTestsOnly(
   id: string,
   mode: string,

@@ -1,4 +1,4 @@
-/** Runs programs that print workflow commands, as GitHub's runner would. */
+/** Imitates GitHub's runner while testing programs that print forged workflow commands. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect } from "vitest";

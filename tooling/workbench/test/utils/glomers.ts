@@ -89,8 +89,9 @@ export function waitFor(assertion: () => void): Promise<void> {
 }
 
 /**
- * Returns the options for a run of exactly these operations, such as "n0 read". The run ends after the last
- * one, so a slow machine makes it longer, where a rate and a time limit would leave it with too few operations.
+ * Returns the options for running exactly these operations, such as "n0 read". The run ends after the last
+ * operation, so a slow machine only takes longer. With a rate and a time limit, it would complete too few
+ * operations.
  */
 export function scriptOperations(...operations: readonly string[]): string[] {
   const lines = operations.flatMap((operation) => ["--at", `0s ${operation}`]);
@@ -100,8 +101,8 @@ export function scriptOperations(...operations: readonly string[]): string[] {
 const MAX_ATTEMPTS_WHILE_BUSY = 4;
 
 /**
- * Repeats a command while it reports a busy machine, since such a run in real time says nothing about the node.
- * Whether the result is the expected one plays no part.
+ * Repeats a command while it reports a busy machine, because such a real-time run says nothing about the
+ * node. An unexpected result alone never causes a repeat.
  */
 export async function repeatWhileBusy(
   run: () => Promise<CliResult>,
@@ -154,12 +155,13 @@ export const environment: NodeJS.ProcessEnv = {
 
 const FORBID_REAL_TIME = "GLOMERS_TEST_FORBID_REAL_TIME";
 
-/** The overrides with which a child process makes the process run, as it does for a user. */
+/** Lets a spawned `glomers` confirm a pass by running the node as a process, as it does for users. */
 export const WITH_PROCESS_RUN: EnvOverrides = { [FORBID_REAL_TIME]: undefined };
 
 /**
- * Lets a file's passes make the process run, which no load may fail. It takes two seconds, so use this only where
- * `--virtual` would change what the test checks.
+ * Enables the process run for this test file. That run confirms a pass with real processes, and must not fail
+ * under machine load. It takes two seconds, so use this only where `--virtual` would change what the test
+ * checks.
  */
 export function allowProcessRun(): void {
   beforeAll(() => {

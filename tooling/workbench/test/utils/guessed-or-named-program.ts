@@ -17,5 +17,5 @@ export const TELLTALE = 'echo "started with $*" >&2; exit 3';
 
 export const BUILD_FLAGS = ["--bin", "sh 'built node' -v", "--build", "cp node.sh 'built node'"];
 
-/** Does more than declare things, and so may be guessed, but starts no node. */
+/** This library has a side effect, so it may be mistaken for the program. It starts no node. */
 export const LIBRARY_THAT_LOGS = `${LIBRARY}\nconsole.error("loaded");`;

@@ -23,7 +23,7 @@ interface Crash {
   readonly build?: string;
   readonly subject: readonly string[];
   readonly message: string;
-  /** Whether the node goes on after the error, whose line is then in the headline. */
+  /** Whether the node survives the error. If so, the headline names the error's line. */
   readonly keepsRunning?: boolean;
 }
 
@@ -58,7 +58,7 @@ export function testCrashes(crashes: Readonly<Record<string, Crash>>): void {
           ...crash.subject,
         ];
 
-        // In real time, a client waits five seconds for a node that has crashed, so the two runs overlap.
+        // Start both runs at once, because in real time a client waits five seconds for a crashed node.
         const isVirtual = crash.subject.includes("--module");
         const run = isVirtual ? glomers : glomersInChild.bind(null, {});
         const [{ out, err }, json] = await Promise.all([

@@ -1,4 +1,4 @@
-/** Echo nodes in Rust, and the lines that a run cites for a Rust program. */
+/** Echo nodes in Rust, and helpers to check which source lines a run cites. */
 import { join } from "node:path";
 import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { canTest } from "@gossip-glomers/config/languages";
@@ -24,7 +24,7 @@ fn main() {
 }
 `;
 
-/** Its run ends at the first reply, also in real time. */
+/** This node fails at its first reply, so even a real-time run ends there. */
 export const WRONG_ECHO = ECHO.replace("{echo}", '"wrong"');
 
 export const isSupported = canTest("cargo") && process.platform === "linux" && process.arch === "x64";

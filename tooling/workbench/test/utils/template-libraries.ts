@@ -1,4 +1,4 @@
-/** The six templates have the same few parts, so the same tests run on all of them. */
+/** The six templates provide the same few features, so they share these tests. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -15,7 +15,10 @@ import { environment, fixture, glomers, type TempDirectory } from "./glomers.ts"
 /** The first build in Go compiles its standard library, and that in Rust compiles serde_json. */
 export const BUILD_TIMEOUT_MS = 600_000;
 
-/** The projects in Rust share their dependencies' builds, and so also the path of their program. */
+/**
+ * Rust projects share one target folder to reuse compiled dependencies. Their executables therefore have the
+ * same path.
+ */
 export function getEnvironment(project: string): NodeJS.ProcessEnv {
   return { ...environment, CARGO_TARGET_DIR: join(project, "../target") };
 }
@@ -72,7 +75,7 @@ function startNode(language: LanguageName, cwd: string) {
   child.stderr.setEncoding("utf8").on("data", (chunk: string) => {
     stderr += chunk;
   });
-  // A node that has not started shows as the end of its output, with its stderr.
+  // Ignore write errors. If the node failed to start, `receiveAny` throws with its stderr.
   child.stdin.on("error", () => {});
 
   async function receiveAny(): Promise<Message> {
@@ -162,7 +165,7 @@ export function testConversations(directory: TempDirectory, languages: readonly 
       send("lin-kv", { type: "error", in_reply_to: failedRead, code: 20, text: "key does not exist" });
       await expectMessage("c1", { type: "error", in_reply_to: 5, code: 20, text: "key does not exist" });
 
-      // A bug ends the node, and names the file.
+      // A bug crashes the node, and stderr names the source file.
       send("c1", { type: "crash", msg_id: 6 });
       const { code, stderr } = await waitForExit();
       expect(code).not.toBe(0);
@@ -170,7 +173,8 @@ export function testConversations(directory: TempDirectory, languages: readonly 
       expect(stderr).toContain(LANGUAGES[language].source);
     });
 
-    // Go's library fails where the official one does, which handles such a message without knowing its own ID.
+    // Skip Go. Like the official Go library, its template handles an early message without knowing the node's
+    // ID.
     if (language !== "go") {
       test("keeps a message that arrives before init until then", async () => {
         const { send, expectMessage } = startNode(

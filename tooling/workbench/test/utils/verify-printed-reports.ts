@@ -6,12 +6,12 @@ import * as codeStore from "../../src/run/save-code.ts";
 import { verifyReport } from "./verify-report.ts";
 
 /**
- * Fails each test of the suite whose commands have made a false claim. They must run in this process, and the
+ * Fails a test if one of its commands reports a false claim. The commands must run in this process, and the
  * tests must not be concurrent.
  */
 export function verifyPrintedReports(): void {
   beforeEach(() => {
-    // A command saves the code of each run that it reports, once the run has its lines and its experiments.
+    // Commands call `saveCode` for every reported run, after adding source lines and experiment results.
     vi.spyOn(codeStore, "saveCode");
   });
   afterEach(() => {

@@ -1,6 +1,6 @@
 /**
- * Lets a slow test expect a sentence without spelling it. The sentence comes from the code that words it, so a
- * rewording fails only that code's quick test.
+ * Lets slow tests expect a sentence without hard-coding it. The product's code generates the expected text,
+ * so a rewording breaks only that code's quick test.
  */
 import { type Finding, type Phrase, type PhraseId, render } from "@gossip-glomers/diagnostics";
 import { expect } from "vitest";
@@ -23,7 +23,7 @@ export async function readFindings(directory: string, run = "store/latest"): Pro
   return JSON.parse((await glomers(directory, "check", run, "--json")).out).findings;
 }
 
-/** Returns the phrases with this id at any depth of the data, except in the further cases of a finding. */
+/** Recursively finds the phrases with this id. Skips a finding's additional cases (`others`). */
 export function findPhrases(data: unknown, id: PhraseId): readonly Phrase[] {
   if (typeof data !== "object" || data === null) return [];
   const nested = Object.entries(data).flatMap(([key, value]) =>
@@ -36,14 +36,14 @@ function isPhrase(data: object): data is Phrase {
   return "id" in data && "params" in data;
 }
 
-/** Expects the first phrase with this id in the findings to have these params, and the output to show it. */
+/** Finds the first phrase with this id. Asserts that it has these params and appears in the output. */
 export function expectShown(output: string, findings: unknown, id: PhraseId, params: object = {}): void {
   const [found] = findPhrases(findings, id);
   expect(found, output).toMatchObject({ id, params });
   expect(output).toMatch(toPattern(render(found ?? [])));
 }
 
-/** Reads the summary of a whole repository: the parts that each verdict lists. */
+/** Parses a repository's summary into a map from each verdict to its parts. */
 export function listVerdicts(output: string): Readonly<Record<string, string>> {
   const verdicts: Record<string, string> = {};
   for (const [verdict, label] of Object.entries(VERDICT_LABELS)) {

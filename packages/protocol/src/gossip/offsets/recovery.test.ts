@@ -126,7 +126,8 @@ test("gossip that is delayed past its sender's recovery is rejected", async () =
   const { node, advance, restart, dropMessages, heal } = await startCluster();
   dropMessages(({ src }) => src === "n1");
   const offset = node("n1").log.append(1);
-  // A repeated push is a full packet. An incremental one would be unreadable later, even without fencing.
+  // Wait until n1 resends its push as a full packet. A delayed incremental packet would be unreadable even
+  // without fencing.
   await advance(1_000);
   const delayed = node("n1").testNode.sent.findLast(({ dest }) => dest === "n0");
   if (delayed?.body.since === undefined) throw new Error("n1 has not repeated its push");

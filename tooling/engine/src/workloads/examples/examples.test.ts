@@ -90,7 +90,7 @@ describe.each(exampleNames)("the example %s", (name) => {
   });
 });
 
-// Each node's own books are balanced, so the bank needs another mistake.
+// Skip the bank, because each node's accounts still balance without replication.
 test.each(exampleNames.filter((name) => name !== "bank"))(
   "%s fails nodes that do not share their state",
   async (name) => {

@@ -161,7 +161,8 @@ describe.skipIf(!hasGo)("buildGoProgram", { timeout: GO_BUILD_TIMEOUT_MS }, () =
     ).toBe("other");
     expect(await save({ "node/main.go": mainFile("1") })).toBe("1");
     expect(await save({ "node/main.go": mainFile("strconv.Itoa(2)", "strconv") })).toBe("2");
-    // With outdated types, the instrumenter would fail, and the program would be built without it.
+    // Outdated types would make the instrumenter fail, and the build would report that it skipped
+    // instrumentation.
     expect(notify).not.toHaveBeenCalled();
   });
 

@@ -11,7 +11,7 @@ const NO_STACK = { listStack: () => [] };
 
 const locate = (line: number) => ({ file: "a.js", line, isDependency: false });
 
-/** Gives a program a message each second, and returns the lines that held up the last one. */
+/** Sends a program one message per second. Returns the source lines that delayed the last message. */
 async function listStalledLines(source: readonly string[]): Promise<(string | undefined)[]> {
   let now = 0;
   const recorder = new Recorder();

@@ -70,7 +70,7 @@ it("the record is offered for deletion if no one command restores every part", a
   const { place, name } = createFolder();
   await name("3a", MODULE);
   await name("3b", { ...MODULE, args: ["--tree"] });
-  // Naming 3a's old program again would also give it to 3c, 3d and 3e, which have that of 3b.
+  // Restoring 3a's old program would also assign it to 3c, 3d and 3e. Those parts used 3b's program.
   expect(await name("3a", PROCESS)).toBe(
     "Remembered: this folder now tests this program on 3a, 3c, 3d and 3e, in real time. " +
       `To forget every program named here: rm ${locateRecord(place)}`,

@@ -24,9 +24,9 @@ const passing: Facts = {
 };
 
 /**
- * Runs stub challenges, and records which ones are in progress as each starts, or goes on alone.
+ * Runs stub challenges. Records which are running whenever a challenge starts or resumes alone.
  *
- * @param loners - the challenges that ask to be alone halfway
+ * @param loners - the challenges that ask to run their second half alone
  */
 async function run(ids: readonly string[], facts: Facts | Error, loners: readonly string[] = []) {
   const tasks = PARTS.filter(({ id }) => ids.includes(id)).map((part) => ({ part }));

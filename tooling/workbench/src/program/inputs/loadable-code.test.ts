@@ -5,7 +5,10 @@ import type { Subject } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
 import { snapshotInputs } from "./snapshot.ts";
 
-/** The program runs in `app`. So `table.csv` is an input only if the search reads a file that names it. */
+/**
+ * `table.csv` is outside the program's folder, `app`. It counts as an input only if a searched file mentions
+ * it.
+ */
 const NAMES_TABLE = '"../table.csv"';
 const NAMES_TABLE_FROM_BELOW = '"../../table.csv"';
 

@@ -65,7 +65,7 @@ const ORDER = ["", "-process", "-realtime"].flatMap((suffix) =>
   ["G0", "G1c", "G-single-item", "G-nonadjacent-item", "G2-item"].map((kind) => kind + suffix),
 );
 
-/** The kinds that must be reported for one component: those that no more severe kind implies. */
+/** Returns the kinds to report for one component. Skips a kind if a more severe kind implies it. */
 function expectedKinds(kinds: ReadonlySet<string>): readonly string[] {
   const reported: string[] = [];
   for (const kind of ORDER) {
