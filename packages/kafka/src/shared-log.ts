@@ -76,7 +76,10 @@ export class SharedLog<Command extends Json, Result> {
     });
   }
 
-  /** Applies every command stored before this call. Calls in the same tick share one catch-up. */
+  /**
+   * Applies every command stored before this call. Calls in the same tick share one catch-up, so a request
+   * does not repeat the reads for each key.
+   */
   sync(): Promise<void> {
     this.#nextSync ??= Promise.resolve().then(() => {
       this.#nextSync = undefined;

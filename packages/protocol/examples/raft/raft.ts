@@ -29,7 +29,10 @@ export interface Raft {
    * times, because the network may lose or duplicate it. It is never applied during this call.
    */
   propose(command: Command): boolean;
-  /** Whether this node has applied a current-term entry. If so, it has applied all earlier commits too. */
+  /**
+   * Whether this node has applied a current-term entry. If so, it has also applied every entry committed in
+   * earlier terms.
+   */
   hasCommittedInTerm(): boolean;
 }
 
