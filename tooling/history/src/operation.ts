@@ -29,7 +29,7 @@ export interface Operation {
   readonly exception?: OperationException;
   /** Set on the final reads of broadcast and the counters. */
   readonly final?: true;
-  /** Set on a kafka `assign` after which polls start at offset 0 (MAELSTROM.md 10.7). */
+  /** Set on a Kafka `assign` that makes later polls start at offset 0 (MAELSTROM.md 10.7). */
   readonly seekToBeginning?: true;
   /** The rebalances of a Kafka consumer during this operation: `[{:keys [1 2]} …]`. */
   readonly rebalanceLog?: Datum;

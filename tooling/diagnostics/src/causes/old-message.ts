@@ -1,5 +1,6 @@
 /**
- * States that a node gave a stale reply right after it received a message from before the operation began.
+ * Detects a stale reply that directly followed an old message. A message is old if it was sent before the
+ * operation began.
  *
  *     n1 → n0   pong      (the network holds it back)
  *     c1 → n0   read
@@ -37,13 +38,14 @@ export function explainOldMessage(run: Run, stale: Operation): Cause | undefined
   const start = journal.arrivalPosition(handling.request);
   const repliedAt = journal.timeAt(end);
   const inputs = journal.deliveriesBetween(node, start, end).filter(({ message }) => isBetweenNodes(message));
-  // Consider every message that arrived just before the reply. Delayed messages arrive in bursts, so the node
-  // may not have been waiting for the last one.
+  // Consider all messages that arrived just before the reply. Delayed messages arrive in bursts, and any
+  // message in the burst may have triggered the reply.
   const lastInputs = inputs.filter(
     (input) => input === inputs.at(-1) || repliedAt - journal.timeAt(input.position) <= REACTION_NS,
   );
   const askedPeers = new Set(journal.sentBetween(node, start, end).map(({ dest }) => dest));
-  // Ignore ordinary gossip, which may arrive by chance while a node answers from its own state.
+  // Count a message only if the node contacted its sender, or a fault affected the message. Ordinary gossip
+  // may arrive by chance while the node answers locally.
   const isNotable = (message: SendEvent): boolean =>
     askedPeers.has(senderOf(message)) || findDisturbance(run, message) !== undefined;
   const old = lastInputs.findLast(({ message }) => message.at < request.at && isNotable(message));

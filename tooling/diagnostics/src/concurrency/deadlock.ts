@@ -1,6 +1,6 @@
 /**
- * Explains a deadlock that the hooks in a program have proved. It is either a mutex whose holder has ended
- * without unlocking it, or a cycle in the wait-for graph. Locking a mutex twice is a cycle with one edge.
+ * Explains a deadlock proved by the program's instrumentation hooks. Either a thread exited without unlocking
+ * a mutex, or the wait-for graph has a cycle. Locking a mutex twice is a cycle with one edge.
  */
 
 import {
@@ -104,11 +104,12 @@ function isInGo({ waiter }: LockWait): boolean {
 }
 
 /**
- * Returns a step for each lock call that holds a mutex. If the mutex was leaked, that step is marked as
- * wrong.
+ * Returns a step for each lock call that acquired a mutex. Marks the step as wrong if the thread exited
+ * without unlocking.
  */
 function listLockSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock): readonly Step[] {
-  // A queued writer blocks a reader without holding the mutex, so it appears only among the waits.
+  // Skip queued writers. They block readers but do not hold the mutex yet, so `listWaitSteps` shows them
+  // instead.
   const holders = waits.filter(({ isQueued }) => !isQueued).map(({ blocker }) => blocker);
   return holders.map((holder) => {
     const id = cause === "leak" ? "step-locks-and-ends" : "step-locks";
@@ -132,6 +133,7 @@ function listWaitSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock
     const closesCycle = cause === "cycle" && index === 0;
     return closesCycle ? { ...step, isWrong: true } : step;
   });
-  // Simultaneous steps keep their order in a story, and the one that closes the cycle must come last.
+  // Reverse the list so that the call closing the cycle comes last. The story will not reorder simultaneous
+  // steps.
   return steps.toReversed();
 }

@@ -1,6 +1,6 @@
 /**
- * Recognises which adds a wrong total lacks. These recognisers look only at the clients' operations and the
- * test's faults, so they fit any design of a counter.
+ * Works out which adds are missing from a wrong total. These functions look only at client operations and
+ * injected faults, so they work for any counter design.
  */
 import { Journal, listCrashes, type Run } from "@gossip-glomers/history";
 import { type Cause, cause } from "../finding/cause.ts";

@@ -1,13 +1,12 @@
 /**
- * Describes a wrong counter read. A proposed cause must explain whether the total is too high or too low, and
- * by how much.
+ * Describes a wrong counter read. A proposed cause must account for both the sign and the size of the error.
  */
 
 import type { Operation, Run } from "@gossip-glomers/history";
 import type { Reading } from "../causes/lost-write.ts";
 import { isAcknowledged, listAdds, sumDeltas } from "./adds.ts";
 
-/** A final read whose total the adds cannot produce. */
+/** A final read that returned an impossible total, given the adds. */
 export interface WrongRead extends Reading {
   readonly operation: Operation;
   readonly total: number;

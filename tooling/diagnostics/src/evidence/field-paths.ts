@@ -55,12 +55,12 @@ interface PossibleKey {
 
 const NO_KEYS: readonly PossibleKey[] = [];
 
-/** A longer list is a collection, even if its items have different types. */
+/** Longer lists are never treated as tuples, even if their items have different types. */
 const MAX_TUPLE_LENGTH = 8;
 
 /**
- * Allows rows such as `[key, value, time, node]`. Longer lists of numbers are probably sets that just happen
- * to have equal sizes.
+ * Long enough for a row such as `[key, value, time, node]`. Longer lists of numbers are probably sets, even
+ * if they all have the same length.
  */
 const MAX_ROW_LENGTH = 4;
 
@@ -116,7 +116,7 @@ export class FieldPaths {
   #visitNumber(number: number, path: FieldPath, keys: readonly PossibleKey[], visit: NumberVisitor): void {
     if (!this.#isKeyed) visit(number, path, undefined);
     for (const key of keys) {
-      // A number is not its own key.
+      // The number itself is among the candidate keys. Skip that candidate.
       if (key.path !== path) visit(number, this.#childPath(path, key.path), key.text);
     }
   }
@@ -174,8 +174,8 @@ export class FieldPaths {
   }
 
   /**
-   * Lists the possible keys in the request that `reply` answers. Their paths use a separate root from the
-   * reply's own fields.
+   * Finds the request for `reply`, and lists the possible keys in that request. Request fields get a separate
+   * path root, to distinguish them from reply fields.
    */
   #findRequestKeys(reply: SendEvent, replyType: string): readonly PossibleKey[] {
     const request = this.#isKeyed ? this.#findRequest(reply)?.body : undefined;
@@ -236,8 +236,8 @@ function listContentFields(body: ExactRecord): readonly string[] {
 }
 
 /**
- * Returns null for a non-number. Returns NaN for bigints and exact decimals, because clients never write such
- * values.
+ * Converts a value to a number, or returns null if it is not numeric. Bigints and exact decimals become NaN,
+ * because they cannot be a client's value.
  */
 function toNumber(value: ExactJson): number | null {
   if (typeof value === "number") return value;
@@ -252,7 +252,8 @@ const MAX_INTEGER_CHARS = 15;
 const CHAR_CODE_OF_9 = 0x39;
 
 /**
- * Whether a string is an integer as JSON writes it. The char code rules out most strings before the regex.
+ * Whether a string is a JSON integer. Checking the first character rejects most strings without running the
+ * regex.
  */
 function isIntegerText(text: string): boolean {
   if (text.length > MAX_INTEGER_CHARS || text.charCodeAt(0) > CHAR_CODE_OF_9) return false;

@@ -36,7 +36,10 @@ export function fingerprintPayload({ body }: SendEvent): string {
   return printExactJson(sortFields(body, ["msg_id"]));
 }
 
-/** Serializes a body without the protocol's fields: a node may forward a value under a type of its own. */
+/**
+ * Serializes a body without its `ENVELOPE_FIELDS`. This omits `type`, because a node may change the type when
+ * forwarding a value.
+ */
 export function fingerprintFields({ body }: SendEvent): string {
   return printExactJson(sortFields(body, ENVELOPE_FIELDS));
 }

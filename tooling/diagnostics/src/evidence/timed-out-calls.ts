@@ -23,8 +23,8 @@ export function findUnreturnedCall(run: Run, log: LogEvent): SendEvent | undefin
 }
 
 /**
- * Whether a fault explains a logged timeout, by dropping or delaying the call or its reply. Returns false if
- * any receiver ignored a call of the same type.
+ * Whether a logged timeout happened because a fault dropped or delayed the RPC or its reply. We do not blame
+ * the fault if any receiver ignored an RPC of the same type.
  */
 export function isTimeoutUnderFault(run: Run, log: LogEvent): boolean {
   const journal = Journal.of(run);

@@ -17,7 +17,10 @@ const INTEGER: FieldShape = { sketch: "integer" };
 const LIST: FieldShape = { sketch: "[value, …]" };
 const COUNTER = { read: { value: INTEGER } };
 
-/** By workload and request type. A reply that is not listed has no fields of its own. */
+/**
+ * The reply shapes, keyed by workload and request type. Unlisted replies contain only `type`, `msg_id` and
+ * `in_reply_to`.
+ */
 export const REPLY_SHAPES: Readonly<Record<WorkloadName, Readonly<Record<string, ReplyShape>>>> = {
   broadcast: { read: { messages: LIST } },
   echo: { echo: { echo: ANY_VALUE } },

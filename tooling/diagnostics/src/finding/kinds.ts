@@ -11,7 +11,7 @@ import type { NodeFault } from "@gossip-glomers/history";
 
 export type FindingKind = CheckerKind | OwnKind;
 
-/** Kinds that reuse the name which a checker or host gave to the anomaly or fault. */
+/** Finding kinds named after a checker's anomaly or a host's fault. */
 type CheckerKind =
   | Exclude<NodeFault["fault"], "repeated">
   | ElleAnomalyName

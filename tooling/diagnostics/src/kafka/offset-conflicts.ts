@@ -39,7 +39,7 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
   const moved = explainAnyMovedRecord(analysis, records, offset);
   if (moved !== undefined) return moved;
 
-  // The headline says that nodes assigned the offset only if every one of the sends returned it.
+  // Name the nodes in the headline only if every send was acknowledged with the shared offset.
   const gotOffset = (record: SentRecord) => record.send.type === "ok" && record.offset === offset;
   const didAllSendsGetOffset = records.length === values.length && records.every(gotOffset);
   const handlers = didAllSendsGetOffset
@@ -62,14 +62,15 @@ export function explainSharedOffset(analysis: LogAnalysis, logCase: LogCase): Fi
 }
 
 /**
- * Explains the first of `records` that moved: a poll shows it at a different offset than its send returned.
+ * Explains the first moved record in `records`. A record has moved if its send and a poll report different
+ * offsets.
  */
 function explainAnyMovedRecord(
   analysis: LogAnalysis,
   records: readonly SentRecord[],
   sharedOffset: number,
 ): FindingCase | undefined {
-  // Prefer records that were acknowledged at a different offset. They moved into the shared offset, so they
+  // A record may have moved into the shared offset or out of it. Try those that moved in first, because they
   // explain the conflict best.
   const intruders = records.filter((record) => record.offset !== sharedOffset);
   for (const record of [...intruders, ...records]) {
@@ -99,7 +100,8 @@ export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): Findi
   return buildRecordCase(analysis, {
     headline: phrase("record-duplicated", { ...recordParams(record), offsetCount: offsets.length }),
     record,
-    // Add the send explicitly. The anomaly omits an indeterminate send, which has no offset.
+    // Add the send explicitly. An indeterminate send has no offset, so the checker omits it from
+    // `operations`.
     operations: [...new Set([...(sent === undefined ? [] : [sent.send]), ...operations])],
   });
 }

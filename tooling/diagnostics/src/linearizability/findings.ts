@@ -1,9 +1,9 @@
 /**
  * Explains the verdict on the registers of lin-kv.
  *
- * For each key that is not linearizable, the checker names the first operation that no order explains. The
- * witness and diagram are shared with other models (../model/). This folder adds register-specific causes and
- * warnings. Start with `explain-conflict.ts`.
+ * For each failing key, the checker reports the first operation that cannot be linearized. The generic code
+ * in ../model/ builds the witness and diagram. This folder adds register-specific causes and warnings. Start
+ * with `explain-conflict.ts`.
  */
 import {
   type ClientRegisterOp,
@@ -29,7 +29,7 @@ import {
 } from "./warnings.ts";
 
 /**
- * Finding a cause is slow, so only the first few failing keys are candidates for the finding's first case.
+ * How many failing keys to search for a cause when choosing which key to report first. The search is slow.
  */
 const MAX_LEAD_CANDIDATES = 4;
 
@@ -49,11 +49,11 @@ export function explainLinearizability(run: Run, analysis: LinearizabilityAnalys
   ];
 }
 
-/** Warns of replies to reads that are suspicious by themselves, whatever the verdict is. */
+/** Warns about reads that returned null or error 22. Applies to both valid and invalid runs. */
 function warnOfSuspiciousReads(run: Run, analysis: LinearizabilityAnalysis): readonly Finding[] {
   const findings: Finding[] = [];
-  // Warn about null reads only if the checker ignored them. Otherwise it has already reported the wrong ones
-  // as violations.
+  // Warn about null reads only if the checker skipped them. When the checker does check null reads, it
+  // reports the wrong ones as violations.
   if (!analysis.areObservationsChecked) findings.push(...warnOfNullReads(analysis.keyedRun()));
   if (hasFailedRead(run)) findings.push(...warnOfReadsWithError22(analysis.keyedRun()));
   return findings;
@@ -65,12 +65,12 @@ function warnOfSuspiciousReads(run: Run, analysis: LinearizabilityAnalysis): rea
  */
 function warnOfHiddenMistakes(run: Run, analysis: LinearizabilityAnalysis): readonly Finding[] {
   const findings: Finding[] = [];
-  // Warn about error 20 (missing key) only if the checker ignored error replies. Otherwise a wrong error
-  // would have made the run invalid.
+  // Warn about error 20 (missing key) only if the checker skipped error replies. If it checked them, they are
+  // all correct, because this run is valid.
   if (!analysis.areObservationsChecked && hasFailedRead(run)) {
     findings.push(...warnOfMissingKeys(analysis.keyedRun()));
   }
-  // Only messages can show that a failed update was applied, and a bare history has none.
+  // This warning needs a trace, because only messages can show that a failed update was applied.
   const hasTrace = run.events.length > 0;
   if (hasTrace) findings.push(...warnOfAppliedFailures(analysis.keyedRun()));
   return [...findings, ...warnOfMissingCas(run)];
@@ -81,7 +81,7 @@ function hasFailedRead(run: Run): boolean {
   return run.history.some(({ type, f }) => type === "fail" && f === "read");
 }
 
-/** All keys form one finding, because one bug usually breaks many. */
+/** Reports all failing keys in a single finding, because one bug usually breaks many keys. */
 function explainViolations({ keyedRun, registers, maelstromRegisters }: LinearizabilityAnalysis) {
   const run = keyedRun();
   // Start with the keys that Maelstrom also rejects. Their evidence is clearer, because Maelstrom considers

@@ -1,5 +1,6 @@
 /**
- * Quotes what a node logged about the message that a story marks. The node often says why it did nothing:
+ * Quotes a node's log lines about the message blamed for a failure. The log often says why the node did
+ * nothing:
  *
  *     stderr of n3 at 0.001 s: gossip from n0 failed with error 10: unknown message type gossip
  *
@@ -37,7 +38,7 @@ const MAX_DELAY_NS: Nanoseconds = 1e8;
 /**
  * Returns `ownQuotes` plus the log lines that relate to the story.
  *
- * @param stated the story's sentences, passed so that a log line they already quote is not added again
+ * @param stated the story's sentences. Log lines quoted in these sentences are not added again.
  */
 export function addLogQuotes(
   run: Run,
@@ -57,8 +58,8 @@ export function addLogQuotes(
 }
 
 /**
- * Returns the largest group of lines that differ only in numbers. Skips errors, which logged-errors.ts counts
- * for the whole run.
+ * Groups the log lines that differ only in numbers, and returns the largest group. Skips errors, because
+ * logged-errors.ts counts those for the whole run.
  */
 function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[] {
   const entries = listEntriesWhileOpen(run, request).filter(
@@ -86,8 +87,8 @@ function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase
 }
 
 /**
- * Finds the log entries about the blamed step. If the step is a node's reply, searches the messages that the
- * node received earlier, because any of their handlers may be at fault.
+ * Finds the log entries about the blamed step. If that step is a reply, looks for entries about the node's
+ * earlier inputs instead. The bug may be in the handler of any of those inputs.
  */
 function findEntries(run: Run, steps: readonly Step[]): readonly LogEntry[] {
   const marked = steps.find(({ isGuilty }) => isGuilty);
@@ -120,8 +121,8 @@ function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
   const immediate = following.filter(
     ({ position }) => nextInput === undefined || position < nextInput.position,
   );
-  // Also accept a line that names the message's type and sender. In real time, the next input may arrive
-  // before the log line.
+  // In real time, the node may receive its next input before it logs this message. So also accept a later
+  // line that names the message's type and sender.
   const isNamed = (entry: LogEntry) => names(entry, typeOf(message)) && names(entry, message.src);
   const named = following.find(isNamed);
   return named === undefined || immediate.includes(named) ? immediate : [named];

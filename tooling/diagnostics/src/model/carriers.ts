@@ -32,8 +32,8 @@ export function endTime({ invocation, completion }: DescribedCall): Nanoseconds 
 /**
  * Finds an update that may have run twice because the network duplicated a forwarded request.
  *
- * `calls` are the calls that contradict each other. The search also covers other updates, because the history
- * does not record the second execution.
+ * `calls` contradict each other, but the duplicated update need not be among them, because the history does
+ * not record its second execution. So we search other updates too.
  *
  * Prefers an update whose argument appears unexpectedly in the wrong reply. Falls back to an update with the
  * same arguments as one of `calls`.
@@ -66,16 +66,16 @@ export function findDuplicatedUpdate(
 /** Returns the values that occur in the wrong reply but in no allowed reply. */
 function findUnexpectedValues({ blocked, unexpectedValues }: DeadEnd): ReadonlySet<string> {
   const unexpected = new Set(unexpectedValues);
-  // Ignore the arguments of the call that got the wrong reply, such as its key. They point to no particular
-  // update.
+  // The wrong reply may repeat its request's arguments, such as the key. Ignore those, because they do not
+  // identify an update.
   for (const argument of listArguments(blocked)) unexpected.delete(String(argument));
   return unexpected;
 }
 
 /**
- * Lists the duplicated messages that forwarded `call`. A call sent to several peers is usually replication,
- * and most protocols make replication idempotent. In that case, we count only duplicates sent to the node
- * that gave the wrong reply.
+ * Lists the messages that forwarded `call` and were delivered twice. If the call went to several peers, only
+ * duplicates sent to the node with the wrong reply count. Such a call is usually being replicated, and
+ * replication is usually idempotent.
  */
 function listDuplicatedCarriers(run: Run, call: DescribedCall, wrong: DescribedCall): DuplicatedCarrier[] {
   const carriers = listFirstCarriers(run, call);

@@ -44,8 +44,8 @@ export function explainLateReply(run: Run, event: NodeFaultEvent, { client, line
 }
 
 /**
- * Explains a reply to a client that never asked. Usually the node reuses one name, such as the sender of
- * `init`, for all replies.
+ * Explains a reply sent to the wrong client. Usually the node addresses all replies to one client, such as
+ * the sender of `init`.
  */
 function explainUnrequestedReply(run: Run, event: NodeFaultEvent, client: string, type: string): CaseDraft {
   const { node, at } = event;
@@ -76,7 +76,7 @@ function explainSlowReply(run: Run, event: NodeFaultEvent, { request, until }: C
   if (until < Number.POSITIVE_INFINITY) {
     const timeout = until - request.at;
     facts.push(phrase("client-timed-out", { client: request.src, timeout }));
-    // Mention the request's transit time if the node's handling time alone was within the timeout.
+    // If the node would have replied in time without the request's network delay, mention that delay.
     const arrivedAt = run.deliveries.get(request.id);
     if (arrivedAt !== undefined && at - arrivedAt < timeout) {
       facts.push(

@@ -1,6 +1,6 @@
 /**
- * Renders a propagation without `render`. Every HTML report embeds this code, and the full wording table
- * would make a small report 50% larger.
+ * Renders a `Propagation` as text. Avoids `render`, because that imports the full wording table. Every HTML
+ * report embeds this code, and the table would make a small report 50% larger.
  */
 
 import type { Renderer } from "../wording/params.ts";

@@ -28,8 +28,8 @@ export function abridgeFindings(
   const { phrases } = first.story;
   const others = findings.slice(1).filter((finding) => readMaelstromVerdict(finding) === null);
   const verdict = findMaelstromVerdict(findings, isValid);
-  // Carry over the original run's `fails-without-faults` sentence, because it explains why the shrunk run has
-  // no faults.
+  // The original finding may say that the run also fails without faults. Keep that sentence, because it
+  // explains why the shrunk run has no faults.
   const original = findings[0]?.story.phrases.because ?? [];
   const kept = phrases.because.some(clearsFaults) ? [] : original.filter(clearsFaults);
   if (verdict === null && kept.length === 0 && !phrases.because.some(isAboutMaelstrom))
@@ -46,7 +46,8 @@ export function abridgeFindings(
 }
 
 /**
- * Returns Maelstrom's differing verdict. Returns null if Maelstrom also fails the run, or cannot judge it.
+ * Returns Maelstrom's verdict if it differs from ours. Returns null if Maelstrom also fails the run, or
+ * cannot judge it.
  */
 function findMaelstromVerdict(findings: readonly Finding[], isValid: boolean): MaelstromVerdict | null {
   const different = findings.map(readMaelstromVerdict).find((verdict) => verdict !== null);

@@ -14,16 +14,15 @@ import { getTraits } from "../finding/traits.ts";
 export function hasSameDiagnosis(original: Finding, candidate: Finding): boolean {
   const hasSameKind = original.kind === candidate.kind;
   if (original.signature !== undefined) return hasSameKind && original.signature === candidate.signature;
-  // In a shrunk run, the missing value may be the only value, so the finding's kind becomes "nothing was
-  // read". Treat that as the same kind.
+  // Shrinking may remove all values except the missing value. Reads are then empty, and the finding's kind
+  // changes to "nothing was read". Accept that kind too.
   const isNothingRead = getTraits(candidate).absence === "read";
   return (hasSameKind || isNothingRead) && identifySymptom(original) === identifySymptom(candidate);
 }
 
 /**
- * Returns a key for comparing symptoms, normally the headline's id. Model violations use `symptom` instead,
- * because their headline does not identify the bug. It only reflects whether we can list the outcomes that
- * the model allows.
+ * Returns a key for comparing symptoms, normally the headline's id. A model violation uses `symptom` instead.
+ * Its headline says nothing about the bug, and depends only on whether we can list the allowed outcomes.
  */
 function identifySymptom({ story, symptom }: Finding): string {
   return JSON.stringify(symptom ?? story.phrases.headline.id);

@@ -31,18 +31,18 @@ import { describeReusedId } from "./reused-ids.ts";
 import { annotateEarlyCuts, annotateUndrawnHeals, findStoryFaults } from "./story-faults.ts";
 
 interface CompletedStory {
-  /** In order, and with a root cause marked. */
+  /** The sorted steps. The root cause has `isGuilty` set. */
   readonly steps: readonly Step[];
   /**
-   * Notes on what the steps cannot show: a shared `msg_id`, a call that may belong to another request, and
-   * omitted faults.
+   * Caveats that the steps cannot show. They warn of a reused `msg_id`, of omitted faults, or that a call may
+   * belong to another request.
    */
   readonly quotes: readonly Quote[];
 }
 
 /**
- * Limits the steps from the causal past. With a proven cause, they only need to show where the node's data
- * came from.
+ * How many steps to show from the wrong reply's causal past. A proven cause needs fewer: just enough to show
+ * where the node's data came from.
  */
 const MAX_PAST_STEPS = { withoutCause: 6, withCause: 2 };
 
@@ -80,8 +80,8 @@ export function completeStory(
 }
 
 /**
- * Warns if another node may have sent the wrong reply. The headline names its `src`, which need not be the
- * faulty node.
+ * Warns if we are unsure which node sent the wrong reply. The headline names the reply's `src`, but another
+ * node may be at fault.
  */
 function warnOfUnprovenReplier(run: Run, steps: readonly Step[]): readonly Phrase[] {
   const id = steps.find(({ isWrong }) => isWrong)?.message;
@@ -91,8 +91,8 @@ function warnOfUnprovenReplier(run: Run, steps: readonly Step[]): readonly Phras
 }
 
 /**
- * Quotes the last refused or ignored request that the node received before its wrong reply. Falls back to one
- * that the node sent.
+ * Quotes the last request that the node refused or ignored before its wrong reply. If there is none, searches
+ * the node's outgoing requests instead.
  */
 function quoteOddRequest(run: Run, ownSteps: readonly Step[], key: string | undefined): readonly Step[] {
   const wrong = ownSteps.find(({ isWrong }) => isWrong);
@@ -115,7 +115,8 @@ function quoteCausalPast(
   hasCause: boolean,
 ): readonly Step[] {
   const wrong = ownSteps.find(({ isWrong }) => isWrong);
-  // Add nothing if goroutine steps or a guilty step already show the cause.
+  // Add nothing if the story already shows the cause, through goroutine steps or by blaming a step other than
+  // the wrong reply.
   if (ownSteps.some(({ isGuilty, isWrong, visit }) => (isGuilty && !isWrong) || visit !== undefined))
     return [];
   // Add nothing for a late reply. Its content is correct, and whatever the node received during the delay
@@ -123,8 +124,8 @@ function quoteCausalPast(
   if (wrong?.role === "answer" && subject.waiting !== undefined) return [];
   const drawn = [...ownSteps, ...handlerSteps];
   if (hasCause && (wrong === undefined || drawn.some(({ to }) => to === wrong.node))) return [];
-  // Add nothing if the node forgot a value. Any input since the value was last read may have erased it, so
-  // showing the latest input is not enough.
+  // Add nothing if the node returned a value and later lost it. Any input in between may have erased the
+  // value, so showing only the latest input is not enough.
   if (subject.wasRead === true) return [];
   const limit = hasCause ? MAX_PAST_STEPS.withCause : MAX_PAST_STEPS.withoutCause;
   const past: Step[] = [];
@@ -135,7 +136,7 @@ function quoteCausalPast(
   return past;
 }
 
-/** Without a message to blame, the wrong reply itself is marked. */
+/** Marks the first wrong step as the root cause, unless a step is already blamed. */
 function markRootCause(steps: readonly Step[]): readonly Step[] {
   if (steps.some(({ isGuilty }) => isGuilty)) return steps;
   const firstWrong = steps.find(({ isWrong }) => isWrong);
@@ -143,8 +144,8 @@ function markRootCause(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * Warns if we added a call to the story while unsure which request triggered it. This happens when the node
- * was serving several clients at once. Skips calls that can be traced to one of the story's requests.
+ * Warns that an RPC added to the story may belong to an unrelated client request. This can happen when the
+ * node served several clients at once. An RPC traced to a request in the story needs no warning.
  */
 function warnOfOtherRequests(run: Run, steps: readonly Step[], ownSteps: readonly Step[]): readonly Phrase[] {
   const journal = Journal.of(run);

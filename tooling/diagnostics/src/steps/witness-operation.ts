@@ -1,4 +1,4 @@
-/** An operation of a witness, and how its request and its reply are drawn. */
+/** Describes how to draw one of the operations that demonstrate a failure. */
 import type { Operation } from "@gossip-glomers/history";
 import type { Focus } from "./focus-kinds.ts";
 import type { StepMarks } from "./steps.ts";

@@ -32,6 +32,6 @@ export interface Anomaly {
  *     to, toStep        the writer, and the write that was missed
  */
 export interface Miss extends MissedWrite {
-  /** If the reader saw only part of the transaction `to`, this is a write that it did see. */
+  /** Set if the reader saw only some of the writer's writes. Holds one of the visible writes. */
   readonly seenWrite?: MicroOperation;
 }

@@ -80,7 +80,10 @@ export function describeIntermediateRead(
   };
 }
 
-/** `writer` appended `first` and then `second`, but the list has `second` without `first` before it. */
+/**
+ * Describes appends read out of order. `writer` appended `first` and then `second`, but in the list, `first`
+ * is missing or follows `second`.
+ */
 export function describeReorderedAppends(
   context: TransactionContext,
   { transaction: reader, step }: TransactionAccess,
@@ -175,7 +178,7 @@ function findMissedAppend(
   return { from: reader, fromStep: read, to: append.transaction, toStep: append.step };
 }
 
-/** Call this only if `context.mustSee` holds: under other models, a stale read is no anomaly. */
+/** Call this only if `context.mustSee` is true. Otherwise the consistency model allows the stale read. */
 export function describeStaleRead(context: TransactionContext, miss: MissedWrite): Anomaly {
   const { from: reader, fromStep: read, to: writer, toStep: write } = miss;
   return {
@@ -234,8 +237,8 @@ export function describeInternalAnomaly(
 }
 
 /**
- * Finds the transaction whose write became visible while `reader` was running. Ignores the values that
- * `earlierSteps` read or wrote, and returns the writer of the newest remaining value in `read`.
+ * Finds another transaction whose write became visible while `reader` was running. To do so, takes the newest
+ * value in `read` that does not occur in `earlierSteps`, and returns that value's writer.
  */
 function findIntruder(
   context: TransactionContext,

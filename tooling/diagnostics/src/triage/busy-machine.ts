@@ -5,9 +5,9 @@
  *     (the workbench's own timers fire 4 s late)
  *     (c1 times out after 5 s)
  *
- * The evidence comes from the workbench's own timers, since a node's behaviour cannot prove overload. If they
- * fired late by a large part of a client's timeout, the node may have been starved of CPU too, or its timely
- * reply may have been read too late. `lateness` is the run's longest timer delay.
+ * A node's behaviour cannot prove overload, so we measure the workbench's own timers. `lateness` is their
+ * longest delay in the run. If it is a large fraction of a client's timeout, the node may have been starved
+ * of CPU too. Or the node replied in time, but we read the reply too late.
  */
 
 import { findLateRequest } from "@gossip-glomers/checkers";
@@ -48,7 +48,7 @@ export function explainBusyMachine(
   excused: ReadonlySet<NodeFaultEvent>,
   lateness: Nanoseconds,
 ): readonly Finding[] {
-  // Skip duplicate replies, which would be late on an idle machine too.
+  // Skip duplicate replies. A second reply counts as late even on an idle machine.
   const lateReplies = [...excused].filter((fault) =>
     findDuplicateReplies(run).every(({ second }) => second !== fault),
   );

@@ -67,8 +67,8 @@ class Batch {
   }
 
   /**
-   * Returns the hop for `request` if it forwards a request in this batch. Returns undefined for a batch with
-   * several request types, because the cause is then ambiguous.
+   * Checks whether `request` forwards one of this batch's requests, and if so returns the new hop. Returns
+   * undefined if the batch mixes request types, because the cause is then ambiguous.
    */
   findNextHop(request: SendEvent): Hop | undefined {
     const previous = this.shortestByType.get(typeOf(request));
@@ -79,8 +79,9 @@ class Batch {
     this.#answeredFields ??= new Set(this.#answered.flatMap(listFields));
     const copied = listFields(request).filter((field) => this.#receivedFields?.has(field));
     if (copied.length === 0) return undefined;
-    // If the request may be a retry, do not count an extra hop. For example, when two nodes poll each other's
-    // locks, one batch may contain both the peer's poll and the refusal of the node's own poll.
+    // Do not count an extra hop for a possible retry. For example, n0 and n1 poll each other's locks. In one
+    // batch, n0 receives both a poll and a refusal from n1. Its next poll is a retry, but looks like
+    // forwarding.
     const mayBeRetry = copied.every((field) => this.#answeredFields?.has(field));
     const count = previous.count + 1;
     return { request, count: mayBeRetry ? Math.min(count, this.#fewestAnsweredHops) : count };
@@ -105,7 +106,7 @@ export class HopCounter {
   readonly #openRequests = new Map<string, Map<number, Input>>();
   readonly #batchesByNode = new Map<string, Batch>();
   readonly #latestHopByReceiver = new Map<string, Hop>();
-  /** These nodes have received a client's request since their last looping request. */
+  /** A node joins this set when it receives a client request, and leaves when it sends a looping request. */
   readonly #nodesWithClientInput = new Set<string>();
   #latestReceiver: string | undefined;
 
@@ -168,14 +169,14 @@ export class HopCounter {
     const batch = this.#batchesByNode.get(src);
     if (batch?.at !== at) return undefined;
     batch.isClosed = true;
-    // A node handles a single message before the next delivery happens. If it sends after that delivery, the
-    // cause is a timer and not this batch.
+    // A node finishes handling a one-message batch before the simulator delivers anything else. So if another
+    // node has received a message since, a timer caused this send.
     return batch.size > 1 || this.#latestReceiver === src ? batch : undefined;
   }
 
   /**
-   * Returns the hop count for a request with no known cause. Normally such a request starts at 1. But an
-   * injected preemption can hide the cause, so a sender that has just resumed keeps the previous count.
+   * Returns the hop count for a request with no known cause, normally 1. An injected preemption can hide the
+   * cause. So if the sender has just resumed, we reuse the count of the last request that it received.
    */
   #countWithoutCause(request: SendEvent): number {
     const latest = this.#isResuming(request) ? this.#latestHopByReceiver.get(request.src) : undefined;

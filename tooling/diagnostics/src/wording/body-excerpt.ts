@@ -6,7 +6,7 @@ type Field = { readonly name: string; readonly json: string };
 
 export type BodyExcerpt = {
   readonly type: string;
-  /** The first non-envelope fields. The last one's JSON may be truncated. */
+  /** The body's first few fields, excluding `ENVELOPE_FIELDS`. The last field's JSON may be truncated. */
   readonly fields: readonly Field[];
 };
 

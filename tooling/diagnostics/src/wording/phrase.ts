@@ -19,14 +19,17 @@ import type { Wording } from "./table.ts";
 
 export type PhraseId = keyof Wording;
 
-/** The params of each id: the first argument of its wording function. A fixed text has none. */
+/**
+ * Maps each phrase id to its params type, taken from the wording function's first argument. A constant string
+ * has no params.
+ */
 export type Params = {
   readonly [Id in PhraseId]: Wording[Id] extends (params: infer Declared, renderer: never) => string
     ? Declared
     : Record<never, never>;
 };
 
-/** The phrases with one of these ids, as a union in which the id determines the params. */
+/** A union of the phrase types for `Ids`, discriminated by `id`. */
 export type PhraseOf<Ids extends PhraseId> = {
   readonly [Id in Ids]: { readonly id: Id; readonly params: Params[Id] };
 }[Ids];
@@ -34,7 +37,7 @@ export type PhraseOf<Ids extends PhraseId> = {
 /** A sentence, or a part of one, as plain JSON. Its params may contain other phrases. */
 export type Phrase = PhraseOf<PhraseId>;
 
-/** The rest of the arguments of `phrase`: none for an id without params, and otherwise the params. */
+/** The arguments to `phrase` after the id: `[params]`, or `[]` if the phrase takes no params. */
 type ParamsArgument<Id extends PhraseId> = [keyof Params[Id]] extends [never] ? [] : [params: Params[Id]];
 
 /** `phrase("step-confirms", { node: "n0" })` renders as "n0 replies ok". */
@@ -70,7 +73,10 @@ export function historyValue(datum: Datum): HistoryValue {
   return { edn: printEdn(datum) };
 }
 
-/** A value of a reply. It is printed as JSON if the run has a trace, because that is what the node wrote. */
+/**
+ * Converts a value from a reply to a phrase param. If the run has a trace, the value is printed as JSON, to
+ * match the node's output.
+ */
 export function nodeValue({ events }: Run, datum: Datum): HistoryValue {
   const edn = printEdn(datum);
   const json = events.length === 0 ? edn : printExactJson(wireJson(datum));

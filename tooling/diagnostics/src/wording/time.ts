@@ -30,7 +30,10 @@ export function formatRoughDuration(duration: Nanoseconds): string {
   return ms >= 1 ? `${Math.round(ms)} ms` : "less than 1 ms";
 }
 
-/** `7 ms before`. Below 1 ms it is just `before`, which also suits a history without times. */
+/**
+ * Returns text such as `7 ms before`. Returns just `before` for durations under 1 ms. That also covers
+ * histories without timestamps.
+ */
 export function formatTimeBefore(duration: Nanoseconds): string {
   return duration >= NS_PER_MS ? `${formatRoughDuration(duration)} before` : "before";
 }

@@ -47,8 +47,8 @@ export interface GuestSystem {
    */
   readClock(): Nanoseconds;
   /**
-   * A guest may compute further clock readings itself from a `readClock` result. It reports them here, so
-   * that no other node gets the same value.
+   * Reports a clock reading that the guest derived from an earlier `readClock` result. The host then ensures
+   * that no other node gets the same reading.
    */
   noteReading(reading: Nanoseconds): void;
   /** Records that the program read the wall clock, so that a failure report includes the date. */
@@ -68,9 +68,10 @@ export interface GuestSystem {
   /** @throws {RunAborted} if the node floods its output */
   writeStderr(text: string): void;
   /**
-   * Ends the process, which is a node fault. This returns, but the host ignores the guest from then on.
-   * @param status - the exit code, or the name of the signal that has killed it
-   * @param timer - the timer whose callback is running, if that is known
+   * Ends the process and records a node fault. Unlike a real `exit`, this call returns, but the host then
+   * ignores the guest.
+   * @param status - the exit code, or the name of the fatal signal
+   * @param timer - the timer whose callback is running, if known
    */
   exit(status: number | string, timer?: TimerOrigin): void;
   reportFault(fault: NodeFault): void;
@@ -82,13 +83,14 @@ export interface GuestSystem {
   beginPreemption(pauseMs: number): void;
   reportPreemption(preemption: Preemption): void;
   /**
-   * Records that the program got an error for something that only a real process can do. The run continues.
-   * @param action - continues a sentence that begins with the node's name
+   * Records that the program attempted something that requires a real process, and got an error. The run
+   * continues.
+   * @param action - what the program attempted, worded to follow the node's name
    */
   reportUnsupported(action: string, advice: string): void;
   /**
    * Ends the whole run without a verdict, for example because the node has exceeded a limit.
-   * @param problem - continues a sentence that begins with the node's name; further lines may give advice
+   * @param problem - what went wrong, worded to follow the node's name. Further lines may give advice.
    * @throws {RunAborted} always
    */
   abortRun(problem: string): never;

@@ -7,8 +7,8 @@
 import type { Chunk } from "./guest.ts";
 
 /**
- * A write is limited by the buffer of Java's `OutputStreamWriter`, and a chunk by the capacity of a Linux
- * pipe. We count each character as one byte.
+ * `MAX_WRITE_LENGTH` is the buffer size of Java's `OutputStreamWriter`. `MAX_CHUNK_LENGTH` is the capacity of
+ * a Linux pipe. We count each character as one byte.
  */
 const MAX_WRITE_LENGTH = 8_192;
 const MAX_CHUNK_LENGTH = 65_536;

@@ -24,8 +24,8 @@ export interface ProcessInstrumentation {
   /** Decodes the source line of an `out` effect. The location data starts at index 2 of the effect. */
   locate(effect: Effect): SourceLocation | undefined;
   /**
-   * Returns the source line of an `unsupported` or `divergence` effect. Absent if the runner reports a file
-   * and line itself.
+   * Returns the source line of an `unsupported` or `divergence` effect. Omit this method if the language's
+   * runner already reports a file and line.
    */
   locateCall?(effect: Effect): SourceLocation | undefined;
   /** Returns the reply payload for an `ask` effect. */

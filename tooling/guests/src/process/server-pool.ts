@@ -3,7 +3,10 @@ import { getOrAdd } from "@gossip-glomers/history";
 import { ForkServer, type ServerCommand } from "./fork-server.ts";
 import { Keeper } from "./keeper.ts";
 
-/** The fork servers that one thread uses for one program. Runs reuse them until a process is lost. */
+/**
+ * The fork servers for one program on one thread. Runs reuse these servers. If we lose contact with a
+ * process, all servers are replaced.
+ */
 export class ServerPool {
   readonly #servers = new Map<string, ForkServer>();
   #keeper: Keeper | null = null;

@@ -148,7 +148,7 @@ function mayExport({ hasEsSyntax, exportedNames, code }: SourceFile, name: strin
   return listLocalExports(code).includes(name);
 }
 
-/** Lists the names in the braces of the module's `import` statements for this specifier. */
+/** Lists the module's named imports from `specifier`, such as `a` in `import { a } from "x"`. */
 function listImportedNames({ code, imports }: SourceFile, specifier: string): string[] {
   const names: string[] = [];
   for (const { t: type, n: name, ss: start, se: end } of imports) {

@@ -17,7 +17,10 @@ export function mapStacks({ modules, root }: ServerProgram): void {
   /** Cached, because comparing paths is slow and a node may throw on every message. */
   const isSourceByUrl = new Map<string, boolean>();
 
-  /** Whether a frame is user code, including files that Node.js loaded itself for a late, computed import. */
+  /**
+   * Whether a frame is user code. A user file may be missing from `modules`, because Node.js itself loads
+   * late imports with computed paths.
+   */
   function isOwn(site: NodeJS.CallSite): boolean {
     const name = site.getFileName() ?? "";
     if (modulesByPath.has(name)) return true;

@@ -29,10 +29,14 @@ import {
 /** How long a stuck worker gets to send its stack and its last events. */
 const LAST_WORDS_TIMEOUT_MS = 3_000;
 
-/** V8's default for a worker is 16 MB, which short-lived messages fill many times a second. */
+/**
+ * Raised from V8's default of 16 MB per worker. Short-lived messages would fill 16 MB many times a second.
+ */
 const YOUNG_GENERATION_MEGABYTES = 96;
 
-/** Instrumentation makes polling loops sleep, but only in the user's own packages. */
+/**
+ * Our instrumentation adds sleeps to polling loops in the user's packages. Dependencies get no such sleeps.
+ */
 const GO_POLLING_ADVICE =
   "In Go, only loops in the program's own module may poll. If a dependency does, use --bin.";
 
@@ -62,7 +66,10 @@ export interface JobListener<Note> {
 }
 
 export interface WorkerOptions {
-  /** A module that calls `serveJobs`. Beside it, `process-thread.js` must call `runProcessThread`. */
+  /**
+   * The worker's entry module. It must call `serveJobs`. Its folder must contain a `process-thread.js` that
+   * calls `runProcessThread`.
+   */
   readonly url: URL;
   readonly limits: GuestLimits;
   /** The command's working directory. */
@@ -114,7 +121,8 @@ export class GuestWorker {
     this.#program = program;
     this.#send({ kind: "load", program, directory });
     if (program.language !== "server") return;
-    // Buffer the output and print it only if loading fails, because each node will print the same again.
+    // Buffer the module's output, and print it only if loading fails. After a successful load, each node
+    // prints the same output anyway.
     const outputs: Output[] = [];
     const listener = (report: Report<unknown, unknown>): void => {
       if (report.kind === "output") outputs.push(report);

@@ -16,11 +16,11 @@ export const SLOT = {
   step: 0,
   /** The index of the node whose step began last. */
   node: 1,
-  /** The number of the run that is being simulated, or 0 between runs and while one is judged. */
+  /** The number of the run being simulated. It is 0 between runs and while a run is being checked. */
   run: 2,
   /** The size of the worker's buffers, WebAssembly memories and processes, as of its last measurement. */
   externalMegabytes: 3,
-  /** The id of the running call to a function of the workload, or 0. */
+  /** While a workload function runs, the id of that call. Otherwise 0. */
   workloadCall: 4,
   /** The operating system's id of the worker's thread, or 0 if it is unknown. */
   threadId: 5,
@@ -32,7 +32,10 @@ export const SLOT = {
   slowProcess: 8,
 } as const;
 
-/** The name of a global function in the worker, which the main thread calls before it ends the worker. */
+/**
+ * The name of a global function in the worker. The main thread calls this function before terminating the
+ * worker.
+ */
 export const LAST_WORDS_FUNCTION = "glomersSendLastWords";
 
 /** Every job names a test case. What the worker does with it is up to the worker's entry point. */
@@ -82,7 +85,10 @@ export type Report<Note, Summary> =
   | Output
   | { readonly kind: "result"; readonly result: JobResult<Summary> };
 
-/** Encodes the values of scripted operations as EDN, because they may contain keywords. */
+/**
+ * Encodes the values of scripted operations as EDN text. They may contain `Keyword` instances, and those do
+ * not survive `structuredClone`.
+ */
 export function encodeTestCase<Case extends TestCase>(testCase: Case): Case {
   return mapScriptedValues(testCase, printEdn);
 }

@@ -36,7 +36,10 @@ export function printEdn(datum: Datum): string {
   return `{${entries}}`;
 }
 
-/** Every line of history.edn is a record, so this avoids the temporary arrays of `listEntries`. */
+/**
+ * A fast path for records that avoids the temporary arrays of `listEntries`. Speed matters, because every
+ * line of history.edn is a record.
+ */
 function printRecord(record: DatumRecord): string {
   let text = "";
   let prefix = ":";

@@ -21,7 +21,7 @@ export interface ParsedHistory {
   readonly history: readonly Operation[];
   /** Whether the history has timestamps. If not, each operation's `time` is its index. */
   readonly timed: boolean;
-  /** The unknown fields of client operations. One of them may hold what the user wanted checked. */
+  /** Unrecognised fields in client operations. They may contain data that the user expected us to check. */
   readonly ignoredFields: readonly string[];
 }
 

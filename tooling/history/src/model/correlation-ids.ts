@@ -2,9 +2,11 @@
  * Matches replies to requests where nodes use a correlation id of their own instead of `in_reply_to`:
  * `{"type":"ack","id":3}` answers `{"type":"news","id":3,"value":7}`.
  *
- * The field can have any name. It counts as a correlation id for a message type if it takes several values,
- * and each value echoes the same field of an earlier message, of another type, in the opposite direction.
- * Messages that lack the field, have a large value in it, or have `in_reply_to` are ignored. This is a
+ * The field can have any name. In the example, `id` qualifies if every `ack` repeats the `id` of an earlier
+ * message. That message must have another type, and travel in the opposite direction. The field must also
+ * take several values.
+ *
+ * We ignore messages that lack the field, have a large value in it, or have `in_reply_to`. This is a
  * heuristic: an acknowledgement that repeats a small payload matches too.
  */
 
@@ -15,7 +17,7 @@ import { typeOf } from "./run.ts";
 
 /** Evidence for whether a field of one message type is a correlation id. */
 interface FieldEvidence {
-  /** Becomes false when a value in this field echoes no earlier message in the opposite direction. */
+  /** Whether every value of this field so far has matched an earlier message in the opposite direction. */
   alwaysMatches: boolean;
   readonly matchedIds: Set<string>;
 }
@@ -88,7 +90,6 @@ export function matchRepliesByCorrelationId(
   return requestByReply;
 }
 
-/** Identifies the messages in one direction between two nodes that have this id in this field. */
 function toLinkKey({ src, dest }: Pick<SendEvent, "src" | "dest">, field: string, id: string): string {
   return `${src} ${dest} ${field} ${id}`;
 }

@@ -1,7 +1,7 @@
 /** Reads logs line by line. A node in a loop can write gigabytes, even without a newline. */
 import type { Files } from "./files.ts";
 
-/** A longer line is cut. A message that Maelstrom quotes in its log is far shorter. */
+/** Longer lines are truncated. The limit leaves ample room for the messages quoted in Maelstrom's log. */
 const MAX_LINE_CHARS = 2 ** 20;
 
 /** Yields the lines of a UTF-8 file, without their newlines. */

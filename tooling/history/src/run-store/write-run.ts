@@ -38,7 +38,10 @@ const realSetImmediate = setImmediate;
 const NEWLINE_BYTE = 0x0a;
 
 export interface RunDescription {
-  /** The trace's first line. Its workload names the folder, and its nodes name the log files. */
+  /**
+   * The trace's first line. The folder is named after `header.workload`, and the log files after
+   * `header.nodes`.
+   */
   readonly header: TraceHeader;
   readonly startedAt: Date;
   /** The content of run.json. */
@@ -57,7 +60,7 @@ export interface RunStore extends TraceSink {
   replaceTrace(events: readonly TraceEvent[]): void;
   /** Replaces the truncated node logs with the complete ones. No event may be written afterwards. */
   replaceLogs(logs: SpooledLogs): void;
-  /** Writes files that the nodes left into the run's folder. */
+  /** Saves the nodes' leftover files in the run's folder. */
   saveFiles(files: readonly SavedFile[]): void;
   finish(results: DatumRecord): void;
   /** Flushes the files and points the `latest` links at this run. Idempotent. */
@@ -86,8 +89,8 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
   let isClosed = false;
 
   /**
-   * Flushes every file, even if one fails. This also runs as a callback, where an error could not be caught,
-   * so the first error is saved for the next call of the store's methods.
+   * Flushes every file, even if one fails. Never throws, because nothing could catch the error when this runs
+   * as a callback. Instead it saves the first error, and a later store call rethrows it.
    */
   function flush(): void {
     scheduledFlush = null;
@@ -199,7 +202,10 @@ function appendRemainingLines(from: string, to: string, skippedLines: number): v
   });
 }
 
-/** Node names come from the command line, and one such as `../n1` must not escape the folder. */
+/**
+ * Sanitizes the node name, because it comes from the command line. A name such as `../n1` must not escape the
+ * folder.
+ */
 function nodeLogPath(directory: string, node: string): string {
   return join(directory, "node-logs", `${node.replaceAll(/[^\w.-]/g, "_")}.log`);
 }

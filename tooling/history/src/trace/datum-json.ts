@@ -117,7 +117,7 @@ function printFloat(value: number): string {
   return Object.is(value, -0) ? "-0" : String(value);
 }
 
-/** `$float` encodes both a `Float` and a plain number that JSON cannot represent. */
+/** Decodes a `$float`. Whole numbers become a `Float`. Other values, such as NaN, become plain numbers. */
 function parseFloatText(text: string): Datum {
   const value = Number(text);
   return Number.isInteger(value) ? new Float(value) : value;

@@ -56,8 +56,8 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
 }
 
 /**
- * Whether the message was meant for a single, different value. A short run may not reveal which fields carry
- * values. In that case, returns true if the body has exactly one possible value and no list or object.
+ * Whether the message was sent to spread just one other value. In a short run, we may not know which fields
+ * carry values. We then require a body with exactly one candidate value and no list or object.
  */
 function mayBeForOtherValue(flow: ValueFlow, message: SendEvent): boolean {
   if (flow.hasCarrierType(message)) return flow.isForOneValue(message);
@@ -67,8 +67,8 @@ function mayBeForOtherValue(flow: ValueFlow, message: SendEvent): boolean {
 }
 
 /**
- * Finds the first message from a node that had the value to one that lacks it. Prefers message types that
- * carry values.
+ * Finds the first message that could have delivered the value: the sender had the value, and the receiver
+ * lacks it. Prefers message types that carry values.
  */
 function findOmission(missing: MissingValue): SendEvent | undefined {
   const { flow, lackingNodes } = missing;
@@ -77,7 +77,7 @@ function findOmission(missing: MissingValue): SendEvent | undefined {
       .sentBetween(node, findProcessedPosition(missing, node), Number.POSITIVE_INFINITY)
       .filter(({ dest }) => lackingNodes.includes(dest)),
   );
-  // Check the type too, because a reply cannot be matched to a request that had no msg_id.
+  // `requestOf` finds nothing if the request had no msg_id, so also recognise replies by their `_ok` suffix.
   const isReply = (message: SendEvent): boolean =>
     flow.journal.requestOf(message) !== undefined || typeOf(message).endsWith("_ok");
   return later.find((message) => flow.hasCarrierType(message)) ?? later.find((message) => !isReply(message));
@@ -97,7 +97,7 @@ function explainIsolation(missing: MissingValue): Cause | undefined {
   return joinCauses(isolation, { facts: [neighbours] });
 }
 
-/** Returns undefined if the node that got the value was sent no topology. */
+/** Describes the neighbours of `origin`. Returns undefined if `origin` received no topology. */
 function describeNeighbours({ flow, origin }: MissingValue): Phrase | undefined {
   const delivery = flow.journal.deliveriesTo(origin).find(({ message }) => typeOf(message) === "topology");
   const topology = delivery && bodyField(delivery.message, "topology");

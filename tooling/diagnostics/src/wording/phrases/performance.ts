@@ -29,7 +29,7 @@ interface CostParams {
 
 type Share = Readonly<Record<"count" | "total", number>>;
 
-/** Repeat counts in words, indexed by count, because a digit right after a node's name is hard to read. */
+/** The wording for each repeat count. We spell out the number, because "to n1 3 times" is hard to read. */
 const REPETITIONS = ["", "", " twice", " three times", " four times"];
 
 export const PERFORMANCE_WORDING = {

@@ -4,8 +4,9 @@ import { InvalidValue } from "@gossip-glomers/engine/data";
 import { withProject } from "./build.ts";
 
 /**
- * Lists the paths to watch for a Go program: its packages outside the module cache, go.mod, go.sum and
- * go.work. Some may not exist. Changing this list invalidates the pass digests stored by earlier releases.
+ * Lists the paths to watch for a Go program: go.mod, go.sum, go.work, and its packages outside the module
+ * cache. Some may not exist. Earlier releases stored a digest of these files for each passed part. Changing
+ * this list invalidates those digests.
  *
  * @param path - as for `buildGoProgram`
  */
@@ -23,8 +24,8 @@ export async function listGoWatchPaths(path: string): Promise<string[]> {
     });
   } catch (error) {
     if (!(error instanceof InvalidValue)) throw error;
-    // The test will report the error. Watch go.mod and go.work, because a parse error there is the usual
-    // cause.
+    // The project failed to load, and the test will report why. The usual cause is a parse error in go.mod or
+    // go.work, so watch those files.
     const folders = listAncestors(statSync(path).isDirectory() ? path : dirname(path));
     return folders.flatMap((folder) => [join(folder, "go.mod"), join(folder, "go.work")]);
   }

@@ -6,7 +6,9 @@
  */
 
 export const HOST_CALLS = {
-  /** Fills the buffer and returns the number of bytes. After 0, the caller waits for the `input` event. */
+  /**
+   * Fills the buffer and returns the byte count. If the count is 0, the caller waits for the `input` event.
+   */
   readStdin: 0,
   writeStdout: 1,
   writeStderr: 2,

@@ -34,7 +34,7 @@ export async function createSyntaxError(path: string, cause: unknown, entry = pa
   // Parse the result too, because type stripping misses errors such as duplicate declarations.
   const found = await checkJavaScript(script.code);
   const diagnostic = { ...restorePosition(found ?? readReportedProblem(cause), script, text), path };
-  // The parser does not support decorators, so an unexpected `@` may be valid.
+  // Our parser does not support decorators. If it rejects an `@`, the code may still be valid.
   const mayBeValid = found === null || found.message.includes("'@'");
   return mayBeValid ? new NewerSyntaxError([diagnostic]) : new CompileError([diagnostic]);
 }
@@ -56,8 +56,8 @@ export function isPath(specifier: string): boolean {
 }
 
 /**
- * Locates the import of `specifier`. Returns the position of `name` in that statement if given, and otherwise
- * the position of the specifier.
+ * Returns the position of `specifier` in its import statement. If `name` is given, returns the position of
+ * that imported name instead.
  */
 export function locateImport(path: string, specifier: string, name?: string): Omit<Diagnostic, "message"> {
   const text = readText(path);
@@ -80,7 +80,8 @@ function restorePosition(problem: Problem, { code, map }: Compiled, text: string
     if (!("originalLine" in entry)) return problem;
     return { ...problem, line: entry.originalLine + 1, column: entry.originalColumn + 1 };
   }
-  // Removing types keeps a token on its line, and can only move it to the left.
+  // Search the same line of the original for the token, starting at this column. Stripping types can only
+  // have moved the token left.
   const rest = code.split("\n")[line - 1]?.slice(column - 1) ?? "";
   const [token = ""] = /^\w+|^./.exec(rest) ?? [];
   const offset = text.split("\n")[line - 1]?.indexOf(token, column - 1) ?? -1;

@@ -23,7 +23,7 @@ const TYPESCRIPT_FIRST = {
 const DECLARATIONS = /\.d\.[cm]?ts$/;
 
 function createResolvers(condition: Condition) {
-  // The default file system has a cache, which would hide an edit from `glomers play`.
+  // Use plain `fs`. The resolver's default file system caches results, so `glomers play` would miss edits.
   const options = { fileSystem: fs, conditionNames: ["node", "module-sync", condition] };
   return {
     javaScriptFirst: enhancedResolve.create.sync({ ...options, ...JAVASCRIPT_FIRST }),
@@ -89,7 +89,7 @@ export function resolveMainModule(folder: string): Promise<MainModule | null> {
     fileSystem: fs,
     conditionNames: ["node", "module-sync", "import"],
     modules: [dirname(folder)],
-    // Try no extensions, or `echo` would resolve to a sibling file `echo.js` instead of the folder.
+    // Disable extensions. Otherwise `echo` would resolve to a sibling file `echo.js` instead of the folder.
     extensions: [],
     mainFiles: ["index.js"],
     symlinks: false,

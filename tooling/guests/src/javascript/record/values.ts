@@ -8,8 +8,8 @@ const MAX_TEXT_LENGTH = 100;
 const MAX_COLLECTION_LENGTH = 60;
 
 /**
- * An object with more keys than this is printed only once. Printing it is slow, because listing even one key
- * enumerates them all.
+ * An object with more keys than this is printed only once. Even a truncated printout is slow, because
+ * JavaScript must enumerate all the keys.
  */
 const MAX_KEYS = 200;
 const largeObjects = new WeakSet<object>();

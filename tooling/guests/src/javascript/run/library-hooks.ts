@@ -1,7 +1,7 @@
 /**
- * Receives exceptions from a whole program that uses our library. The library requests these hooks at startup
- * (see `stdio/host.ts` in `protocol`). Older releases do not, so their exceptions appear only as text on
- * stderr.
+ * Installs hooks that let our library report exceptions from a standalone program. The library requests these
+ * hooks at startup (see `stdio/host.ts` in `protocol`). Older library releases ignore the hooks, and only
+ * print exceptions to stderr.
  */
 import type { Runtime } from "@gossip-glomers/protocol";
 import { toExceptionLog } from "@gossip-glomers/simulator/host";
@@ -18,7 +18,8 @@ export function installLibraryHooks(global: object, parts: ProcessParts, locator
     const logException = system.connectLibrary?.();
     if (logException === undefined) return undefined;
     return {
-      // Override the library's generator, which would consume the node's random stream a kilobyte at a time.
+      // Draw random numbers one at a time. The library's default generator would consume the node's random
+      // stream in kilobyte blocks.
       ...(isServer(parts) && { random: () => system.random.float() }),
       reportException: (exception) => logException(toExceptionLog(exception, locateError)),
       noteErrorReply: (body, thrown, requestType) =>

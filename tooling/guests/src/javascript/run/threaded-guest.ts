@@ -24,7 +24,9 @@ export type Command =
   | { readonly kind: "start" }
   | { readonly kind: "input"; readonly chunk: Chunk }
   | { readonly kind: "timer"; readonly id: number }
-  /** The result of a system call. It includes the arguments, because a read fills one of them. */
+  /**
+   * The result of a system call. The arguments are sent back too, because a read fills its buffer argument.
+   */
   | { readonly kind: "return"; readonly value: unknown; readonly args: readonly unknown[] }
   | { readonly kind: "disk-error"; readonly code: DiskError["code"] };
 
@@ -58,7 +60,8 @@ export class ThreadedGuest implements Guest {
     this.#system = system;
     this.#channel = new LockstepChannel(ownEnd);
     this.#thread = new Worker(threadUrl, { workerData, transferList: [channel.port] });
-    // If the worker dies, this thread blocks until the step timeout reports it.
+    // Ignore the event. If the worker dies, this thread stays blocked, and the step timeout reports the
+    // failure.
     this.#thread.on("error", () => {});
   }
 

@@ -2,9 +2,9 @@
  * Groups the statements that a Python process runs into executions. The runner's `record.py` reports the
  * statements.
  *
- * A *strand* is a thread or task (see `strands.py`). Each statement is attributed to the message that its
- * strand is handling. A background strand has no message, or only a setup message. Its statements are
- * attributed to the timer that woke it, or else to the current turn's message.
+ * A *strand* is a thread or task (see `strands.py`). If a strand is handling a message, its statements belong
+ * to that message. A background strand handles no message, or only a setup message. Its statements belong to
+ * the timer that woke the strand. Without a timer, they belong to the current turn's message.
  */
 import {
   getOrAdd,
@@ -24,8 +24,8 @@ import { type Frame, readChoice, readMessage, type SourceFiles } from "./source-
 const ENVELOPE_KEYS: readonly string[] = ["src", "dest", "body"];
 
 /**
- * How many return values to remember per strand. A few are enough: after a handler returns a reply, only the
- * send helpers return anything before it is written.
+ * How many return values to remember per thread or task. When a reply is sent, we look for the handler's
+ * return value among them. A few are enough, because only send helpers return in the meantime.
  */
 const MAX_RESULTS = 16;
 
@@ -41,7 +41,7 @@ interface Result {
 }
 
 interface Strand {
-  /** The strand's latest run of each statement, oldest first. */
+  /** Maps each statement to the record of when this strand last ran it. The oldest record comes first. */
   readonly visits: Map<Statement, DraftLine>;
   /** The strand's recent return values, oldest first. */
   results: Result[];
@@ -51,7 +51,7 @@ interface Strand {
 interface Write {
   readonly strand: Strand;
   readonly stack: readonly Frame[];
-  /** How many of the innermost frames have names such as `send`. */
+  /** How many frames at the top of the stack are send helpers, judging by names such as `send`. */
   readonly forwarderCount: number;
 }
 
@@ -73,7 +73,7 @@ export class PythonRecorder implements ProcessObserver {
    * strand takes over.
    */
   readonly #readers = new Map<Draft, number>();
-  /** For each statement run by a reader strand, the type of the first message that it processed. */
+  /** Maps each statement to the message type being handled when a reader strand first ran that statement. */
   readonly #readTypes = new Map<Statement, string | null>();
   /** Functions that have forwarded a message (by `toFunctionKey`), and library files (by path). */
   readonly #helpers = new Set<string>();
@@ -143,8 +143,8 @@ export class PythonRecorder implements ProcessObserver {
     const exact = message.source && findVisit(strand, message.source);
     const returned = exact && !this.#isPlumbing(exact) ? undefined : this.#findReturn(strand, message);
     const visits = stack.slice(forwarderCount).flatMap((frame) => findVisit(strand, frame) ?? []);
-    // Skip a dispatch line such as `handle(json.loads(line))`. Such a line starts before the message is
-    // known, and calls the handler rather than a send helper.
+    // Do not attribute the send to a dispatch line such as `handle(json.loads(line))`. That line calls the
+    // handler, not a send helper. We recognise it because it starts before the message is known.
     const isInHandler = ({ draft }: DraftLine) => draft.message !== null || draft === visits[0]?.draft;
     const line =
       returned ??
@@ -187,7 +187,8 @@ export class PythonRecorder implements ProcessObserver {
       // Keep the execution marked as running, because a callback may still continue it.
       draft.running.add(0);
       if (this.#initialization !== undefined) return draft;
-      // Mark the statements before the first message as plumbing, because they only read stdin.
+      // Statements that run before the first message only read stdin. Mark them as plumbing (generic dispatch
+      // code).
       for (const statement of this.#turn.timer?.counts.keys() ?? []) this.#log.run.plumbing.add(statement);
       this.#initialization = draft;
       return draft;
@@ -197,8 +198,8 @@ export class PythonRecorder implements ProcessObserver {
   #addLine(strand: number, statement: Statement, draft: Draft): void {
     this.latestDraft = draft;
     const isForRequest = !draft.isSetup && draft.message !== null;
-    // A read-only statement that runs for both `init` and other messages is plumbing: it just reads,
-    // dispatches or replies.
+    // Mark a statement as plumbing if it writes no state, and runs for both `init` and other messages. Such a
+    // statement just reads, dispatches or replies.
     const servesAll = isForRequest && this.#initialization?.counts.has(statement);
     if (servesAll && selectState(statement.writes, draft).length === 0) this.#log.run.plumbing.add(statement);
     if ((this.#readers.get(draft) ?? strand) !== strand) this.#noteTakeover(draft);
@@ -206,8 +207,8 @@ export class PythonRecorder implements ProcessObserver {
     visits.delete(statement);
     const line = this.#log.addLine(draft, statement, strand);
     visits.set(statement, line);
-    // The strand may not really be waiting at this line, because the runner does not report when a strand
-    // ends.
+    // Record the wait as uncertain. The strand may end at this line instead of waiting, and the runner would
+    // not report that.
     this.#log.waits.begin(line, false);
   }
 
@@ -220,8 +221,8 @@ export class PythonRecorder implements ProcessObserver {
   }
 
   /**
-   * Called when the strand that decoded a message hands it to another strand. If the first strand runs a
-   * statement for several message types, that statement is marked as plumbing (generic dispatch code).
+   * Called when a reader strand hands its message to another strand. Any statement that readers have run for
+   * several message types is generic dispatch code, so we mark it as plumbing.
    */
   #noteTakeover(draft: Draft): void {
     const reader = this.#readers.get(draft);

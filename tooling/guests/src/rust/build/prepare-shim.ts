@@ -1,6 +1,7 @@
 /**
- * Compiles the shim and the hooks with the user's rustc, and tests them. The results are cached by their source and the
- * compiler. A compiled file appears atomically and never changes, so concurrent commands need no lock.
+ * Compiles the shim and the hooks with the user's rustc, and tests them. Results are cached, keyed by source
+ * code and compiler. Each compiled file is created atomically and never changes, so concurrent commands need
+ * no lock.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";

@@ -16,7 +16,7 @@ interface Slice {
   readonly types: Set<string>;
 }
 
-/** A block may not run if it follows one of these tokens in the same statement. */
+/** These tokens make any later block in the same statement conditional: the block might never run. */
 const CONTROL_WORDS = ["if", "else", "match", "for", "while", "loop", "async", "|", "||"];
 
 const TYPE_IN_JSON = /"type\\?": ?\\?"([^"\\]+)/g;
@@ -70,7 +70,10 @@ function listStatementsUpTo(file: readonly TokenTree[], offset: number): Stateme
   }
 }
 
-/** Among the arms of a `match` or a `select!`, each pattern and each body counts as a statement. */
+/**
+ * Splits a block into statements. In a `match` or `select!`, each arm becomes two statements: its pattern and
+ * its body.
+ */
 function splitStatements(trees: readonly TokenTree[], hasArms: boolean): Statement[] {
   const statements: TokenTree[][] = [[]];
   for (const [index, tree] of trees.entries()) {

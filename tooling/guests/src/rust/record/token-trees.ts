@@ -1,6 +1,7 @@
 /**
- * Splits Rust into token trees: tokens, nested by their brackets. That is how a macro sees its input, so the code within
- * `json!` or `tokio::select!` reads like any other. A parser would skip it.
+ * Splits Rust source into token trees: tokens nested by their brackets. Macros receive their input in this
+ * form. Token trees let us analyse the code inside `json!` or `tokio::select!`. A parser would skip that
+ * code.
  */
 
 interface Span {
@@ -55,7 +56,9 @@ export function parseTokenTrees(text: string): readonly TokenTree[] {
   return readUntilClosed().trees;
 }
 
-/** Whether the tree is one of these keywords, punctuation marks or brackets, as opposed to a string that spells it. */
+/**
+ * Whether the tree is one of the given keywords, punctuation marks or brackets. String literals never match.
+ */
 export function isOneOf(tree: TokenTree | undefined, ...texts: readonly string[]): boolean {
   return tree !== undefined && tree.kind !== "string" && texts.includes(tree.text);
 }

@@ -86,7 +86,7 @@ function expect(reader: ByteReader, ...bytes: readonly number[]): void {
 /**
  * Reads up to and including the `end` that closes a basic block.
  *
- * @param loopLabel - the branch label of the dispatch loop, as seen from the top level of this basic block
+ * @param loopLabel - the `br` operand that jumps to the dispatch loop from this basic block's top level
  */
 function parseBasicBlock(reader: ByteReader, loopLabel: number, blockByPc: readonly number[]): BasicBlock {
   const pieces: Piece[] = [];

@@ -53,7 +53,9 @@ export interface RuntimeModules {
   readonly builtins: ReadonlyMap<string, unknown>;
   /** Returns the `import.meta` of a module. */
   extendMeta(meta: { readonly filename: string; readonly dirname: string }): object;
-  /** Called when user code requests a module that the build lacks, but the real runtime might find. */
+  /**
+   * Called when user code imports a module missing from our build. Real Deno or Bun might find that module.
+   */
   noteMissing(specifier: string): void;
 }
 
@@ -98,7 +100,8 @@ export function prepareOtherRuntime(
         };
       },
       noteMissing(specifier) {
-        // Abort only for runtime-specific programs. A portable one may be probing for an optional package.
+        // Abort only if the program requires Deno or Bun. A portable program may just be probing for an
+        // optional package.
         if (usesApi) unsupported.abort(`the module "${specifier}"`, REASONS.missing);
       },
     };
