@@ -1,6 +1,6 @@
 /**
- * The kinds of program that run as guests, in virtual time: Go, JavaScript, Python, Rust, and a module that
- * exports `server`. Each has two steps:
+ * A guest is a program that runs in virtual time. It can be Go, JavaScript, Python, Rust, or a module that
+ * exports `server`. Every guest is prepared in two steps:
  *
  * 1. Its builder runs once per command, in the main thread, and may use files and child processes.
  * 2. `worker/load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
@@ -32,7 +32,7 @@ export interface GuestBuildOptions {
   readonly notify: (text: string) => void;
 }
 
-/** Enough of a file for its shebang, or to see that it is an executable. */
+/** How many leading bytes to read to find a file's shebang, or to recognise a binary. */
 const HEAD_BYTES = 200;
 
 /**
@@ -114,7 +114,7 @@ export function loadRustBuild(): Promise<typeof import("./rust/build/build.ts")>
   return import("./rust/build/build.ts");
 }
 
-/** Lists the folders and files in which an edit can change a Go program. */
+/** Lists the folders and files to watch for changes to a Go program. */
 export async function listGoWatchPaths(path: string): Promise<string[]> {
   const watch = await import("./go/build/watch.ts");
   return watch.listGoWatchPaths(path);

@@ -73,8 +73,8 @@ export class ThreadTimer {
     this.#processCpuMs = processCpuMs;
 
     if (!thread.isAsleep) return usedByThreadMs;
-    // The thread may be waiting for the garbage collector or a JavaScript node's thread. So if another thread
-    // is awake, count the whole process's CPU time.
+    // The thread is asleep, but may be waiting for the garbage collector or for a JavaScript node's thread.
+    // If another thread is awake, use the whole process's CPU time instead.
     return this.#isAnotherThreadAwake() ? Math.min(usedByProcessMs, SAMPLE_INTERVAL_MS) : SAMPLE_INTERVAL_MS;
   }
 

@@ -19,7 +19,8 @@ export function explainAvailability(
     totalCount: invoked,
     requiredShare: requiredFraction,
   });
-  // There may be no failure to show, because `missed` also counts operations that never completed.
+  // `first` can be undefined even if `missed` is positive, because `missed` also counts operations that never
+  // completed.
   const example = first === undefined ? { steps: [] } : explainFirstFailure(run, first);
   return buildFindings(run, "unavailable", "error", [buildCase({ headline, ...example })]);
 }

@@ -1,5 +1,5 @@
 /**
- * Recognises a node that lost a write because it kept it only in memory, and was killed.
+ * Recognises a write that was lost in a restart. The node kept the write only in memory, and was then killed.
  *
  *     n0 → c1   write_ok
  *     (n0 is killed, and restarts)
@@ -46,8 +46,8 @@ function isTotalOutage(run: Run, crash: Crash): boolean {
 }
 
 /**
- * If all nodes were down at once during `crash`, returns the other nodes' crashes. Such an outage loses all
- * in-memory copies. Otherwise returns an empty list.
+ * Returns the other nodes' crashes if the whole cluster was down at some point during `crash`, or else an
+ * empty list. A total outage loses all in-memory copies of a write.
  */
 function listCrashesOfAllOthers(run: Run, crash: Crash): readonly Crash[] {
   const crashes = listCrashes(run);

@@ -1,4 +1,7 @@
-/** Explains what the hooks in a Go, Python or Rust program observed: data races, deadlocks and blocked handlers. */
+/**
+ * Explains data races, deadlocks and blocked handlers. Our hooks detect these inside Go, Python and Rust
+ * programs.
+ */
 
 import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
 import {

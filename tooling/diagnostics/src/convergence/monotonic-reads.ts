@@ -22,8 +22,8 @@ interface Read {
  * Compares each read with the previous read at the same node. A read counts as previous only if it completed
  * before the later read began.
  *
- * @param reads in the order of their completions
- * @param describeLoss returns undefined unless the later read shows less than the earlier
+ * @param reads the reads, sorted by completion time
+ * @param describeLoss returns a headline if the value shrank between the two reads, and undefined otherwise
  */
 export function warnOfNonmonotonicReads<T extends Read>(
   run: Run,

@@ -17,7 +17,7 @@ import {
 import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
 import type { PeerField } from "../wording/phrases/counter.ts";
 
-/** Limits the work if a node puts ids into its field names. */
+/** The maximum number of fields to examine. A node that uses ids as field names could produce very many. */
 const MAX_FIELDS = 16;
 
 export const listPeerMessages: (run: Run) => readonly SendEvent[] = perRun((run) =>

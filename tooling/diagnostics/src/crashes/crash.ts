@@ -43,10 +43,13 @@ import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-mes
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
 
-/** Few lines, because stdout contains protocol messages, which seldom explain an exit. */
+/**
+ * How many stdout lines to quote. A few are enough, because stdout contains protocol messages, and those
+ * seldom explain an exit.
+ */
 const MAX_STDOUT_LINES = 3;
 
-/** If stderr has no error that can be parsed, its last lines are the best evidence. */
+/** How many trailing stderr lines to quote when we cannot parse an error from stderr. */
 const MAX_QUOTED_STDERR_LINES = 5;
 
 // Word limits that keep a headline within two lines. A headline that quotes the last stderr line also names
@@ -54,7 +57,7 @@ const MAX_QUOTED_STDERR_LINES = 5;
 const MAX_ERROR_WORDS = 11;
 const MAX_LAST_LINE_WORDS = 9;
 
-/** A runtime prints its stack trace within this time before the process exits. */
+/** How far back from the exit to search the logs for a stack trace. */
 const CRASH_OUTPUT_NS: Nanoseconds = 1e9;
 
 /** Matches how Maelstrom libraries and most hand-written dispatchers reject a message. */
@@ -66,7 +69,7 @@ interface ExitEvidence {
   readonly error: LoggedError | null;
   readonly errorAt: Nanoseconds;
   readonly fatal: FatalMessage | null;
-  /** The fatal message, if the node said that it has no handler for it. */
+  /** Equals `fatal` if the node logged a "no handler" error for that message. Otherwise null. */
   readonly unhandled: FatalMessage | null;
 }
 
@@ -102,8 +105,8 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const { facts, lines } = describeFrame(node, error);
   const messages = call === undefined ? listFatalExchange(run, fatal) : [call, ...listReply(run, call, at)];
   const circumstances = call === undefined ? describeInput(run, node, evidence) : [describeCall(call, frame)];
-  // Link the step to the last execution of the crashing line, unless an RPC failed. A later handler may have
-  // executed the same line since the RPC was sent.
+  // Link the exit step to the last execution of the crashing line. Skip the link after a failed RPC, because
+  // another handler may have run that line while the RPC was pending.
   const visit = frame !== null && call === undefined && { file: frame.file, line: frame.line, node, by: at };
   const exitStep: Step = {
     role: "killed",
@@ -159,8 +162,8 @@ function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendE
 }
 
 /**
- * Finds the request that `message` answers, normally by `msg_id`. The fallback is the sender's most recent
- * input, if that input came from `message.dest`.
+ * Finds the request that `message` answers. If no `msg_id` matches, uses the last message that the replier
+ * received, but only if it came from `message.dest`.
  */
 function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
   if (isClient(message.src)) return undefined;
@@ -193,7 +196,8 @@ function collectLastWords(
   error: LoggedError | null,
 ): Omit<LastWords, "isInTimer"> {
   if (error === null) {
-    // Some programs print their error to stdout. The last line of stderr is then an ordinary log line.
+    // Check stdout too, because some programs print their error there. In that case, stderr just ends with an
+    // ordinary log line.
     const printed = exit.stdout.slice(-1).filter((line) => NO_HANDLER.test(line) && !line.startsWith("{"));
     return { lines: [...printed, findLastLine(exit) ?? ""], frame: "", at: exitAt };
   }
@@ -243,14 +247,14 @@ export function describeFrame(node: string, error: LoggedError | null): StatedFr
   return { facts: [phrase("raised-at", { node, ...error.frame })], lines: [error.frame] };
 }
 
-/** The fields of a case whose cause is an error that a node logged. */
+/** The fields to add to a `FindingCase` when a logged error caused the failure. */
 export interface ThrownError extends StatedFrame {
   readonly signature: string;
   readonly traits: OwnTraits | undefined;
 }
 
 export function describeThrownError(node: string, error: LoggedError): ThrownError {
-  // Blame the node only if there is a stack frame. Otherwise the line may just log a timeout.
+  // Blame the node only if the error has a stack frame. A logged error without a frame may be just a timeout.
   const traits = error.frame === null ? undefined : NODE_MISTAKE;
   return { ...describeFrame(node, error), signature: identifyError(error), traits };
 }
@@ -268,7 +272,10 @@ export function locateErrorReply(run: Run, reply: SendEvent | undefined): Thrown
   return error?.frame ? describeThrownError(senderOf(reply), error) : undefined;
 }
 
-/** Says how the fatal message relates to the exit, without claiming that it caused it. */
+/**
+ * Describes the message that the node received before it exited. The wording does not claim that this message
+ * caused the exit.
+ */
 function describeInput(run: Run, node: string, { fatal, unhandled }: ExitEvidence): readonly Phrase[] {
   if (fatal === null) {
     const hadInput = Journal.of(run)
@@ -294,7 +301,10 @@ function adviseOnGoPanic(error: LoggedError | null): Phrase | null {
   return null;
 }
 
-/** How the JSON parsers of JavaScript, Go, Python and Rust reject a second value. */
+/**
+ * Matches the JSON parse errors that JavaScript, Go, Python and Rust report when the input contains a second
+ * value.
+ */
 const TEXT_AFTER_JSON =
   /character after JSON|after top-level value|Extra data: line 2|trailing characters at line 2/;
 

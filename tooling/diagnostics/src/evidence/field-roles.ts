@@ -24,18 +24,18 @@ import type { Occurrence, Occurrences } from "./occurrences.ts";
 export type FieldRole =
   /** The receiver learns values from this field. */
   | "carrier"
-  /** The field holds values, but the receiver would know them without it. */
+  /** The field only repeats values, as an acknowledgement does. The receiver learns them elsewhere. */
   | "reference"
-  /** The numbers in this field may or may not be values. */
+  /** We cannot tell whether the numbers in this field are values that clients wrote. */
   | "uncertain"
   | "unrelated";
 
 export interface FieldRoles {
   roleOf(path: FieldPath): FieldRole;
   /**
-   * Whether the accepted paths (carriers and references) explain every value that a node returned or sent. If
-   * false, either a path had too little evidence to be accepted, or values travelled in an unreadable form
-   * (`hasHiddenCarriers`).
+   * Whether the carrier and reference fields explain how the nodes learned every value that they returned or
+   * sent. False if stage 2 had too little evidence to accept a path, or if values travelled in an unreadable
+   * form (`hasHiddenCarriers`).
    */
   readonly isComplete: boolean;
   /**
@@ -57,8 +57,9 @@ export function inferFieldRoles(occurrences: Occurrences): FieldRoles {
   const acceptedSet = new Set(accepted);
   const carriers = findCarrierPaths(occurrences, accepted);
   const isComplete = accepted.length > 0 && countUnexplainedBy(occurrences, accepted) === 0;
-  // If the accepted paths explain every value, treat the other fields of those message types as unrelated.
-  // Such fields can survive stage 1 by luck: a tree height between 1 and 4 may always equal a known value.
+  // If the accepted paths explain every value, treat all other fields in the same message types as unrelated.
+  // Those fields can survive stage 1 by luck. For example, a tree height from 1 to 4 looks like a value once
+  // nodes know the values 1 to 4.
   const explainedTypes = new Set(isComplete ? accepted.map(({ type }) => type) : []);
   return {
     roleOf: (path) => {
@@ -88,7 +89,8 @@ function findRefutedPaths(occurrences: Occurrences): ReadonlySet<FieldPath> {
 
 /** Stage 2. Returns the paths that are unlikely to have survived stage 1 by luck. */
 function findSignificantPaths(occurrences: Occurrences, refuted: ReadonlySet<FieldPath>): FieldPath[] {
-  // A hit whose chance is k/n is worth log2(n/k) bits. Adding bits multiplies the probabilities.
+  // If k of n nodes know a value, sending it counts as log2(n/k) bits of evidence for the path. Summing the
+  // bits is equivalent to multiplying the probabilities k/n.
   const bitsByPath = new Map<FieldPath, number>();
   replay(occurrences, excludePaths(refuted), ({ path }, _, holderCount) => {
     if (path === undefined || refuted.has(path)) return;
@@ -100,9 +102,11 @@ function findSignificantPaths(occurrences: Occurrences, refuted: ReadonlySet<Fie
 /**
  * Stage 3. Finds the paths that are needed to explain how nodes learned their values.
  *
- * First tries removing each message type as a whole. If one type announces a value and another delivers it,
- * either type is removable, so neither counts as the carrier. Then tries removing single paths, starting with
- * the path that has the fewest values: `last` in `{"values":[4,5],"last":5}`.
+ * First, we test whether each message type is needed. For example, one type may announce a value and another
+ * deliver it. Either type alone explains the value, so neither counts as the carrier.
+ *
+ * Then we try removing single paths, starting with the path that has the fewest values. In
+ * `{"values":[4,5],"last":5}`, that path is `last`.
  */
 function findCarrierPaths(occurrences: Occurrences, accepted: readonly FieldPath[]): ReadonlySet<FieldPath> {
   const baseline = countUnexplainedBy(occurrences, accepted);
@@ -138,9 +142,9 @@ function countUnexplainedBy(occurrences: Occurrences, paths: readonly FieldPath[
 }
 
 /**
- * Counts how often a node output a value that it had not learned. Only read results and values sent at
- * `outputPaths` count. Any other path may be a counter that survived by luck, and would then serve as
- * evidence for itself.
+ * Counts how often a node returned or sent a value without having learned it. Checks only read results and
+ * the fields in `outputPaths`. Any other field may be a counter that survived stage 1 by luck. Checking that
+ * counter would make it evidence for itself.
  */
 function countUnexplained(
   occurrences: Occurrences,
@@ -159,8 +163,8 @@ function countUnexplained(
 /**
  * Replays the occurrences in trace order, and tracks which node could know which value.
  *
- * @param onOutput is called for each value that a node returns or sends, with whether the node could know the
- *   value and how many nodes could
+ * @param onOutput called whenever a node returns or sends a value. `isKnown` says whether that node could
+ * know the value. `holderCount` is the number of nodes that could know it.
  */
 function replay(
   { nodeCount, writtenValues, all }: Occurrences,
@@ -168,7 +172,7 @@ function replay(
   onOutput: (output: Occurrence, isKnown: boolean, holderCount: number) => void,
 ): void {
   const valueCount = writtenValues.all.length;
-  // A matrix of nodes by values.
+  // A flattened matrix, with a row per node and a column per value.
   const known = new Uint8Array(nodeCount * valueCount);
   const holderCounts = new Uint32Array(valueCount);
   for (const occurrence of all) {

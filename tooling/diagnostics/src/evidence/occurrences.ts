@@ -5,8 +5,8 @@
  *
  *     written at n0,   sent by n0 at gossip.values[],   received by n1 at gossip.values[],   read at n1
  *
- * Gossip repeats each value many times, so only the first occurrence of each combination is kept. Nodes and
- * values are indices, which lets typed arrays do that test.
+ * Gossip repeats each value many times, so we keep only the first of several identical occurrences. Nodes and
+ * values are stored as indices, so that we can detect duplicates with typed arrays.
  *
  * Only nodes to which clients sent requests are tracked, because only their reads show what they know. Any
  * other node is treated like a service: its inputs are ignored, and the numbers that it sends are "external".
@@ -27,7 +27,10 @@ import { type WrittenValue, WrittenValues } from "./written-values.ts";
 type OccurrenceKind =
   /** A client sent the value to the node. */
   | "written"
-  /** A service or an untracked node sent the number to the node. Where it got the number is unknown. */
+  /**
+   * The node received the number from a service or an untracked node. We do not know how the sender learned
+   * the number.
+   */
   | "external"
   /** The node returned the value to a client. */
   | "read"
@@ -51,8 +54,8 @@ export interface Occurrence {
 const MAX_TRACKED_PATHS = 100;
 
 /**
- * Used to skip duplicates. Each kind has a node-by-value matrix, and a cell is 1 once that occurrence is
- * listed.
+ * Tracks which occurrences are already recorded, so that we can skip duplicates. Each matrix has a row per
+ * node and a column per value. A 1 means recorded.
  */
 type ListedMatrices = Map<OccurrenceKind, Uint8Array>;
 
@@ -61,16 +64,18 @@ export class Occurrences {
   readonly all: Occurrence[] = [];
   readonly writtenValues: WrittenValues;
   readonly paths: FieldPaths;
-  /** The paths that held a number before any client had written it. */
+  /** The paths ruled out as carriers, because they contained a number that no client had written yet. */
   readonly refuted: Set<FieldPath> = new Set();
   readonly #run: Run;
   readonly #nodeIndices: ReadonlyMap<string | undefined, number>;
-  /** 1 for each value that a client has written so far. */
+  /** A flag per value index. It becomes 1 when a client writes that value. */
   readonly #isWritten: Uint8Array;
   readonly #listedWithoutPath: ListedMatrices = new Map();
   /** Has an entry for each tracked path. */
   readonly #listedByPath = new Map<FieldPath, ListedMatrices>();
-  /** The paths that first occurred while `MAX_TRACKED_PATHS` others were tracked. */
+  /**
+   * The paths that we ignore, because we had already reached `MAX_TRACKED_PATHS` when they first appeared.
+   */
   readonly #untrackedPaths = new Set<FieldPath>();
   /** By message id, the occurrences to record if that message arrives. */
   readonly #inFlight = new Map<number, Occurrence[]>();
@@ -100,8 +105,8 @@ export class Occurrences {
   #onSend(message: SendEvent): void {
     const sender = this.#nodeIndices.get(senderOf(message));
     const receiver = this.#nodeIndices.get(message.dest);
-    // A write is recorded at its request and at its invocation (`#onOperation`). The earlier of the two
-    // counts.
+    // `#onOperation` also records this write, when it sees the invocation. Only the earlier of the two
+    // records is kept.
     this.#recordWrites(this.writtenValues.inRequest(message.id), receiver);
     if (isClient(message.src) || receiver === undefined) return;
     if (sender === undefined) this.#onExternalMessage(message, receiver);
@@ -186,13 +191,16 @@ export class Occurrences {
     return true;
   }
 
-  /** Stops tracking a path, which makes room for one that has not occurred yet. */
+  /** Marks a path as refuted and stops tracking it. This frees a slot for a new path. */
   #refute(path: FieldPath): void {
     this.refuted.add(path);
     this.#listedByPath.delete(path);
   }
 
-  /** Lists an occurrence, unless it is listed already, or its path was refuted while it was in flight. */
+  /**
+   * Adds an occurrence to `all`, skipping duplicates. Also skips it if the path was refuted between the
+   * message's send and its delivery.
+   */
   #record(kind: OccurrenceKind, node: number, value: number, path?: FieldPath): void {
     const matrices = this.#findMatrices(path);
     if (matrices === undefined || this.#isListed(kind, node, value, path)) return;

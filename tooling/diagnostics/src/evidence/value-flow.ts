@@ -10,7 +10,7 @@
  *     {"type":"ping","seq":5}             is unrelated: `seq` has held numbers that no client wrote
  *     {"type":"hint","x":5}               is doubtful: `x` is too rare to tell
  *
- * The more a statement says, the more of the protocol must be known (see `FieldRoles`):
+ * Stronger statements in a report require more knowledge of the protocol (see `FieldRoles`):
  *
  *     statement                                        condition
  *     a number that is in no message was never sent    every payload can be read
@@ -44,7 +44,7 @@ export interface Receipt extends Delivery {
 }
 
 /**
- * The messages between nodes that carried one value, lost ones included. There are four cases:
+ * All node-to-node messages that carried a given value, including lost messages. There are four cases:
  *
  * | messages that contain the number      | `messages`   | `isCertain` | `listsAllCarriersTo`      |
  * |---------------------------------------|--------------|-------------|---------------------------|
@@ -57,9 +57,12 @@ export interface Spread {
   readonly writtenValue: WrittenValue;
   /** In the order of sending. */
   readonly messages: readonly SendEvent[];
-  /** Whether an explanation may say that `messages` carried the value, and not just that they contain it. */
+  /**
+   * True if we know that `messages` carried the value. If false, a report may only say that they contain the
+   * same number.
+   */
   readonly isCertain: boolean;
-  /** Whether an explanation may say that no other message carried the value to one of these nodes. */
+  /** Whether `messages` is known to include every message that carried the value to any of `nodes`. */
   listsAllCarriersTo(nodes: Iterable<string>): boolean;
 }
 
@@ -73,8 +76,8 @@ interface Matches {
 }
 
 /**
- * A reply within this time shows when the request was processed. A slower reply probably waited for other
- * nodes.
+ * If a node replies within this time, we assume that the reply marks the end of processing. If it takes
+ * longer, the node was probably waiting for other nodes.
  */
 const MAX_PROCESSING_TIME_NS: Nanoseconds = 2e8;
 
@@ -104,7 +107,8 @@ export class ValueFlow {
   }
 
   /**
-   * The values that a client's request writes or that a message between nodes carries, in the body's order.
+   * Returns the values that a message carries, in order of appearance. For a client's request, these are the
+   * values being written.
    */
   carriedBy(message: SendEvent): readonly WrittenValue[] {
     return getOrAdd(this.#carriedByMessageId, message.id, () =>
@@ -157,7 +161,7 @@ export class ValueFlow {
    * Returns the trace position by which the receiver had processed a delivery. Before that position, the
    * receiver may still send messages based on its old state.
    *
-   * Only a prompt reply shows this. The result is the position of:
+   * We can infer this position only if the receiver replied promptly. There are three cases:
    *
    * | the receiver                                        | result                                        |
    * |-----------------------------------------------------|-----------------------------------------------|
@@ -179,7 +183,8 @@ export class ValueFlow {
 
   /** The messages that carried one value to one node. */
   findCarriersTo(node: string, value: WrittenValue): Carriers {
-    // A report asks this for many values, so one pass over the node's messages serves them all.
+    // Reports call this method for many values. Scan the node's messages once, and cache the matches for
+    // every value.
     const matchesByValue = getOrAdd(this.#matchesByReceiver, node, () => {
       const toNode = [...this.run.messages.values()].filter(({ dest }) => dest === node);
       return this.#findMatches(this.writtenValues.all, toNode);
@@ -189,7 +194,7 @@ export class ValueFlow {
     return { messages, isCertain, isComplete: spread.listsAllCarriersTo([node]) };
   }
 
-  /** Follows several values in one pass over the messages, and returns their spreads in the same order. */
+  /** Returns a `Spread` for each value, in the order of `values`. Scans the messages only once. */
   traceSpreads(values: Iterable<WrittenValue>): readonly Spread[] {
     const matchesByValue = this.#findMatches(values, this.run.messages.values());
     return [...matchesByValue].map(([value, matches]) => this.#buildSpread(value, matches));
@@ -203,8 +208,8 @@ export class ValueFlow {
     const matchesByValue = new Map<WrittenValue, Matches>();
     for (const value of values) matchesByValue.set(value, { all: [], carriers: [] });
     for (const message of messages) {
-      // Search messages between all nodes, because any node can relay a value. In contrast, role inference
-      // only uses nodes that have clients.
+      // Include nodes without clients, because any node can relay a value. (Role inference ignores those
+      // nodes.)
       if (!isBetweenNodes(message)) continue;
       paths.visitNumbers(message, (number, path, key) => {
         const value = this.writtenValues.find(number, key);
@@ -222,7 +227,8 @@ export class ValueFlow {
   #buildSpread(writtenValue: WrittenValue, matches: Matches): Spread {
     const roles = this.#getRoles();
     if (matches.all.length === 0) {
-      // The number is in no message. That proves that it was never sent, unless nodes encode their values.
+      // No message contains the number. We can conclude that the value was never sent, unless nodes encode
+      // their values.
       const wasNeverSent = this.#canReadAllPayloads();
       return { writtenValue, messages: [], isCertain: wasNeverSent, listsAllCarriersTo: () => wasNeverSent };
     }
@@ -235,10 +241,10 @@ export class ValueFlow {
     }
 
     const listsAllCarriersTo = (nodes: Iterable<string>): boolean => {
-      // If other values travelled outside the known fields, this one may have too.
+      // Some values travelled outside the known fields, so we may have missed a carrier of this value too.
       if (!roles.isComplete) return false;
-      // A node that sent the value already had it, so ignore doubtful messages to that node, such as
-      // acknowledgements.
+      // Ignore doubtful messages, such as acknowledgements, if their receiver sent the value itself. That
+      // receiver already had the value.
       const senders = new Set(carriers.map((message) => senderOf(message)));
       const receivers = new Set([...nodes].filter((node) => !senders.has(node)));
       return !doubtful.some(({ dest }) => receivers.has(dest));
@@ -247,9 +253,10 @@ export class ValueFlow {
   }
 
   /**
-   * Whether we can rule out encoded values (base64, bytes) in the payloads. If the known fields explain how
-   * values travel, the other fields count as protocol metadata. Otherwise, any opaque text or unrelated
-   * number could hide a value, even in a message that never arrived.
+   * Returns true if we are sure that no payload hides values in an encoding such as base64 or bytes.
+   *
+   * If the known fields explain how all values travel, we treat the other fields as protocol metadata.
+   * Otherwise, any opaque text or unrelated number could hide a value, even in a message that never arrived.
    */
   #testPayloads(): boolean {
     const roles = this.#getRoles();
@@ -279,12 +286,12 @@ export class ValueFlow {
   }
 
   /**
-   * For each message type that carries values, finds the highest number of values in one message. Stops
-   * examining a type once that number reaches two.
+   * Maps each message type that carries values to its largest batch size. Skips a type's remaining messages
+   * after finding a batch of two or more values.
    */
   #findCarrierTypes(): ReadonlyMap<string, number> {
-    // Messages without a type cannot be told apart, so all of them count as carriers. `typeOf` returns
-    // the empty string for them.
+    // `typeOf` returns "" for a message without a type. We cannot tell such messages apart, so "" always
+    // counts as a carrier type.
     const types = new Map([["", 0]]);
     for (const message of this.run.messages.values()) {
       const most = types.get(typeOf(message)) ?? 0;

@@ -1,5 +1,5 @@
 /**
- * Checks a reply from the trace against its workload's schema, and says what is wrong as data.
+ * Checks a reply from the trace against its workload's schema. Returns any violation as structured data.
  *
  *     {"type": "read_ok", "value": [1]}   in broadcast
  *     → the field "messages" is missing, and "value" is extra
@@ -57,18 +57,22 @@ export function findSchemaViolation(run: Run, request: SendEvent, reply: SendEve
     const shape = workloads.length === 1 ? ownShape : omitEntries(ownShape);
     return checkReply({ shape, check: findDefinition(workload, type)?.checkReply ?? null }, type, reply);
   });
-  // A run with nothing but reads fits several workloads, and one of them may accept the reply.
+  // Several workloads can match, for example if the run contains only reads. The reply is valid if any of
+  // them accepts it.
   return results.includes(null) ? null : (results[0] ?? null);
 }
 
-/** Drops the entry formats, which can differ between workloads that accept the same requests. */
+/**
+ * Removes the expected format of collection entries from a shape. Two workloads can accept the same requests
+ * but expect different entries in the reply.
+ */
 function omitEntries(shape: ReplyShape): ReplyShape {
   return Object.fromEntries(Object.entries(shape).map(([field, { sketch }]) => [field, { sketch }]));
 }
 
 /**
- * Returns the workloads whose contracts accept all the run's requests, since a run does not record its
- * workload.
+ * A run does not record its workload, so this function infers the candidates. A workload is a candidate if
+ * its contract accepts every client request.
  */
 const inferWorkloads = perRun((run: Run): readonly WorkloadName[] => {
   const requests = clientRequests(run).filter(({ request }) => typeOf(request) !== "init");

@@ -19,22 +19,29 @@ export type Linearization = {
   readonly key: string | null;
   /** False if the search gave up, so that a longer order may exist. */
   readonly isLongest: boolean;
-  /** How many linearized operations precede the rows, and the state after them. */
+  /**
+   * The number of linearized operations omitted before the first row. `startState` is the state after those
+   * operations.
+   */
   readonly omittedCount: number;
   readonly startState: string;
   /** In the order of their positions. */
   readonly rows: readonly (OperationRow | FaultRow)[];
-  /** The blocked operation's result, less abbreviated than in its row. */
+  /** The result of the operation that could not be linearized. `rows` contains a shorter version. */
   readonly blockedResult: string;
   /**
-   * The states in which the blocked operation could have run, each with the results that the model allows.
+   * The possible model states just before the blocked operation. `allowed` lists the operation's legal
+   * results in that state.
    */
   readonly states: readonly { readonly state: string; readonly allowed: readonly string[] }[];
   readonly hasMoreStates: boolean;
 };
 
 export type OperationRow = {
-  /** An unplaced operation has an unknown outcome, or completed after the blocked one. */
+  /**
+   * `blocked` marks the operation that could not be linearized. An `unplaced` operation either has an unknown
+   * outcome, or completed after the blocked operation.
+   */
   readonly kind: "linearized" | "blocked" | "unplaced";
   /**
    * The row's position, on the same scale as history indices. For a linearized operation, this is the

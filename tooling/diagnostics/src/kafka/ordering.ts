@@ -95,7 +95,7 @@ export function explainPrecommittedRead(
 /** Reports the smallest dependency cycle, or that the graph is empty because no poll returned a record. */
 export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesByType): readonly Finding[] {
   const types = [...anomalies.keys()];
-  // G1c is a cycle of information flow. Its variants have a suffix, such as G1c-realtime.
+  // Prefer G1c (circular information flow). Match by prefix to include variants such as G1c-realtime.
   const type = types.find((name) => name.startsWith("G1c")) ?? types[0];
   if (type === undefined) return [];
   const cases = anomalies.get(type) ?? [];
@@ -116,8 +116,8 @@ export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesBy
 
 function describeGraph(type: LogAnomalyName): HeadlinePhrase {
   if (type === "empty-transaction-graph") return phrase("no-sent-record-polled");
-  // A plain G1c cycle has no time-order edges. So every transaction in the cycle must contain both a send and
-  // a poll.
+  // In a plain G1c cycle, every edge leads from a send to a poll of that record. Each transaction has an
+  // incoming and an outgoing edge, so it both polls and sends.
   return type === "G1c" ? phrase("transactions-polled-each-other") : phrase("record-polled-before-send");
 }
 

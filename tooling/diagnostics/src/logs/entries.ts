@@ -24,7 +24,7 @@ export interface LogEntry extends LogEvent {
   readonly exception?: LoggedError;
 }
 
-/** Search only the start of a line, since longer lines are data dumps. */
+/** How many characters to search at the start of each log line. Longer lines are data dumps. */
 export const MAX_SEARCHED_CHARS = 200;
 
 /** Many libraries print each message, as in `Received {…}` or `[OUTPUT] {…}`. */

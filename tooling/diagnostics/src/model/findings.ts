@@ -1,6 +1,6 @@
 /**
- * Explains a history that contradicts a model or an invariant. Nothing here knows what the model means: the
- * checker supplies the states, what they allow, and a few operations that contradict each other.
+ * Explains a history that contradicts a model or an invariant. This module works for any model. The checker
+ * supplies the states, the results allowed in each state, and a few conflicting operations.
  */
 
 import type {
@@ -31,7 +31,10 @@ import { type DuplicatedCarrier, endIndex, endTime, findDuplicatedUpdate } from 
 import { buildLinearization } from "./linearization.ts";
 import { identifyViolation, identifyWrongCall } from "./symptom.ts";
 
-/** With more alternatives than this, a headline only says that the result is not among them. */
+/**
+ * The maximum number of allowed results that a headline lists. If there are more, it only says that the
+ * actual result is forbidden.
+ */
 const MAX_ALTERNATIVES = 3;
 const MAX_QUOTED_STATES = 4;
 
@@ -64,7 +67,7 @@ export function explainModelError(run: Run, { message, operation }: ModelError):
   return buildFindings(run, "model-error", "error", [{ headline, operations, node: null }]);
 }
 
-/** Builds one finding for all violations, with the symptom of the first. */
+/** Combines all violations into one finding. The first violation determines the finding's `symptom`. */
 function explainViolations(run: Run, violations: readonly ViolatedInvariant[]): readonly Finding[] {
   const [first] = violations;
   if (first === undefined) return [];
@@ -114,8 +117,8 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const { deadEnd, witness, assumedCount } = counterexample;
   const { blocked, states, linearization } = deadEnd;
   const lastUpdate = linearization.findLast(({ hasChangedState }) => hasChangedState);
-  // The witness may consist of the blocked call alone, with earlier operations taken as given. In that case,
-  // also show the last update, to explain the state.
+  // The witness may contain only the call that failed to linearize, and omit the earlier operations that it
+  // depends on. In that case, also show the last update, to explain the current state.
   const needsUpdate = lastUpdate !== undefined && witness.length === 1 && assumedCount > 0;
   const refused = deadEnd.refused.at(-1);
   const contradictory = needsUpdate ? [lastUpdate, blocked] : witness;
@@ -140,8 +143,8 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   let because = joinPhrases(describeState(deadEnd, lastUpdate), facts, describeWitness(counterexample));
   if (failure !== null)
     because = joinPhrases(describeSuspectFailure(failure), phrase("advice-definite-error"));
-  // If the model refused an operation of unknown outcome, the model itself may be wrong. That overrides any
-  // other explanation.
+  // If the model rejected an operation whose outcome is unknown, the model itself may have a bug. Report this
+  // instead of any other explanation.
   if (refused !== undefined) because = describeRefusal(refused);
   const operations = failure === null ? calls : [failure, ...calls];
   const suspects: WitnessOperation[] = [];
@@ -191,7 +194,7 @@ function buildHeadline(
   return phrase("model-allows-only", { ...observed, allowed: allowed.map(abbreviate) });
 }
 
-/** Describes the state at the call that could not be linearized, and what the model allows there. */
+/** Describes the model's state where the linearization got stuck, and the results that this state allows. */
 export function describeStates(deadEnd: DeadEnd): Pick<FindingCase, "because" | "details"> {
   const lastUpdate = deadEnd.linearization.findLast(({ hasChangedState }) => hasChangedState);
   const isKnown = deadEnd.states.length === 1 && !deadEnd.hasMoreStates;
@@ -231,7 +234,7 @@ function quoteStates({ states, hasMoreStates }: DeadEnd, abbreviate: OutcomeAbbr
 function findSuspectFailure(run: Run, { suspectFailures }: Counterexample): DescribedCall | null {
   const suspect = suspectFailures.find(({ invocation }) => {
     const { request } = exchangeOf(run, invocation.index);
-    // A history without a trace has no requests, so nothing rules the suspect out.
+    // Without a trace, we cannot tell whether the request arrived, so the update remains a suspect.
     return request === undefined || run.deliveries.has(request.id);
   });
   return suspect ?? null;

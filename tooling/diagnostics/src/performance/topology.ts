@@ -58,7 +58,9 @@ function readTopology(run: Run): Topology {
   return topology;
 }
 
-/** A breadth-first search. The loop also visits the entries that it adds. */
+/**
+ * Runs a breadth-first search. The map doubles as the queue, because its iterator visits newly added entries.
+ */
 function countHopsToFarthest(topology: Topology, start: string): number {
   const hopsByNode = new Map([[start, 0]]);
   for (const [node, hops] of hopsByNode) {

@@ -46,8 +46,8 @@ interface DiagnoseOptions extends CheckOptions {
   /** Whether Maelstrom lacks the run's workload. */
   readonly isUnknownToMaelstrom?: boolean;
   /**
-   * Whether to skip the warnings that require indexing the whole trace: those about replies, storms and
-   * tolerated anomalies. Applies only to a complete, valid run with no failed operations.
+   * Whether to skip the warnings about replies, storms and tolerated anomalies. They are costly because they
+   * index the whole trace. Applies only to a complete, valid run with no failed operations.
    */
   readonly omitsCostlyWarnings?: boolean;
 }
@@ -83,13 +83,13 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
   const hasMaelstromVerdict = !options.isCutShort && !options.isUnknownToMaelstrom;
   const findings = [
     ...explainPart(verdict.nodeFaults),
-    // These look at the trace alone, whatever the checkers have found.
+    // The searches use only the trace, and run regardless of what the checkers found.
     ...searches.flatMap((search) => explainSafely(run, search)),
     ...[...parts.values()].flatMap(explainPart),
     ...(hasMaelstromVerdict
       ? explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat))
       : []),
-    // This warning comes last, so that it leads a report only if there is nothing else to say.
+    // Put the uncaught-error warning last, so that it tops the report only if there are no other findings.
     ...explainSafely(run, () => explainUncaughtErrors(run)),
   ];
   if (!options.isCutShort) return triage(run, findings);
@@ -101,7 +101,10 @@ function isFlawless({ history }: Run, { valid }: RunVerdict): boolean {
   return valid === true && history.every((op) => op.error === undefined && op.exception === undefined);
 }
 
-/** Returns the ids of the requests that the workload's model allows to block, such as on a held lock. */
+/**
+ * Returns the ids of requests that may legitimately block according to the workload's model. An example is a
+ * request for a held lock.
+ */
 function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<number> {
   const analysis = verdict.parts.get("workload")?.analysis;
   const keys = analysis?.kind === "specification" ? analysis.keys : [];
@@ -138,7 +141,8 @@ function buildResultsDatum(
 /**
  * Runs `explain`, and turns an exception into a finding so that the verdict is still reported.
  *
- * @param part the verdict being explained. If it is not valid, its raw result is the fallback.
+ * @param part the verdict being explained. If `explain` throws and this verdict is not valid, the finding
+ * shows the checker's raw result.
  */
 function explainSafely(run: Run, explain: () => readonly Finding[], part?: PartVerdict): readonly Finding[] {
   try {

@@ -102,7 +102,10 @@ function findLaunchError(run: Run, node: string): Phrase | null {
   return adviseOnLaunch(lines.slice(-LAUNCH_ERROR_LINES));
 }
 
-/** Finds a logged exception from the node's own code. An exception in a thread leaves the node running. */
+/**
+ * Finds a logged exception from user code. The node may still be running, because an exception in a thread
+ * does not end the process.
+ */
 function findOwnError(run: Run, node: string): Phrase | null {
   const entry = listEntries(run, node).find((each) => listOwnExceptions([each]).length > 0);
   return (entry && findCountedError(run, entry)?.sentence) ?? null;

@@ -40,7 +40,7 @@ export function describeModelCall(run: Run, operation: Operation, call: Describe
   return phrase("step-model-reply", { ...params, outcome });
 }
 
-/** @param calls in the order of their completions. The last is the one that got a wrong reply. */
+/** @param calls the calls, sorted by completion time. The last call got the wrong reply. */
 export function describeCalls(calls: readonly DescribedCall[]): readonly WitnessOperation[] {
   return calls.toReversed().map((call, index) => describeCall(call, index === 0 ? { isWrong: true } : {}));
 }

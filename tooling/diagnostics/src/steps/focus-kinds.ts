@@ -10,7 +10,10 @@ export interface RecordFocus extends LogRecord {
   readonly otherValues?: readonly Identity[];
 }
 
-/** A part of a client's operation. It comes from the history, so no trace is needed. */
+/**
+ * The part of a client's operation that a step highlights. This needs only the history, and works without a
+ * trace.
+ */
 type OperationFocus =
   | { readonly on: "echo" }
   | { readonly on: "element"; readonly element: Datum }

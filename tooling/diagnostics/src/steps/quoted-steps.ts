@@ -56,7 +56,8 @@ export function addMessageStep(run: Run, steps: readonly StoryStep[], id: number
 export function appendDeliveryOutcome(run: Run, messageId: number, step: Phrase): Phrase {
   if (run.deliveries.has(messageId)) return step;
   if (run.drops.has(messageId)) return phrase("step-but-lost", { step });
-  // Maelstrom does not record drops, and not all of them can be inferred.
+  // In a Maelstrom run, the message may be either lost or late. Maelstrom does not record drops, and we
+  // cannot infer them all.
   return phrase(run.isReconstructed ? "step-but-never-arrives" : "step-but-late", { step });
 }
 

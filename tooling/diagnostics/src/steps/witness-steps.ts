@@ -22,7 +22,7 @@ export interface MessageView extends Pick<Step, "gives" | "mayHaveErased"> {
 }
 
 export interface Witness {
-  /** The most important first, because a story has room for only a few. */
+  /** The operations to show. List the most important first, because a story has room for only a few. */
   readonly operations?: readonly WitnessOperation[];
   /** Steps that happen inside a node, without a message. Simultaneous steps keep the order given here. */
   readonly events?: readonly Step[];

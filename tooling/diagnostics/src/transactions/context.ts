@@ -1,4 +1,4 @@
-/** The inputs that all explanations of transactions share, and lookups in them. */
+/** Shared data and lookup helpers for explaining transaction anomalies. */
 import {
   type ClientOrder,
   type ElleAnalysis,
@@ -14,7 +14,7 @@ import {
 import { type Datum, getOrAdd, lazily, type Run } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
 
-/** A read of a committed transaction. */
+/** A read performed by a committed transaction. */
 export interface CommittedRead extends TransactionAccess {
   /** The transaction's latest write to the key before this read. Without one, the read is *external*. */
   readonly ownWrite: MicroOperation | undefined;
@@ -38,7 +38,10 @@ export class TransactionContext {
     this.order = order;
   }
 
-  /** Whether the requested models require `reader` to see `writer` just because `writer` came earlier. */
+  /**
+   * Whether `writer` precedes `reader` in an order that the requested consistency models guarantee. If so,
+   * `reader` must see the writes.
+   */
   mustSee(reader: Transaction, writer: Transaction): boolean {
     return precedes(this.order, writer, reader);
   }
@@ -48,7 +51,10 @@ export class TransactionContext {
     return nameHandler(this.run, completion);
   }
 
-  /** Finds the requested write, committed or not, of `value` to the micro-operation's key. */
+  /**
+   * Finds the write of `value` to the micro-operation's key. Searches all requested writes, including
+   * uncommitted ones.
+   */
   findWrite({ keyIdentity }: MicroOperation, value: Datum): TransactionAccess | undefined {
     return this.#indexWrites().get(keyIdentity)?.get(identityOf(value));
   }

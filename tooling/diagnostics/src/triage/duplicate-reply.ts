@@ -66,7 +66,8 @@ export function explainDuplicateReplies(run: Run, mutesNodes = false): readonly 
 
 export const findDuplicateReplies: (run: Run) => readonly DuplicateReply[] = perRun((run) => {
   const duplicates = findDeliveredDuplicates(run);
-  // A second reply to a client that has left is recorded as a `late-reply` fault.
+  // Also search the faults. If the client had already disconnected, the second reply is recorded as a
+  // `late-reply` fault.
   for (const fault of run.nodeFaults) {
     const request = findLateRequest(run, fault)?.request;
     const first = request === undefined ? undefined : Journal.of(run).replyTo(request);

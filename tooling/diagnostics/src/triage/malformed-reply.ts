@@ -32,7 +32,9 @@ import { listWitnessSteps, type MessageView } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { bodyValue, type Phrase, type PhraseOf, phrase } from "../wording/phrase.ts";
 
-/** A node may use any text as a field's name, but it must fit into a headline. */
+/**
+ * Field names are shortened to this many words to fit in a headline. A node can use arbitrary text as a name.
+ */
 const MAX_FIELD_NAME_WORDS = 2;
 
 const UNUSABLE = phrase("advice-maelstrom-cannot-use-reply");
@@ -66,7 +68,7 @@ function explainFromTrace(
     facts: describeExtraField(invalid),
     advice: [
       ...adviseOnViolation(invalid),
-      // `run.replies` is set only for custom workloads, to which advice about Maelstrom does not apply.
+      // Do not mention Maelstrom for a custom workload. Only custom workloads set `run.replies`.
       run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
     ],
     steps: listWitnessSteps(run, { messages: [request], symptom: reply, viewMessage }),
@@ -92,8 +94,8 @@ interface InvalidReplyDescription {
 }
 
 /**
- * Describes how a reply violates its schema, even if it was never sent. Returns null if it is valid, or is
- * not for a client, since only client schemas are known.
+ * Describes how a reply violates its schema. The reply need not have been sent. Returns null for a valid
+ * reply. Also returns null if the requester is not a client, because we know only the client schemas.
  */
 export function describeInvalidReply(
   run: Run,
@@ -153,7 +155,7 @@ function adviseOnViolation({ violation, shape }: InvalidReply): readonly Phrase[
     case "extra-field":
       return [];
     default: {
-      // The fields without a shape are `msg_id` and `in_reply_to`.
+      // Default to "integer", because only `msg_id` and `in_reply_to` are missing from `shape`.
       const { sketch = "integer", entry } = shape[violation.field] ?? {};
       const isAboutEntry = violation.problem === "wrong-entry" && entry !== undefined;
       return isAboutEntry

@@ -8,8 +8,8 @@
  *     No read ever succeeded.         is dropped, because it says nothing new
  *     Value 5 never reached n1        stays, as every anomaly does
  *
- * Whatever may have made the run invalid is an error. Triage reads the traits of a finding (traits.ts) and
- * the evidence that it cites, and never its wording.
+ * A finding counts as an error if it may have made the run invalid. Triage uses only a finding's traits
+ * (traits.ts) and cited evidence. It never reads the wording.
  */
 
 import { hasFaults, type Run } from "@gossip-glomers/history";
@@ -56,9 +56,9 @@ export function triage(
  * crash, because it is a definite bug with a known line. All other errors are kept, because the node
  * continued and the failure may be unrelated.
  *
- * There are two special cases. If the library threw because a reply was invalid, a storm still comes first,
- * since the storm may have produced the bad value. A timeout during a fault stays a warning, because correct
- * nodes time out too.
+ * There are two special cases. A message storm ranks above the library's exception for an invalid reply,
+ * because the storm may have produced the bad value. A timeout during a fault stays a warning, because
+ * correct nodes time out too.
  */
 function addExceptions(
   findings: readonly Finding[],
@@ -117,8 +117,8 @@ const UNLISTED_WARNINGS: readonly FindingKind[] = [
 ];
 
 /**
- * Lists the warnings about nodes, one per kind. Skips a warning if it repeats `lead`, or if correct nodes get
- * it too.
+ * Lists the warnings about nodes, one per kind. Skips warnings that repeat the top finding (`lead`), and
+ * warnings that correct nodes also trigger.
  */
 export function listNodeWarnings(run: Run, lead: Finding, findings: readonly Finding[]): readonly Finding[] {
   const seenKinds = new Set([lead.kind, ...UNLISTED_WARNINGS]);
@@ -136,7 +136,8 @@ export function listNodeWarnings(run: Run, lead: Finding, findings: readonly Fin
 
 function accountsFor(first: Finding, second: Finding): boolean {
   if (first.kind === "uncaught-error") {
-    // If the library refused to send a reply, `first` already reports that the requests failed.
+    // When the library refuses to send an invalid reply, the request fails. The exception (`first`) already
+    // reports that failure.
     const isAboutRefusals = classifyFailure(second) === "failed-requests" && sharesEvidence(first, second);
     return restates(second, first) || (isRefusedReply(first) && isAboutRefusals);
   }
@@ -209,7 +210,8 @@ function dropSymptoms(ordered: readonly Finding[]): readonly Finding[] {
     const replacement = causes.find((cause) => replaces(cause, effect));
     const lead = replacement ?? causes[0];
     if (lead !== undefined && errors.has(effect)) errors.add(lead);
-    // Only an error may replace "nothing checked", because a warning does not explain the missing verdict.
+    // Keep a "nothing was checked" finding unless its replacement is an error. A mere warning would not
+    // explain why the run has no verdict.
     if (replacement !== undefined && (errors.has(replacement) || !isNothingChecked(effect)))
       kept.delete(effect);
   }
@@ -227,8 +229,8 @@ function mayCause(cause: Finding, effect: Finding): boolean {
   if (reach === "anything" && isLater) return true;
   const { absence, mayBeDueToLoad } = getTraits(effect);
   if (question === null) return absence === "success" && sharesEvidence(cause, effect);
-  // A "nothing checked" finding cites no evidence to compare. Assume that any problem in `QUESTIONS` may have
-  // caused it.
+  // The effect says that nothing could be checked, so it cites no evidence to compare with the cause. Assume
+  // that any problem in `QUESTIONS` can cause this.
   if (absence === "read") return true;
   const isLateOrMissing = absence !== null || mayBeDueToLoad;
   // A node that has begun to hang fails later requests too.
@@ -269,16 +271,18 @@ function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Findi
     return anomalies.some(({ at }) => at !== undefined && at < repliedAt);
   }
   const { absence } = getTraits(finding);
-  // An operation that failed or got no reply never excuses a wrong answer.
+  // Rank wrong answers above failed or unanswered operations, because those failures never justify a wrong
+  // answer.
   if ((absence === "success" || absence === "reply") && anomalies.some(violatesSafety)) return true;
   // The node rejected a request first, and only later stopped replying. The missing reply therefore cannot
   // have caused the rejection.
   if (absence === "reply" && anomalies.some((anomaly) => wasRefusedBefore(anomaly, finding))) return true;
-  // Faults may excuse failed operations, but not a node that stays dead after them.
+  // Rank a node that never recovers above failed operations. Operations may fail during a fault, but the node
+  // must respond again afterwards.
   const staysDead = anomalies.some(({ kind }) => kind === "no-final-answer");
   if (staysDead && (absence === "success" || absence === "read") && mayHaveDiedOfFault(run)) return true;
-  // Put wrong answers first, because they are certainly bugs. Even a correct node returns ordinary errors, or
-  // fails requests when the test kills it.
+  // Put wrong answers first, because they are certainly bugs. Failed requests may be harmless: even a correct
+  // node can return ordinary errors, or be killed by the test.
   const hasWrongAnswer = anomalies.some((anomaly) => getTraits(anomaly).absence !== "read");
   return hasWrongAnswer && absence === "success" && reportsExpectedFailures(run, finding);
 }
@@ -295,8 +299,9 @@ function violatesSafety(anomaly: Finding): boolean {
 }
 
 /**
- * Whether an injected fault may have stopped the cluster. Unless the fault is a kill, some operation must
- * have succeeded. If none did, the first failed operation is the better explanation.
+ * Whether an injected fault may have stopped the cluster. A kill always qualifies. Other faults qualify only
+ * if some operation succeeded. If the cluster never worked, the first failed operation is the better
+ * explanation.
  */
 function mayHaveDiedOfFault(run: Run): boolean {
   if (listKillsByTest(run).length > 0) return true;

@@ -77,7 +77,10 @@ export function abbreviateJson(
   return truncate(json, MAX_JSON_CHARS);
 }
 
-/** `[…,7,8,9]`: as many of the last elements as fit. The last one is cut if it does not fit by itself. */
+/**
+ * Prints as many trailing elements as fit, such as `[…,7,8,9]`. If even the last element alone is too long,
+ * it is truncated.
+ */
 function abbreviateList(list: readonly ExactJson[], sought: readonly ExactJson[]): string {
   const printLast = (count: number): string => {
     const ellipsis = count < list.length ? "…," : "";
@@ -91,7 +94,10 @@ function abbreviateList(list: readonly ExactJson[], sought: readonly ExactJson[]
   return printElements(list, new Set([...matches.slice(0, MAX_SHOWN_ELEMENTS - 1), list.length - 1]));
 }
 
-/** `[…,4,…,9]`. The indices must be ascending, and include the list's last index. */
+/**
+ * Prints only the elements at `indices`, such as `[…,4,…,9]`. The indices must be ascending, and include the
+ * list's last index.
+ */
 function printElements(list: readonly ExactJson[], indices: ReadonlySet<number>): string {
   const parts: string[] = [];
   for (const index of indices) {

@@ -1,9 +1,9 @@
 /**
- * Instruments a Go program for race and lock checks, using the Go code in `instrumenter/`: `instrument`
- * rewrites the user's files, and `hooks` and `runtime` are added to the build.
+ * Instruments a Go program for race and lock checks. The Go code for this is in `instrumenter/`. Its
+ * `instrument` tool rewrites the user's files. Its `hooks` and `runtime` folders are added to the build.
  *
- * Dependencies are not instrumented. The standard library is checked only where it reads the user's maps or
- * slices (hooks/reflection.go), not other struct fields.
+ * Dependencies are not instrumented. In the standard library, we check only reads of the user's maps and
+ * slices (hooks/reflection.go). Reads of other struct fields go unchecked.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -17,7 +17,7 @@ import type { Overlay } from "./build/overlay.ts";
 import { type GoPackage, type GoProject, isOwnPackage, mapOwnFiles } from "./build/project.ts";
 import { GoCommandError, runGo } from "./build/toolchain.ts";
 
-/** The build copies this folder to the same place beside the bundle. */
+/** This relative path also works after bundling, because our build copies the folder next to the bundle. */
 const SOURCE_FOLDER = fileURLToPath(new URL("instrumenter", import.meta.url));
 
 const MAX_OUTPUT_BYTES = 256 * 2 ** 20;
@@ -40,7 +40,8 @@ export function createInstrumenter(notify: (text: string) => void): Instrumenter
       const runtimeFolder = join(project.goroot, "src", "runtime");
       const hooksFolder = join(runtimeFolder, "race");
       const runtimeFiles = placeSources(runtime, runtimeFolder);
-      // Wait for both steps, because one may fail while the other still needs the scratch folder.
+      // Let both steps settle before throwing. If one step fails, the other may still be using the scratch
+      // folder.
       const steps = [
         buildTool(project, tool),
         findExportData(project, packages, new Map([...base, ...runtimeFiles])),
@@ -65,7 +66,7 @@ function readSources(folder: string): Sources {
   return names.map((name) => [name, readFileSync(join(SOURCE_FOLDER, folder, name), "utf8")]);
 }
 
-/** The prefix keeps our files from replacing those of the standard library. */
+/** Prefixes each file name with `glomers_`, so that our files never replace standard library files. */
 function placeSources(sources: Sources, folder: string): Overlay {
   return new Map(sources.map(([name, text]) => [join(folder, `glomers_${name}`), text]));
 }

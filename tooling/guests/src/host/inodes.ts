@@ -34,6 +34,6 @@ export interface FileChange {
   /** The number of bytes written. 0 for a truncation. */
   readonly length: number;
   readonly oldSize: number;
-  /** The bytes from `position` on that the change has overwritten or cut off. */
+  /** The bytes that this change overwrote or truncated. They started at `position`. */
   readonly oldBytes: Uint8Array;
 }

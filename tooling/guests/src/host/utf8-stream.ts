@@ -1,10 +1,10 @@
 const FIRST_NON_ASCII_BYTE = 0x80;
 
-/** Decodes the writes to one stream, which may end within a character. */
+/** Decodes the writes to one stream as UTF-8. A multi-byte character may be split across writes. */
 export class Utf8Stream {
   /**
-   * A separate decoder for complete text, because Node's is several times faster if it is never used for
-   * streaming.
+   * Decodes writes that contain only whole characters. We keep two decoders, because Node's `TextDecoder`
+   * becomes several times slower once it is used for streaming.
    */
   readonly #wholeDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
   readonly #streamDecoder = new TextDecoder("utf-8", { ignoreBOM: true });

@@ -15,7 +15,10 @@ import { join } from "node:path";
 
 export const TICKS_PER_SECOND = 4;
 
-/** JSON has no bare tab within a string, so a tick can be removed from any place in a reply. */
+/**
+ * A tick can land in the middle of a JSON reply. Tabs are safe to strip, because JSON strings never contain a
+ * raw tab.
+ */
 const TICK = "\t";
 
 /**
@@ -37,7 +40,7 @@ const SCRIPT = `(
 const READ_BYTES = 1 << 16;
 
 export class Keeper {
-  /** For the FIFOs and files of the processes. */
+  /** A temporary folder for the child processes' FIFOs and files. */
   readonly folder: string = join(tmpdir(), `glomers-processes-${randomUUID()}`);
   /** All processes reply on this descriptor. They can share it, because only one runs at a time. */
   readonly replyFd: number;
@@ -80,7 +83,10 @@ export class Keeper {
     this.#lifeline.write(`${group}\n`);
   }
 
-  /** Blocks for the next chunk of a reply. Returns "" if only a tick arrived. */
+  /**
+   * Blocks until the next chunk of a reply arrives. Returns "" if the chunk contains only the keeper's
+   * wake-up tick.
+   */
   read(): string {
     const count = readSync(this.#readFd, this.#buffer, 0, READ_BYTES, null);
     const text = this.#buffer.toString("latin1", 0, count);

@@ -10,7 +10,7 @@ import { getThreadId } from "../thread-timer.ts";
 import type { Channel } from "./channel.ts";
 import { type ForkServer, ServerFailed } from "./fork-server.ts";
 
-/** How often the run is unpinned. This many turns take about a second at most. */
+/** We unpin the run once per interval. An interval lasts about a second at most. */
 export const TURNS_PER_INTERVAL = 2_000;
 /**
  * Each interval starts with this many unpinned turns, so that the kernel can move the run to another core.
@@ -46,8 +46,8 @@ export class SharedCore {
   }
 
   /**
-   * Unpins the whole run, until `noteTurn` pins it again. Call it whenever a node ends: that may be the end of the
-   * run, and the thread must not stay pinned for its later work.
+   * Unpins the whole run until `noteTurn` pins it again. Call this whenever a node exits. The run may be over
+   * at that point, and the thread must not stay pinned afterwards.
    */
   unpin(): void {
     if (!this.#isPinned) return;

@@ -1,6 +1,6 @@
-/** Finds the keys of a JSON text that `json.Unmarshal` has no field for. */
+/** Finds the JSON keys that `json.Unmarshal` drops because the target struct has no matching field. */
 
-/** See `shape` in instrument/facts.go. */
+/** A Go struct's JSON field names, with nested structs. See `shape` in instrument/facts.go. */
 interface Shape {
   readonly [name: string]: Shape | null;
 }

@@ -10,8 +10,8 @@ export interface Wait {
 }
 
 /**
- * Finds a statement that blocked the node for over half of the client's wait in total, and returns its last
- * stall. A node that was blocked for less had time to reply.
+ * Finds a statement whose stalls add up to more than half of the client's wait. Returns that statement's last
+ * stall. Shorter totals are ignored, because the node then had time to reply.
  */
 export function findLongStall(
   stalls: readonly Stall[],
@@ -21,7 +21,8 @@ export function findLongStall(
   const overlapping = stalls.filter((stall) => stall.line.draft.node === node && measureOverlap(stall) > 0);
   for (const group of groupBy(overlapping, ({ line }) => line.statement).values()) {
     const duration = group.reduce((sum, stall) => sum + measureOverlap(stall), 0);
-    // Pick a visit that is still recorded, because long loops drop some iterations.
+    // Pick the last stall whose line is still in the recording. The recorder drops some iterations of long
+    // loops.
     const last = group.findLast(({ line }) => line.draft.lines.includes(line));
     if (last !== undefined && duration > (to - from) / 2) return { ...last, duration };
   }

@@ -1,6 +1,6 @@
 /**
- * Finds the files that a server imports by a computed path, as in `import(join(folder, name))`, which the
- * build cannot detect.
+ * Records a server's computed imports, such as `import(join(folder, name))`, at run time. The build cannot
+ * detect these imports.
  */
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";

@@ -4,8 +4,8 @@ import { wireJson } from "../wire-json.ts";
 import { EdnSyntaxError, readEdn } from "./read.ts";
 
 /**
- * Turns a map or a record that Maelstrom has printed into JSON. Returns null if it cannot be read back, as when a
- * node has put a space into the name of a field.
+ * Converts an EDN map or record from Maelstrom's output to JSON. Returns null if parsing fails, for example
+ * because a node put a space in a field name.
  */
 export function readPrintedRecord(printed: string): ExactRecord | null {
   try {

@@ -32,7 +32,10 @@ export function markFinalReads(history: readonly Operation[]): readonly Operatio
   });
 }
 
-/** Returns the smallest thread count c for which each process p >= c starts after process p - c crashed. */
+/**
+ * Returns the smallest thread count that fits the history. With c threads, process p + c can start only after
+ * process p has crashed.
+ */
 function inferThreadCount(history: readonly Operation[]): number {
   const firstInvocationIndex = new Map<number, number>();
   const crashIndex = new Map<number, number>();

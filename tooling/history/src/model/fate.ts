@@ -36,8 +36,8 @@ export function listTouchedMessages(run: Run, fault: Fault): readonly SendEvent[
 export interface Disturbance {
   readonly kind: "lost" | "held-back" | "repeated";
   /**
-   * When the receiver could read the message (for a duplicate, the second copy). Null if that never happened
-   * during the run.
+   * The time when the message became readable by the receiver, or null if it never did. For a duplicated
+   * message, this refers to the second copy.
    */
   readonly receivedAt: Nanoseconds | null;
 }
@@ -74,7 +74,8 @@ function hasTouched(fault: Fault, message: SendEvent, fate: Fate): boolean {
   const { src, dest } = message;
   const reason = fate.kind === "dropped" ? fate.reason : null;
   const endedAt = fate.kind === "in-flight" ? Number.POSITIVE_INFINITY : fate.at;
-  // The interval is inclusive, because many events have the same timestamp as a nemesis operation.
+  // Include both endpoints, because many events share a timestamp with the nemesis operation that starts or
+  // ends the fault.
   const covers = (at: Nanoseconds): boolean =>
     (fault.startedBy?.invokedAt ?? fault.from) <= at && at <= fault.to;
   switch (fault.kind) {

@@ -48,7 +48,10 @@ const HISTORY_FILES = ["history.edn", "history.json", "history.txt"];
 /** Files that Maelstrom creates before it starts a node. `jepsen.log` is often git-ignored. */
 const START_FILES = ["jepsen.log", "test.jepsen"];
 
-/** Enough for a dump of all goroutines, and far more than a report or a page shows. */
+/**
+ * How much to read from the end of each node log. This fits a full goroutine dump, and is far more than a
+ * report or page shows.
+ */
 const MIN_NODE_LOG_CHARS = 2 ** 19;
 
 /** Whether a folder contains a trace or a history. */
@@ -92,8 +95,8 @@ export function readStoredRun(directory: string, files: Files): StoredRun {
 }
 
 /**
- * Takes the node logs from the trace, which contains the start and end of each. The files in node-logs can be
- * too large for memory.
+ * Reads the node logs from the trace, because the files in node-logs can be too large for memory. The trace
+ * keeps the first and last lines of each log.
  */
 function extractNodeLogs({ header, events }: Trace): StoredRun["nodeLogs"] {
   const logs = new Map<string, string[]>(header.nodes.toSorted().map((node) => [node, []]));
@@ -108,7 +111,10 @@ function extractHistory(events: Trace["events"]): ParsedHistory {
   return { history, timed: true, ignoredFields: [] };
 }
 
-/** For a folder without a history, returns the path of history.edn, so that the error names that file. */
+/**
+ * Returns the history file's path. If the folder has no history, defaults to history.edn, so that the later
+ * read error names that file.
+ */
 export function resolveHistoryFile(path: string, files: Files): string {
   if (files.isFile(path)) return path;
   return findFirstFile(path, HISTORY_FILES, files) ?? joinPath(path, "history.edn");

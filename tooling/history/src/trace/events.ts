@@ -107,8 +107,8 @@ export const DROP_REASONS = ["partition", "one-way", "loss", "down"] as const;
 export type DropReason = (typeof DROP_REASONS)[number];
 
 /**
- * A line from a node's stderr. Also used when a service leaves a request unanswered; `node` is then the
- * service's name.
+ * A line from a node's stderr. A service also logs a line when it leaves a request unanswered. In that case,
+ * `node` is the service's name.
  */
 export interface LogEvent {
   readonly kind: "log";
@@ -170,11 +170,14 @@ export type NodeFault =
     }
   | {
       readonly fault: "late-reply";
-      /** Empty if Maelstrom's log lacks it. */
+      /** The reply as the node printed it. Empty if Maelstrom's log does not quote the reply. */
       readonly line: string;
       readonly client: string;
       readonly request: number | null;
-      /** Set if the event's time is from Maelstrom's log, whose clock may be behind that of the messages. */
+      /**
+       * Set if the event's timestamp comes from Maelstrom's log. Log timestamps may lag behind message
+       * timestamps.
+       */
       readonly isTimeRough?: boolean;
     }
   | {
@@ -199,7 +202,10 @@ export type NodeFault =
   | {
       readonly fault: "flood";
       readonly stream: "stdout" | "stderr";
-      /** The last line before reading was throttled, or the start of a line that never ends. */
+      /**
+       * The last line that we read before throttling the stream. If the flood is one endless line, this holds
+       * its beginning.
+       */
       readonly line: string;
       readonly reason: string;
     }
@@ -214,7 +220,10 @@ export type NodeFault =
       /** A phrase to print after the node's name, such as "uses fetch at main.js:3". */
       readonly action: string;
       readonly advice: string;
-      /** Whether the process had not printed anything yet. That is when libraries probe for optional features. */
+      /**
+       * Whether the call may be just a library probing for an optional feature. We assume so if the process
+       * had not printed anything yet.
+       */
       readonly isProbe: boolean;
     }
   | ConcurrencyFault
@@ -231,7 +240,7 @@ export type NodeFault =
  */
 export type UnquotedLine = "body" | "no-object" | "empty" | "envelope" | "unknown";
 
-/** The call that has set a timer. */
+/** Where and when a timer was set. */
 export type TimerOrigin = {
   /** The time since the timer was set. */
   readonly age: Nanoseconds;
@@ -265,7 +274,7 @@ export interface MachineLoad {
   readonly latestMs: number;
   /** The number of seconds in which the processors had almost no idle time. */
   readonly starvedSeconds: number;
-  /** Consecutive parts of the measurement. A trace of an earlier release has none. */
+  /** The load during each consecutive interval of the measurement. Missing in traces from older releases. */
   readonly samples?: readonly LoadSample[];
 }
 
@@ -283,7 +292,9 @@ export interface LoadSample {
 export interface NodeLoad {
   readonly node: string;
   readonly waitedMs: number;
-  /** How long the node was running or waiting for a CPU. Includes waits of any cause. */
+  /**
+   * How long the node was running or waiting for a CPU. Includes CPU waits that the nodes caused themselves.
+   */
   readonly awakeMs: number;
 }
 

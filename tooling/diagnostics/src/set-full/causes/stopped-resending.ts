@@ -1,6 +1,6 @@
 /**
- * Explains retries that stopped too soon, by finding a related message that the sender handled before the
- * next retry was due.
+ * Explains why a node stopped retrying too soon. Looks for an incoming message that may have cancelled the
+ * next retry before it was due.
  *
  *     n1 → n0   gossip   msg_id 5   (lost, as its resend is)
  *     c1 → n1   read     msg_id 5   (marked: n1 never sends that gossip again)
@@ -30,9 +30,8 @@ import type { Relation } from "../../wording/phrases/set-full.ts";
 import type { MissingValue } from "../missing-value.ts";
 
 /**
- * How a received message relates to the lost message. Suppose that a message to n0 was lost. `same-receiver`
- * then means a reply from n0 about a different value. This is stronger evidence than such a reply from
- * another node.
+ * How a received message relates to the lost message. `same-receiver` means that the lost message's
+ * destination replied about a different value. The same reply from any other node is weaker evidence.
  */
 type InputKind = Relation | "same-receiver";
 
@@ -50,7 +49,7 @@ interface Suspect {
   readonly kind: InputKind;
 }
 
-/** @param attempts all messages with the value on one link, each of them lost */
+/** @param attempts every attempt to send the value over one link. All of them were lost. */
 export function explainStoppedResending(
   missing: MissingValue,
   attempts: readonly SendEvent[],
@@ -64,8 +63,8 @@ export function explainStoppedResending(
   const retries = series.find(isLongerRetry);
   if (lost === undefined || retries === undefined) return undefined;
 
-  // Estimate when the next retry was due. Use the longer of two consecutive retry intervals, because a
-  // periodic timer can fire right after the first send.
+  // Estimate when the next retry was due. A periodic timer can fire right after the first send, and make one
+  // interval misleadingly short. So take the longer of two consecutive intervals.
   const times = retries.slice(attempts.length - 1, attempts.length + 2).map(({ at }) => at);
   const pause = Math.max(...times.map((at, index) => at - (times[index - 1] ?? at)));
   const inputs = journal

@@ -1,4 +1,4 @@
-/** Wording of what the delivery checker of a queue has found. */
+/** The wording of findings from the queue delivery checker. */
 import type { UnexpectedElement } from "@gossip-glomers/checkers";
 import { pluralize } from "../english.ts";
 

@@ -28,7 +28,10 @@ interface LabelledStep {
   readonly step: NestedPhrase;
 }
 
-/** The transactions at the ends of a dependency, by the indices of their completions. */
+/**
+ * A dependency between two transactions. Each transaction is identified by the history index of its
+ * completion.
+ */
 interface Edge {
   readonly from: number;
   readonly to: number;

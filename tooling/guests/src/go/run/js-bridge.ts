@@ -83,8 +83,8 @@ function setOwnProperty(target: unknown, key: string | number, value: unknown): 
 }
 
 /**
- * Creates the imports. The comment on each lists its stack frame layout, with sizes in words. No import calls
- * back into Go, so the stack cannot move during a call.
+ * Creates the imports. The comment above each import lists the slots in its stack frame. A slot is one word
+ * unless noted. No import calls back into Go, so the stack cannot move during a call.
  *
  * @param globals - the result of `js.Global()`. Its constructors are plain functions.
  * @param runtime - the object through which Go creates and receives callbacks
@@ -120,50 +120,50 @@ export function createJsImports(memory: GoMemory, globals: object, runtime: obje
   };
 
   return {
-    // reference
+    // Stack: the reference to release
     "syscall/js.finalizeRef": (sp) => values.release(memory.readUint32(wordAt(sp, 0))),
-    // text (2), result
+    // Stack: text (2 words), result
     "syscall/js.stringVal": (sp) => values.store(wordAt(sp, 2), loadString(sp, 0)),
-    // object, key (2), result
+    // Stack: object, key (2 words), result
     "syscall/js.valueGet": (sp) =>
       values.store(wordAt(sp, 3), getOwnProperty(load(sp, 0), loadString(sp, 1))),
-    // object, key (2), value
+    // Stack: object, key (2 words), value
     "syscall/js.valueSet": (sp) => setOwnProperty(load(sp, 0), loadString(sp, 1), load(sp, 3)),
-    // object, key (2)
+    // Stack: object, key (2 words)
     "syscall/js.valueDelete": (sp) => setOwnProperty(load(sp, 0), loadString(sp, 1), undefined),
-    // array, index, result
+    // Stack: array, index, result
     "syscall/js.valueIndex": (sp) =>
       values.store(wordAt(sp, 2), getOwnProperty(load(sp, 0), loadInteger(sp, 1))),
-    // array, index, value
+    // Stack: array, index, value
     "syscall/js.valueSetIndex": (sp) => setOwnProperty(load(sp, 0), loadInteger(sp, 1), load(sp, 2)),
-    // array, result
+    // Stack: array, result
     "syscall/js.valueLength": (sp) => {
       const list = load(sp, 0);
       memory.writeInt64(wordAt(sp, 1), Array.isArray(list) || list instanceof Uint8Array ? list.length : 0);
     },
-    // object, method (2), arguments (3), result, ok
+    // Stack: object, method name (2 words), arguments (3 words), result, ok flag
     "syscall/js.valueCall": (sp) => call(getOwnProperty(load(sp, 0), loadString(sp, 1)), wordAt(sp, 3)),
-    // function, arguments (3), result, ok
+    // Stack: function, arguments (3 words), result, ok flag
     "syscall/js.valueInvoke": (sp) => call(load(sp, 0), wordAt(sp, 1)),
     "syscall/js.valueNew": (sp) => call(load(sp, 0), wordAt(sp, 1)),
-    // value, constructor, result
+    // Stack: value, constructor, result
     "syscall/js.valueInstanceOf": (sp) => {
       memory.bytes[wordAt(sp, 2)] = 0;
     },
-    // value, its text in UTF-8, length
+    // Stack: value, resulting UTF-8 bytes, resulting length
     "syscall/js.valuePrepareString": (sp) => {
       const bytes = encoder.encode(String(load(sp, 0)));
       values.store(wordAt(sp, 1), bytes);
       memory.writeInt64(wordAt(sp, 2), bytes.length);
     },
-    // text in UTF-8, target (3)
+    // Stack: UTF-8 bytes, target slice (3 words)
     "syscall/js.valueLoadString": (sp) => {
       const bytes = load(sp, 0);
       if (bytes instanceof Uint8Array) memory.readSlice(wordAt(sp, 1)).set(bytes);
     },
-    // target (3), source, count, ok
+    // Stack: target slice (3 words), source, bytes copied, ok flag
     "syscall/js.copyBytesToGo": (sp) => copyBytes(sp, load(sp, 3), memory.readSlice(wordAt(sp, 0))),
-    // target, source (3), count, ok
+    // Stack: target, source slice (3 words), bytes copied, ok flag
     "syscall/js.copyBytesToJS": (sp) => copyBytes(sp, memory.readSlice(wordAt(sp, 1)), load(sp, 0)),
   };
 }

@@ -10,7 +10,10 @@ import { createUnsupportedError } from "../../unsupported.ts";
 import type { OtherRuntime } from "../run/program.ts";
 import { isPath, MissingImportError, NewerSyntaxError } from "./compile-errors.ts";
 
-/** Returns a `NeedsRealTime` if the runtime itself may accept the program, and otherwise the error as it is. */
+/**
+ * Converts a build error to `NeedsRealTime` if Deno or Bun might accept the program. Otherwise returns the
+ * error unchanged.
+ */
 export function deferToRuntime(error: unknown, { name }: OtherRuntime, directory: string): unknown {
   const diagnostic = error instanceof CompileError ? error.diagnostics[0] : undefined;
   if (diagnostic === undefined) return error;

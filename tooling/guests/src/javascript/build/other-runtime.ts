@@ -30,13 +30,13 @@ type Signs = (typeof RUNTIMES)[number];
 
 const TYPE_IMPORT = /^import type .*/gm;
 
-/** A template literal is matched only so that a `//` in it is not taken for a comment. */
+/** Also matches template literals, but only to avoid mistaking a `//` inside them for a comment. */
 const COMMENT_OR_STRING =
   /\/\/.*|\/\*[\s\S]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[\s\S]|[^`\\])*`/g;
 
 /**
- * Strings that matter for detection: specifiers, and runtime names in feature tests. Other quoted strings are
- * removed.
+ * Matches the strings that help identify the runtime: import specifiers, and runtime names in feature tests.
+ * `removeProse` strips all other quoted strings.
  */
 const MEANINGFUL_STRING = /^(`|["'](Deno|Bun|bun|(https?|jsr|npm|bun):.*|(node:)?readline.*)["']$)/;
 

@@ -21,7 +21,10 @@ import type { Compiled } from "./tsc.ts";
 const NO_BREAK_AFTER = /^(async|await|break|continue|import|return|throw|using|yield)$/;
 const NO_BREAK_BEFORE = /^(=>|\+\+|--|`|\$\{|meta)$/;
 
-/** Caps the padding, which would otherwise multiply the size of a minified source. */
+/**
+ * Limits the indentation of each split line. Minified sources have huge column numbers, so unlimited
+ * indentation would multiply the code's size.
+ */
 const MAX_INDENTATION = 200;
 
 /**
@@ -35,8 +38,8 @@ const MAP_COMMENT = /^\/\/# sourceMappingURL=(?:data:.*?;base64,(.*)|(.*))/gm;
 export interface MappedCode {
   readonly code: string;
   /**
-   * The origin of each line (0-based), with absolute paths. Compiler-generated helpers have none. Absent if
-   * no line moved.
+   * Maps each 0-based line of `code` to its source location, with an absolute path. Lines in
+   * compiler-generated helpers map to undefined. The whole array is omitted if no line moved.
    */
   readonly origins?: readonly (Origin | undefined)[];
   /** For build output: the user's original sources, as they were at build time. */
@@ -49,7 +52,7 @@ interface Source {
   readonly lines: readonly string[] | undefined;
 }
 
-/** A token of the generated code, and the place that it comes from. Lines and columns count from 0. */
+/** The original source position of a token in the generated code. Lines and columns count from 0. */
 interface Mapping {
   readonly source: Source;
   readonly line: number;
@@ -59,7 +62,7 @@ interface Mapping {
   readonly name: string | undefined;
 }
 
-/** Follows the map from our own compiler, whose only source is the file at `path`. */
+/** Applies a source map produced by our own compiler. The map refers to a single source file, `path`. */
 export function followCompilerMap({ code, map }: Compiled, path: string): MappedCode {
   if (map === undefined) return { code };
   const source = { file: path, lines: splitLines(readFileSync(path, "utf8")) };

@@ -2,7 +2,8 @@
  * Loads TypeScript as CommonJS, as `tsc` and `tsx` do without `"type": "module"`. Such code may use `require`
  * and `__dirname`, import any name from a CommonJS package, and re-export a type without `export type`.
  *
- * Node 20 has no public hook for `require`, so this uses the two internal ones on which `tsx` and `ts-node` rely too.
+ * Node 20 has no public hook for `require`. We therefore use the same two internal hooks as `tsx` and
+ * `ts-node`.
  */
 import Module, { createRequire, isBuiltin } from "node:module";
 import { dirname } from "node:path";

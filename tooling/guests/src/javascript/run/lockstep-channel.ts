@@ -7,7 +7,7 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:wor
 /** Can be sent to another thread, if `port` is transferred. */
 export interface ChannelEnd {
   readonly port: MessagePort;
-  /** Counters of the messages sent to this end and to the other end. */
+  /** `incoming` counts the messages sent to this end. `outgoing` counts the messages sent from it. */
   readonly incoming: Int32Array;
   readonly outgoing: Int32Array;
 }

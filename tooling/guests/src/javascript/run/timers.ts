@@ -9,7 +9,7 @@ import {
 } from "@gossip-glomers/simulator/host";
 import type { EventLoop } from "./event-loop.ts";
 
-/** As in Node, a delay that is not between 1 and this counts as 1 ms. */
+/** The longest timer delay. Like Node, we use 1 ms for any delay above this limit or below 1. */
 const MAX_DELAY_MS = 2 ** 31 - 1;
 
 type Callback = (...args: unknown[]) => void;

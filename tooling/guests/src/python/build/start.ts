@@ -13,11 +13,11 @@ const ENVIRONMENT_FOLDERS = [".venv", "venv"];
 export interface PythonStart {
   /** A path, or a command on the PATH. Null if the script is executed directly, via its shebang. */
   readonly interpreter: string | null;
-  /** Set if it is started with `-m`. */
+  /** The module name for `python -m`. Null if the program is started as a script. */
   readonly moduleName: string | null;
 }
 
-/** Judges by the extension, or else by the shebang. The file need not exist yet. */
+/** Checks the file's extension, or the shebang if there is no extension. The file need not exist yet. */
 export function isPythonProgram(path: string): boolean {
   if (extname(path) !== "") return extname(path) === ".py";
   return /^#!.*\b(python|pypy|uv\b)/.test(readShebang(path));

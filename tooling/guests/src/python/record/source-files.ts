@@ -1,4 +1,4 @@
-/** Turns the paths and stacks in a node's effects into what reports show. */
+/** Converts the file paths and stacks that a Python node sends us into source locations for reports. */
 
 import { getOrAdd, type SourceLine, type SourceLocation } from "@gossip-glomers/history";
 import { readImportedSource, toUserPath } from "../../files.ts";
@@ -6,7 +6,7 @@ import { type Effect, ProtocolError, readNumber, readString } from "../../proces
 import type { PythonProgram } from "../program.ts";
 
 export interface Frame extends SourceLine {
-  /** The first line of its function, or 0 for a module. */
+  /** The line where the enclosing function starts, or 0 for module-level code. */
   readonly functionLine: number;
 }
 
@@ -63,7 +63,7 @@ export function readMessage(effect: Effect, index: number): number | null {
   return effect[index] === null ? null : readNumber(effect, index);
 }
 
-/** @throws {ProtocolError} if the effect has none of the choices at this index */
+/** @throws {ProtocolError} if `effect[index]` is not one of `choices` */
 export function readChoice<Choice extends string>(
   effect: Effect,
   index: number,

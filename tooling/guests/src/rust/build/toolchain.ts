@@ -1,4 +1,4 @@
-/** Checks that this machine and a project's compiler can run Rust in virtual time, and compiles with that compiler. */
+/** Runs a project's Rust compiler, and checks that the compiler and this machine support virtual time. */
 import { execFile } from "node:child_process";
 import { accessSync, constants, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ export interface Toolchain {
   readonly folder: string;
   /** Such as `1.85.0`. */
   readonly version: string;
-  /** The output of `rustc -vV`, which also has the commit. */
+  /** The output of `rustc -vV`. It includes the compiler's commit hash. */
   readonly description: string;
 }
 
@@ -36,7 +36,7 @@ export async function findToolchain(folder: string): Promise<Toolchain> {
  */
 export function assertSupported(description: string): string {
   const host = /^host: (\S+)/m.exec(description)?.[1] ?? "unknown";
-  // A distribution may put its own name in place of `unknown`.
+  // Ignore the vendor in the target triple, because a Linux distribution may replace `unknown` with its name.
   if (host.replace(/-\w+-linux-/, "-unknown-linux-") !== SUPPORTED_HOST)
     throw createUnsupportedError(
       `Virtual time runs Rust only on x86-64 Linux with glibc, and this is ${host}.`,
@@ -65,7 +65,7 @@ function assertUsableCache(folder: string): void {
   }
 }
 
-/** Returns stdout. An error has rustc's `stderr`. */
+/** Runs rustc and returns its stdout. On failure, the thrown error has a `stderr` property. */
 export async function runRustc(args: readonly string[], folder: string): Promise<string> {
   // Honor `RUSTC`, as Cargo does.
   const { stdout } = await promisify(execFile)(process.env.RUSTC || "rustc", args, { cwd: folder });

@@ -19,8 +19,8 @@ import { Stalls } from "./stalls.ts";
 import type { StatementTable } from "./statements.ts";
 
 /**
- * Thread numbers start above `MAIN_GOROUTINE`. If a Rust thread had that number, `finishDraft` might mark its
- * lines as `plumbing`.
+ * Rust thread numbers must not collide with `MAIN_GOROUTINE`. `finishDraft` treats that number specially, and
+ * might mark the thread's lines as boilerplate (`plumbing`).
  */
 const FIRST_THREAD = MAIN_GOROUTINE + 1;
 
@@ -73,7 +73,8 @@ export class ProcessRecorder implements ProcessObserver {
   }
 
   /**
-   * Records the line where a thread writes, waits or is paused, unless `addBlock` has already recorded it.
+   * Records a thread's current line when the thread writes output, waits or is paused. Skips lines that
+   * `addBlock` has already recorded.
    */
   addCall(id: number, stack: Stack): void {
     const source = findCall(stack)?.source;
@@ -129,8 +130,8 @@ export class ProcessRecorder implements ProcessObserver {
   }
 
   /**
-   * Marks an execution that we lost track of as incomplete, so that its listing does not look like an early
-   * return.
+   * If we lost track of the thread's execution, marks that execution as incomplete. Otherwise the report
+   * would suggest that the handler returned early.
    */
   endPause(thread: number): void {
     const draft = this.attribution.endPause(thread);
@@ -146,8 +147,8 @@ export class ProcessRecorder implements ProcessObserver {
 
   #addLine(draft: Draft, statement: Statement, thread: number): void {
     if (draft.type === "init") this.#initialization = draft;
-    // If a statement runs for both `init` and other messages, it only reads, dispatches or replies. Mark it
-    // as `plumbing`.
+    // A statement that runs for both `init` and other messages is boilerplate for reading, dispatching or
+    // replying. Mark it as `plumbing`.
     if (!draft.isSetup && draft.message !== null && this.#initialization?.counts.has(statement))
       this.#log.run.plumbing.add(statement);
     // Keep the execution marked as running, because no hook reports when a handler returns.

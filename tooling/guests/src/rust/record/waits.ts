@@ -1,5 +1,5 @@
 /**
- * Finds the blocked threads among those that wait at the end of a run.
+ * Decides which of the threads still waiting at the end of a run are blocked, rather than just idle.
  *
  * A futex has no owner, so we cannot build a wait-for graph or prove a deadlock. The results only explain
  * unanswered requests, and do not fail the run.
@@ -59,8 +59,9 @@ export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds)
 }
 
 /**
- * Puts lines with fewer waiting threads first. A thread in a deadlock holds a lock, so it waits alone at its
- * line. Lines with many waiters are just queues behind the deadlock.
+ * Sorts source lines by their number of waiting threads, fewest first. A deadlocked thread holds a lock, so
+ * no other thread reaches its line. If many threads wait at one line, they are just queued behind the
+ * deadlock.
  */
 function compareLines(a: readonly Waiter[], b: readonly Waiter[]): number {
   return a.length - b.length;
@@ -72,7 +73,7 @@ function classify({ call }: Waiter): ThreadWait["on"] | undefined {
 
 function mayWaitForWork(waiter: Waiter): boolean {
   const kind = classify(waiter);
-  // A thread that waits to receive from a channel is idle, unless it is the stdin reader or a handler
-  // awaiting a reply.
+  // A thread that waits to receive from a channel is normally idle. The exceptions are the stdin reader and a
+  // handler that awaits a reply.
   return kind === "receive" ? !waiter.isReader && !waiter.isInCall : kind === undefined;
 }
