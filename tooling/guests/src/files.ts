@@ -33,7 +33,10 @@ export function readSource(path: string, directory: string): SourceFile {
   return { file: toUserPath(path, directory), text: readFileSync(path, "utf8") };
 }
 
-/** Reads a file in `root` that the build did not find, such as one imported through `sys.path` or by a computed name. */
+/**
+ * Reads a source file that the build missed. The build can miss imports that use `sys.path` or a computed
+ * name. The file must be inside `root`.
+ */
 export function readImportedSource(file: string, root: string, directory: string): SourceFile | undefined {
   const path = resolve(directory, file);
   if (!path.startsWith(join(root, sep))) return undefined;
@@ -45,7 +48,7 @@ export function readImportedSource(file: string, root: string, directory: string
   }
 }
 
-/** Reads the UTF-8 files among `paths`. The nodes read any others from disk. */
+/** Reads the files at `paths`. Skips files that are not UTF-8; the nodes load those from disk themselves. */
 export function readSources(paths: readonly string[], directory: string): ReadonlyMap<string, SourceFile> {
   const sources = new Map<string, SourceFile>();
   for (const path of paths) {

@@ -21,8 +21,8 @@ const FRAME = /(?:^\s|\s\s)at (?:async )?(.*?)(?: \{)?$/;
 const UNLOGGED_FRAME = /^\s+at .*:\d+:\d+\)?$/;
 
 /**
- * Captures the location in `name (location)`. Parentheses without a slash may be part of the name, as in
- * `send (retry)`.
+ * Captures the location in `name (location)`. The name may contain parentheses too, as in `send (retry)`,
+ * provided that they enclose no slash.
  */
 const NAMED_FRAME = /^(?:[^(]*\([^()/\\]*\))*[^(]*\((.*)\)$/;
 

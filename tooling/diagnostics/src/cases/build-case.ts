@@ -1,17 +1,17 @@
-/** Builds the case of a finding from its facts, its advice and its steps. */
+/** Builds a case (one instance of a finding) from facts, advice and steps. */
 
 import type { Step } from "../finding/story.ts";
 import { selectSteps } from "../steps/arrange.ts";
 import { type Advice, joinPhrases, type Phrase } from "../wording/phrase.ts";
 import type { FindingCase } from "./build-findings.ts";
 
-/** The inherited fields are passed on unchanged, and override those that `buildCase` derives. */
+/** The input of `buildCase`. Any `FindingCase` field that is set here overrides the computed default. */
 export interface CaseDraft extends Omit<FindingCase, "because" | "steps"> {
-  /** The cause, in reading order. */
+  /** The sentences that explain the cause, in display order. */
   readonly facts?: readonly Phrase[];
   /** A fix or rule that follows from the facts. It must not be a question. */
   readonly advice?: Advice | undefined;
-  /** The most important step first, because a story has room for only a few. */
+  /** Put the most important steps first, because the report shows only a few. */
   readonly steps: readonly Step[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * Recognises why a node that keeps its state in a key-value service answered a read with old data. Either the
- * service gave it an old value, or the node did not ask.
+ * Explains a stale read at a node that stores its state in a key-value service. Either the service returned
+ * an old value, or the node did not query the service.
  *
  * The callers have established that the client's read is wrong. These functions only say where the old data
  * came from.
@@ -32,7 +32,7 @@ import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 /**
  * Explains a wrong reply if its handler read a stale value from a service.
  *
- * @param key the clients' key that the story is about, if the workload has keys
+ * @param key the workload key that the finding is about, if any
  */
 export function explainStaleInput(run: Run, operation: Operation, key?: string): Cause | undefined {
   const handling = findHandling(run, operation);
@@ -40,7 +40,7 @@ export function explainStaleInput(run: Run, operation: Operation, key?: string):
   const reads = listHandlerReads(run, handling).filter(
     (call) => key === undefined || mayConcernKey(run, call.key, key),
   );
-  // A node may read until it gets a fresh value, so only its last read of each of the service's keys counts.
+  // Check only the last read of each key, because a node may retry until it gets a fresh value.
   for (const read of new Map(reads.map((call) => [nameEntry(call), call])).values()) {
     const stale = explainStaleServiceRead(read, key);
     if (stale === undefined) continue;
@@ -51,8 +51,8 @@ export function explainStaleInput(run: Run, operation: Operation, key?: string):
 }
 
 /**
- * Notes that the node has not changed any key since the update that it missed. seq-kv may then return a stale
- * value, because a node is only guaranteed to see updates from before its own last change.
+ * Returns a note if the node changed no key between the missed update and its read. This explains the stale
+ * value: seq-kv only guarantees that a node sees the updates that precede the node's last change.
  */
 function describeLackOfChange(run: Run, { node, service, previousUpdate, reply }: ServiceCall): Phrase[] {
   const since = previousUpdate?.reply.id ?? 0;
@@ -123,8 +123,8 @@ function isSuccessfulNoOpCas(call: ServiceCall, read: ServiceCall): boolean {
 }
 
 /**
- * Recognises a node that uses a service, but answered a client's read without asking it. It must have
- * sent nothing but replies to clients between that read's arrival and its reply.
+ * Detects that a node normally uses a service, but answered this read without querying the service. Applies
+ * only if the node contacted no peer or service while it handled the read.
  */
 export function explainReadWithoutServiceCall(run: Run, read: Operation): Cause | undefined {
   const { request, reply } = exchangeOf(run, read.index);
@@ -133,7 +133,8 @@ export function explainReadWithoutServiceCall(run: Run, read: Operation): Cause 
   const node = request.dest;
   const repliedAt = journal.sendPosition(reply);
 
-  // A node that sent anything may have forwarded the read, or asked the service and got no reply in time.
+  // Give up if the node contacted a peer or service. It may have forwarded the read, or its query may have
+  // timed out.
   const sentMeanwhile = journal.sentBetween(node, journal.arrivalPosition(request), repliedAt);
   if (sentMeanwhile.some(({ dest }) => !isClient(dest))) return undefined;
 

@@ -1,4 +1,7 @@
-/** The steps of a story that take place inside a node, and the messages that led to them. */
+/**
+ * Builds story steps for events inside a node, such as taking a lock. Also finds the messages that triggered
+ * those events.
+ */
 
 import type { LockCall, Nanoseconds, Run, SendEvent, SourceLocation } from "@gossip-glomers/history";
 import type { Step } from "../finding/story.ts";

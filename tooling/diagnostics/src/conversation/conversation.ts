@@ -58,14 +58,17 @@ export interface ConversationRow {
   readonly refused: ReadonlyMap<string, number>;
 }
 
-/** An outcome shared by all messages in a row. */
+/** An outcome that every message in a `ConversationRow` had. */
 export type Regularity = "always-lost" | "always-repeated" | "always-refused" | "never-answered";
 
 type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[field] } & {
   refused: Map<string, number>;
 };
 
-/** These errors report the state of a key, so they are ordinary results of a forwarded read or cas. */
+/**
+ * The codes for key missing, key exists and precondition failed. They are ordinary results of a forwarded
+ * read or cas.
+ */
 const RESULT_CODES: ReadonlySet<string> = new Set(["20", "21", "22"]);
 
 /** Returns the rows in the order of their first messages. */

@@ -41,7 +41,8 @@ export function findRefusedCall(
     .deliveriesTo(node)
     .filter(({ message, position }) => journal.timeAt(position) === errorAt && isRepeated(message))
     .flatMap(({ message }) => journal.requestOf(message) ?? [])
-    // Skip errors raised on another line, such as `panic(err)`. The node caught those and raised them again.
+    // Skip the request if the error was raised on a different line. In that case the node caught the error
+    // and raised it again, for example with `panic(err)`.
     .filter(({ source }) => error.frame === null || error.frame.line === source?.line);
   return pickFromOneLine(calls);
 }
@@ -59,7 +60,8 @@ export function findTimedOutCall(
   const journal = Journal.of(run);
   const isOnStack = ({ source }: SendEvent) =>
     lines.some(({ file, line }) => file === source?.file && line === source.line);
-  // Take the first match, because timers set in a loop over peers fire in request order.
+  // Several requests match if the node sent them in a loop over its peers. Take the first request, because
+  // its timer fires first.
   return journal
     .sentBy(node)
     .filter((call) => Math.abs(exitAt - age - call.at) <= ROUNDING_NS && isOnStack(call))

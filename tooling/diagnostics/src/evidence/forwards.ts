@@ -7,10 +7,10 @@
  *     n0 -> n1   {"type":"proxy_ok","result":7}         and its reply has the result
  *     n1 -> c1   {"type":"read_ok","value":7}
  *
- * A message is a candidate if it contains all arguments of the request, goes to only one peer, and is
- * answered before the client is. Replication to a single backup looks the same. Reads tell the two apart: a
- * leader's reply contains the result that the client gets, and a backup's does not. So every request with a
- * result votes on whether its receiver is a real handler.
+ * A message may be a forward if it contains all the client's arguments, goes to only one peer, and gets a
+ * reply before the client does. But replication to a single backup looks the same. Reads show the difference:
+ * a leader's reply contains the client's result, and a backup's reply does not. So each request with a result
+ * counts as a *vote* on whether the peer really handles requests.
  */
 import {
   type ExactJson,
@@ -36,7 +36,10 @@ export interface Forward {
   readonly reply: SendEvent | null;
 }
 
-/** A possible forward. It is confirmed if the votes show that its receiver does the work. */
+/**
+ * A message that looks like a forward. `#isHandler` confirms it by checking that the receiver computes
+ * results itself.
+ */
 interface Candidate extends Forward {
   /** Positive if the reply contains the client's result, negative if not, and 0 if there is no result. */
   readonly vote: number;
@@ -115,7 +118,10 @@ export class Forwards {
     });
   }
 
-  /** Follows a request from node to node, as long as each passes it on and gets a reply in time. */
+  /**
+   * Follows a client's request from node to node. Stops when a node does not forward the request, or gets no
+   * reply in time.
+   */
   #followRequest(client: Exchange): readonly Candidate[] {
     // These are lazy because most nodes contact no peer while they handle a request.
     const getArguments = lazily(() => listContent(client.request.body, "request"));
@@ -128,11 +134,11 @@ export class Forwards {
       const sent = this.#findSentWithArguments(hop, getArguments);
       const peer = sent[0]?.dest;
       if (peer === undefined) break;
-      // Stop if the message goes back to an earlier node. It then belongs to another client's request with
-      // the same arguments.
+      // Stop if the peer is already in the chain. The message must then belong to a different client request
+      // with the same arguments.
       if (chain.some(({ request }) => senderOf(request) === peer)) break;
-      // If another node replied directly to the client, there are no replies to follow, so look for a single
-      // hop.
+      // The peer may have replied directly to the client. There is then no chain of replies to follow, so
+      // look for only one hop.
       const isAnsweredByOtherNode = hop === client && senderOf(client.reply) !== client.request.dest;
       if (isAnsweredByOtherNode) {
         return senderOf(client.reply) === peer ? this.#pickDirectForward(sent, client.request.src) : [];
@@ -146,8 +152,8 @@ export class Forwards {
   }
 
   /**
-   * Finds the peer requests that a node sent before it replied, and keeps those containing all the client's
-   * arguments. Returns none if they went to several peers.
+   * Finds the requests that a node sent to peers while it handled `request`. Each must contain all the
+   * client's arguments. Returns an empty list if the matches went to different peers.
    */
   #findSentWithArguments(
     { request, reply }: Exchange,
@@ -175,8 +181,8 @@ export class Forwards {
   }
 
   /**
-   * Picks the last message that was answered before `outerReply` was sent. A message takes priority if its
-   * reply contains `results`.
+   * Picks the likeliest forward in `sent`. Its reply must have arrived before the node sent `outerReply`.
+   * Prefers a message whose reply contains `results`, and then the latest message.
    */
   #pickAnswered(sent: readonly SendEvent[], outerReply: SendEvent, results: readonly string[]) {
     const journal = this.#journal;
@@ -226,8 +232,8 @@ export class Forwards {
 }
 
 /**
- * Abstains if the operation has no result. For example, the reply to a write looks the same from a handler as
- * from a backup.
+ * Votes on whether the peer handled the operation. An operation without a result, such as a write, casts no
+ * vote: a leader and a backup would send the same reply.
  */
 function castVote(results: readonly string[], areInPeerReply: boolean): number {
   if (results.length === 0) return NO_VOTE;

@@ -25,7 +25,9 @@ export interface Arrival {
 export interface ValueRoutes {
   /** In the order in which clients wrote them. */
   readonly values: readonly number[];
-  /** In the order of arrival. A node is missing if no recognised message brought it the value. */
+  /**
+   * Lists when the value first reached each node, in time order. Omits a node if we found no such delivery.
+   */
   arrivalsOf(value: number): readonly Arrival[];
   /** The values that a message between nodes carried. */
   carriedBy(message: SendEvent): readonly number[];

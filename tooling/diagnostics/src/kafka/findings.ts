@@ -1,8 +1,9 @@
 /**
  * Explains the anomalies of Kafka-style logs, with one finding for each fault, the earliest first.
  *
- * Maelstrom counts symptoms. If two records get one offset, polls also skip records, go backwards and lose
- * writes. So the explanation goes from the general to the particular, and stops as soon as it can:
+ * Maelstrom reports every symptom separately. For example, if two records get the same offset, polls also
+ * skip records, go backwards and lose writes. We try the broadest explanation first, and stop at the first
+ * one that fits:
  *
  * 1. A mistake in every poll explains the whole run (poll-patterns.ts).
  * 2. Otherwise each key is reported under its most fundamental anomaly: conflicting offsets
@@ -82,7 +83,9 @@ function replaceSymptomsByPattern(run: Run, findings: readonly Finding[]): reado
   return pattern === undefined ? findings : buildFindings(run, firstError.kind, "error", [pattern]);
 }
 
-/** Covers what Maelstrom does not check: where a poll starts, and whether it ever catches up. */
+/**
+ * Runs two checks that Maelstrom lacks: polls must start at the right record, and must eventually catch up.
+ */
 function explainUncheckedPolls(kafka: KafkaAnalysis): readonly Finding[] {
   const unseen = explainUnseenAtEnd(kafka);
   return unseen.length > 0 ? unseen : explainSkippedFirstRecords(kafka.log);
@@ -147,8 +150,8 @@ function groupMissingRecords(kafka: KafkaAnalysis): readonly CaseGroup[] {
   const missing = listMissingRecords(analysis, anomalies, unseen);
   const skipped = missing.filter((record) => wasPolled(analysis, record));
   const neverPolled = missing.filter((record) => !wasPolled(analysis, record));
-  // If no poll returned anything, use the kind `nothing-polled`. Triage drops that kind when another finding
-  // explains why the polls failed.
+  // Use the kind `nothing-polled` if all polls were empty. Triage can then drop this finding when another
+  // finding explains why the polls failed.
   const isNothingPolled = [...analysis.acknowledgedReads.values()].every((values) => values.size === 0);
 
   function toGroup(records: readonly MissingRecord[]): CaseGroup {

@@ -1,6 +1,7 @@
 /**
- * Recognises mistakes that affect every send or poll of a run. Maelstrom reports such a slip as dozens of
- * unrelated anomalies. If 15 and 16 are sent to an empty log, a correct poll returns `[[0,15],[1,16]]`:
+ * Recognises mistakes that affect every send or poll of a run. Maelstrom reports one such mistake as dozens
+ * of unrelated anomalies. Suppose that clients send the values 15 and 16 to an empty log. A correct poll
+ * returns `[[0,15],[1,16]]`:
  *
  *     mistake                            the sends return    the poll returns
  *     the offset never grows             0 and 0             anything
@@ -105,7 +106,8 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
   // The last poll is the best example, because the node has had the most time.
   const last = examples.sort((a, b) => a.poll.request.id - b.poll.request.id).at(-1);
   const pollCount = new Set(examples.map(({ poll }) => poll.request)).size;
-  // Count records as well as polls, because the final phase may poll for one missing record a hundred times.
+  // Require several records as well as several polls. A single missing record is not a pattern, even if the
+  // final phase polls for it a hundred times.
   if (last === undefined || Math.min(pollCount, recordCount) < MIN_EXAMPLES) return undefined;
 
   return buildPatternCase(run, last, 0, {

@@ -1,5 +1,5 @@
 /**
- * Explains a stale result by a node that answered from its own state, without asking anybody.
+ * Explains a stale result when the node answered from local state, without querying its peers.
  *
  *     c1 -> n0   write 3 to key 0, which n0 confirms
  *     n0 -> n1   a copy of the write, which is late, lost or never sent
@@ -38,7 +38,7 @@ interface MissedUpdate {
   readonly updateHandling: Handling;
 }
 
-/** @param update an update that the result of `stale` does not reflect */
+/** @param update the update that `stale` should have seen */
 export function explainLocalAnswer(run: Run, stale: RegisterCall, update: RegisterCall): Cause | undefined {
   // Give up if a service is used, since it can pass on an update without any message between nodes.
   if (listServiceCalls(run).length > 0) return undefined;
@@ -71,8 +71,9 @@ function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefin
     ? undefined
     : locateLossOfUpdate(run, missed);
   if (loss === undefined) {
-    // We found no loss, so the node may have had the update. Blame the missing round trip only for a read. A
-    // wrong cas result could instead come from a faulty comparison.
+    // We found no lost message, so the update may have reached the node. For a read, still blame the node for
+    // not querying its peers. For a cas, give no cause, because the node's comparison could be faulty
+    // instead.
     return missed.stale.f === "read" ? noRoundTrip : undefined;
   }
   const both = joinCauses(noRoundTrip, loss.cause);
@@ -106,8 +107,8 @@ function mayHaveBeenReverted(run: Run, { stale, staleHandling, updateHandling }:
 }
 
 /**
- * Lists the node-to-node messages that may carry the update. They must be sent between the update's arrival
- * and `until`.
+ * Lists the node-to-node messages that may carry the update. Searches from the arrival of the update request
+ * to `until`.
  */
 function listPossibleCarriers(
   run: Run,
@@ -148,7 +149,7 @@ function locateLossOfUpdate(run: Run, missed: MissedUpdate): LostWrite | undefin
   return locateLoss(run, { name, request, carriers }, staleHandling);
 }
 
-/** Whether most nodes may have had the update when it was confirmed. */
+/** Whether the update may have reached a majority of nodes before it was acknowledged. */
 function reachedMajority(run: Run, missed: MissedUpdate): boolean {
   const { node, handlerReplyPosition: confirmedAt } = missed.updateHandling;
   const informed = new Set([node]);

@@ -5,7 +5,10 @@
 import { parseFileAndLine, parseStackFrame } from "@gossip-glomers/history";
 
 export interface Frame {
-  /** As the runtime printed it, but without `file://`. For the JVM, the package's folders and the file. */
+  /**
+   * The path as printed, without `file://`. JVM frames have no path, so we build one from the package name:
+   * `app/Node.java`.
+   */
   readonly file: string;
   readonly line: number;
 }
@@ -42,7 +45,7 @@ const JVM_LIBRARY_PACKAGES =
   tools.jackson com.google com.eclipsesource com.alibaba com.squareup io.netty io.vertx io.reactivex org.apache org.json
   org.slf4j org.springframework`.replace(/\s+/g, "|");
 
-/** In a clone of this repository, our own packages are outside node_modules. */
+/** Also matches our own packages, because they are outside node_modules in a clone of this repository. */
 const JAVASCRIPT_LIBRARY_FOLDERS = "node_modules|vendor|packages/(protocol|kv-client)|tooling/[a-z]+/dist";
 
 /** Matches the `file:line` that Node prints above an error. A syntax error has no other location. */
@@ -100,7 +103,10 @@ export const FRAME_FORMATS: { readonly [runtime in Runtime]: FrameFormat } = {
   },
 };
 
-/** Longer lines are data that a node logged, and matching them would take quadratic time. */
+/**
+ * Longer lines are skipped. They are logged data rather than frames, and the regexes would take quadratic
+ * time on them.
+ */
 const MAX_FRAME_CHARS = 1_000;
 
 /** Returns the frames from line `start` to before line `end`, in the order in which they were printed. */

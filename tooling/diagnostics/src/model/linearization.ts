@@ -1,6 +1,6 @@
 /**
- * The longest order that a model accepts, as rows for a picture. It is plain JSON with all values printed, so
- * a stored run can show it without the model.
+ * Builds the diagram rows for the longest operation order that the model accepts. The rows are plain JSON
+ * with preformatted values, so displaying a stored run does not require the model.
  */
 
 import type { DeadEnd, DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
@@ -11,7 +11,7 @@ import { abbreviateMiddle } from "../wording/abbreviate-middle.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 
-/** A thousand rows with a large state each would dominate a page or `--json`. */
+/** These limits keep the report page and `--json` small, even for a thousand rows with large states. */
 const MAX_ROW_VALUE_CHARS = 160;
 const MAX_STATE_CHARS = 2000;
 const MAX_STATES = 6;
@@ -41,7 +41,7 @@ interface SearchEnd {
   readonly deadEnd: DeadEnd;
   /** False if the search ran out of its budget before it had tried every order. */
   readonly isExhausted: boolean;
-  /** The few operations that contradict each other. Empty unless the search is exhausted. */
+  /** A small set of operations that contradict each other. Filled only if `isExhausted` is true. */
   readonly witness: readonly Pick<DescribedCall, "invocation">[];
 }
 
@@ -69,7 +69,7 @@ export function buildLinearization(
     };
   }
 
-  // Each operation takes effect as early as it can: just after its own invocation and all earlier points.
+  // Place each operation as early as possible. It cannot precede its invocation or the previous operation.
   const rows: OperationRow[] = [];
   let point = 0;
   for (const call of linearization) {
@@ -83,7 +83,8 @@ export function buildLinearization(
   const deadline = blocked.completion?.index ?? point;
   rows.push(toRow(blocked, "blocked", deadline - BETWEEN_EVENTS));
   for (const call of unplaced) {
-    // An operation of unknown outcome is drawn where it began. The others completed after the blocked one.
+    // Draw an operation with an unknown outcome at its invocation. Draw any other operation after the blocked
+    // operation, because it completed later.
     const precedingEvent = call.outcome.type === "info" ? call.invocation.index : deadline;
     const position = precedingEvent + BETWEEN_EVENTS;
     if (position >= start) rows.push(toRow(call, "unplaced", position));

@@ -46,7 +46,8 @@ function explainUnexpectedElement(run: Run, element: UnexpectedElement): Finding
     value: abbreviate(value, MAX_ELEMENT_CHARS),
     reason,
   });
-  // Avoid showing a call twice: one drain may contain both deliveries of a duplicate.
+  // `related` and `delivery` are the same call if a single drain returned the element twice. Show that call
+  // only once.
   return buildQueueCase(run, headline, value, delivery, related === delivery ? undefined : related);
 }
 

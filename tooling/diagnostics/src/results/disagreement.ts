@@ -1,9 +1,10 @@
 /**
  * Compares our verdict with Maelstrom's.
  *
- * Maelstrom judges only the history, so it overlooks a data race or a late reply. But after a late reply or other invalid
- * output it *mutes* the node (MAELSTROM.md 4.2), and the history would have continued differently. Its verdict on such a
- * run is uncertain until an experiment has repeated the run with the node muted.
+ * Maelstrom checks only the history, so it does not report data races or late replies. But after a late reply
+ * or other invalid output, Maelstrom *mutes* the node: it ignores all further output (MAELSTROM.md 4.2).
+ * Muting changes the rest of the history. To learn Maelstrom's verdict, we must therefore rerun the test with
+ * the node muted.
  */
 import { findAlteredStep, mergeValidity, type RunVerdict, type Validity } from "@gossip-glomers/checkers";
 import type { NodeFault, NodeFaultEvent, Run } from "@gossip-glomers/history";
@@ -74,8 +75,8 @@ export function dependsOnMuting({ kind, story }: Finding): boolean {
 }
 
 /**
- * Settles an uncertain disagreement after a rerun with the node muted. Confirms the disagreement if the rerun
- * passed, and otherwise removes it.
+ * Updates the warning that Maelstrom may accept the run, after a rerun with the node muted. If the rerun
+ * passed, the warning becomes definite. Otherwise the warning is removed.
  */
 export function settleDisagreement(
   run: Run,

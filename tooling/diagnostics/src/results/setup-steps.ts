@@ -1,4 +1,4 @@
-/** Builds the steps of a failed setup. The run then has no verdict or findings. */
+/** Explains a run that failed during setup. Such a run has no verdict or findings. */
 import { checkNodeFaults } from "@gossip-glomers/checkers";
 import { isClient, Journal, listCrashes, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { renderStep, type StoryStep } from "../finding/story.ts";

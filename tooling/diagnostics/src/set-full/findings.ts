@@ -34,7 +34,8 @@ export function explainSet(run: Run, analysis: SetAnalysis, isCutShort: boolean)
   const staleReads = analysis.forbidsStaleReads ? explainStaleReads(run, analysis) : [];
   const isCorrect = missing.size === 0 && convergence.impossible.length === 0 && staleReads.length === 0;
   return [
-    // In a run that was cut short, these values may still be on their way. `diagnose` would discard their findings.
+    // Skip missing values if the run was cut short, because they may still be in flight. `diagnose` would
+    // discard these findings anyway.
     ...(isCutShort ? [] : explainMissingValues(run, history.reads, lost, stale)),
     ...explainUnexpectedValues(run, analysis, missing),
     ...staleReads,

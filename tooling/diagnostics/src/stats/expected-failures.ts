@@ -47,7 +47,7 @@ export function foundNodeDown(run: Run, failure: Operation): boolean {
   return outcome?.kind === "request-lost" && outcome.reason === "down";
 }
 
-/** Whether a correct node would also have had all the failures that the finding reports. */
+/** Whether every failure in the finding would also happen on a correct node. */
 export function reportsExpectedFailures(run: Run, { kind, operations: [first] }: Finding): boolean {
   const failures = listFailures(run);
   // Do not call `mayFollowFromLoss` here. An availability test requires operations to succeed even when
@@ -60,7 +60,10 @@ export function reportsExpectedFailures(run: Run, { kind, operations: [first] }:
     .every((failure) => isExpectedFailure(run, failure) || mayFollowFromLoss(run, failure));
 }
 
-/** Whether an operation failed with one of `RESULT_CODES`, or while an injected kill had a node down. */
+/**
+ * Whether the failure is expected: the error code is in `RESULT_CODES`, or a node was down because the test
+ * had killed it.
+ */
 function isExpectedFailure(run: Run, failure: Operation): boolean {
   const { reply } = exchangeOf(run, failure.index);
   if (reply !== undefined && hasResultCode(reply)) return true;

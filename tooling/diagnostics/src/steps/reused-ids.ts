@@ -1,6 +1,6 @@
 /**
- * Reports a `msg_id` that a node reused for different requests. Reuse matters because replies are matched by
- * `msg_id`, but a story's steps do not show that field.
+ * Reports a `msg_id` that a node reused for different requests. The node may then match a reply to the wrong
+ * request. The report's steps omit `msg_id`, so the user needs this note.
  */
 import {
   bodyField,

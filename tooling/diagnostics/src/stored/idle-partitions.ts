@@ -1,6 +1,6 @@
 /**
- * Warns about a Maelstrom run whose partitions had no effect. Its verdict proves no more than a run without
- * faults, and Maelstrom does not point that out.
+ * Warns if the partitions in a Maelstrom run had no effect. Such a run does not test fault tolerance, and
+ * Maelstrom gives no warning.
  */
 
 import {

@@ -44,7 +44,7 @@ import type { TransactionContext } from "./context.ts";
 import { describeIntermediateRead, describeInternalAnomaly, describeStaleRead } from "./read-anomalies.ts";
 
 export function toDependency({ relation, from, to, fromStep, toStep }: CycleEdge): Dependency {
-  // An edge without steps is a real-time or process ordering.
+  // Real-time and process edges involve no read or write, so they have no steps.
   if (fromStep === undefined || toStep === undefined) {
     return { type: relation === REALTIME ? "realtime" : "process", from, to };
   }
@@ -94,7 +94,7 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
   return isWriteSkew ? { ...anomaly, ...describeWriteSkew(context, miss, back) } : unnamed;
 }
 
-/** Whether the read returned one of the writer's values, but not its final one for the key (Adya's G1b). */
+/** Whether the read saw a value that the writing transaction itself later overwrote (Adya's G1b). */
 function isIntermediateRead(context: TransactionContext, miss: DataDependency): boolean {
   const { fromStep: read, to: writer } = miss;
   const value = getLatestValue(read);

@@ -127,8 +127,8 @@ interface AlteredWrite {
 }
 
 /**
- * Finds a write in a reply that differs from the requested one. Elle trusts replies even about writes, so
- * this can look like a duplicate write.
+ * Finds a reply that reports a different write than the client requested. Elle trusts the reply, and may
+ * therefore report a duplicate write.
  */
 function findAlteredWrite(run: Run, reason: UncheckableReason): AlteredWrite | undefined {
   if (reason.kind !== "duplicate-append" && reason.kind !== "duplicate-write") return undefined;

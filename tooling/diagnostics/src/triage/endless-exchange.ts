@@ -27,7 +27,10 @@ import { fingerprintFields, fingerprintPayload } from "../evidence/message-body.
 import { maxBy } from "../performance/max-by.ts";
 import { type Hop, HopCounter } from "./hop-counter.ts";
 
-/** Fewer copies of a message on one link could be due to retries or fan-out. */
+/**
+ * A message must repeat this often on one link to count as a loop. Retries or fan-out could explain fewer
+ * repeats.
+ */
 export const MIN_REPEATS = 20;
 
 /** A loop counts as endless if it is still running within this time of the run's end. */
@@ -40,8 +43,8 @@ const MAX_SAMPLED_MESSAGES = 1_000;
 const MAX_SAMPLED_REQUESTS = 50;
 
 /**
- * How many of the most frequent values to examine. One is not enough: all values circulate equally fast, so
- * the most frequent at the end of the run may be too new to have many copies.
+ * How many values to examine, starting with the most frequent in the final sample. All values circulate
+ * equally fast, so the top value may be a new one with too few copies to prove a loop.
  */
 const MAX_EXAMINED_VALUES = 5;
 
@@ -53,8 +56,8 @@ const MAX_EXAMINED_VALUES = 5;
 const MAX_REACTION_FRACTION = 0.25;
 
 /**
- * The minimum fraction of copies that must be sent right after a receipt. It is below 1, because a busy node
- * sometimes reacts late.
+ * In a loop, a node sends a copy right after it receives a copy. At least this fraction of sends must follow
+ * that pattern. We allow exceptions, because a busy node sometimes reacts late.
  */
 export const MIN_REACTION_SHARE = 0.8;
 
@@ -88,7 +91,7 @@ export function findReplyChain(run: Run, sample: readonly SendEvent[]): readonly
   return chain.length < MIN_REPEATS ? null : chain.reverse();
 }
 
-/** Requests that trigger each other, and whose fields may change at every hop. */
+/** A loop in which each request triggers the next. The fields may change at every hop. */
 export interface ForwardingLoop {
   /** The first trip around the loop, or as much of it as the trace proves. */
   readonly lap: readonly SendEvent[];
@@ -115,8 +118,8 @@ export function findForwardingLoop(run: Run, sample: readonly SendEvent[]): Forw
 }
 
 /**
- * Returns the requests of the loop's first lap. Starts at the earliest proven cause of `last`, and stops when
- * a sender repeats.
+ * Returns the requests of the first trip around the loop. Traces `last` back to its earliest proven cause,
+ * then lists requests from there until a sender repeats.
  */
 function listFirstLap(last: Hop | undefined): readonly SendEvent[] {
   const requests: SendEvent[] = [];
@@ -145,14 +148,14 @@ export function findCirculatingValue(run: Run, sample: readonly SendEvent[]): Se
 }
 
 /**
- * Checks whether a message keeps circulating, given its copies at the end of the run. If so, returns the
- * first copy on the busiest link.
+ * Checks whether a message is being forwarded in a loop. `finalCopies` are its copies from the end of the
+ * run. For a loop, returns the first copy on the busiest link.
  */
 function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEvent | null {
   const [candidate] = finalCopies;
   if (candidate === undefined) return null;
 
-  // Heartbeats repeat too, so the message must have the fields of a client's request.
+  // Require the message's fields to match a client request. This rules out heartbeats, which also repeat.
   const originCount = countRequestsWithSameFields(run, candidate);
   if (originCount === 0) return null;
 
@@ -214,8 +217,8 @@ function doAllSendersReceive(copies: readonly SendEvent[]): boolean {
 }
 
 /**
- * Whether nearly all copies on a link were sent right after the sender received one, rather than on a timer.
- * Also true for links with too few copies to tell.
+ * Whether incoming copies, rather than a timer, triggered the sends on a link. Nearly every send must closely
+ * follow an incoming copy. Returns true if there are too few copies to tell.
  */
 function areReactions(
   run: Run,

@@ -4,8 +4,7 @@
  *     n0 crashed: "index out of range [3]".
  *     n1 crashed: "index out of range [5]".     becomes a further case of the first
  *
- * Two findings are the same if they have one kind, and their headlines differ only in the node and in
- * numbers.
+ * Two findings are merged if their kinds match, and their headlines differ only in node names and numbers.
  */
 
 import type { Finding } from "../finding/finding.ts";

@@ -1,9 +1,10 @@
 /**
- * Finds unanswered client requests that can only be the receiving node's fault.
+ * Finds unanswered client requests for which the receiving node is certainly to blame. no-reply.ts explains
+ * them.
  *
- * Network faults do not affect clients. But a node may have been down or paused, or have waited for a
- * partitioned peer or a slow service. Requests with any such possible excuse are omitted, because missing a
- * bug is better than blaming a correct node. no-reply.ts explains the rest.
+ * Network faults do not affect clients. But a node may have been down, paused, or waiting for a partitioned
+ * peer or a slow service. We skip a request if any of these may apply, because missing a bug is better than
+ * blaming a correct node.
  */
 
 import { isAskedAgain } from "@gossip-glomers/checkers";
@@ -37,7 +38,7 @@ const MAX_PEER_WAIT_NS: Nanoseconds = 5e9;
 /** If a peer or service takes longer than this to reply, its delay can explain a client's timeout. */
 const SLOW_REPLY_NS: Nanoseconds = 1e9;
 
-/** A node that replied to no request from some point until the end of the run. */
+/** Describes a node that stopped replying for the rest of the run. */
 export interface Silence {
   readonly node: string;
   /** The position of its last reply, or null if it never replied. */
@@ -48,7 +49,7 @@ export interface Silence {
   readonly requests: readonly ClientRequest[];
 }
 
-/** Returns at most one silence for each node. */
+/** Finds the nodes that stopped replying. Each node appears at most once. */
 export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
   const journal = Journal.of(run);
   const silences: Silence[] = [];
@@ -62,8 +63,8 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     const [first] = requests;
     // Require a client timeout. Otherwise the node may just have been busy when the run ended.
     if (first === undefined || !requests.some((request) => request.hasTimedOut)) continue;
-    // Skip a silence that begins during the final phase's retries. That phase sends only the request types
-    // that went unanswered, so the node might still answer other types.
+    // Skip the node if it went silent only during the final phase's retries. Clients then send only the
+    // request types that already went unanswered. The node might still answer other types.
     if (first.request.at >= askedAgainAt) continue;
     const isStoppedAtEnd = listStops(run, node).some(({ to }) => to === Number.POSITIVE_INFINITY);
     if (isStoppedAtEnd || isBlockedByNetwork(run, first)) continue;
@@ -82,7 +83,7 @@ function findLastReply(run: Run, node: string, received: readonly ClientRequest[
     // separately.
     if (event.kind === "fault") return event.node === node && !CONCURRENCY_FAULTS.has(event.fault.fault);
     if (event.kind !== "send" || isClient(event.src) || !isClient(event.dest)) return false;
-    // Another node may reply in its place, as a Raft leader does for its followers.
+    // Also count replies sent on this node's behalf. For example, a Raft leader replies for its followers.
     return event.src === node || replies.has(event);
   });
   return position < 0 ? null : position;
@@ -124,7 +125,7 @@ const listLosses: (run: Run) => readonly Loss[] = perRun((run) => {
   return losses;
 });
 
-/** Returns the requests that a node skipped while it replied to later ones. */
+/** Returns the requests that timed out although the node answered later requests. */
 export const findSkippedRequests: (run: Run) => readonly ClientRequest[] = perRun((run) => {
   const timedOut = clientRequests(run).filter((request) => request.hasTimedOut);
   return timedOut.filter((request) => wasOvertaken(run, request) && !hasOtherExplanation(run, request));

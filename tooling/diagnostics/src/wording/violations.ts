@@ -1,8 +1,9 @@
 /**
  * Describes a schema violation in plain words: "`echo` is missing".
  *
- * The library's error replies and a trace's faults store a violation as text, which consists of a JSON Pointer and the
- * validator's message: "/echo must be present". Released nodes and stored runs use that format, so this file parses it.
+ * Our library's error replies and the trace both store a violation as text, such as "/echo must be present".
+ * The text is a JSON Pointer followed by the validator's message. We must parse this format, because released
+ * nodes and stored runs use it.
  */
 import type { Violation } from "@gossip-glomers/protocol";
 import { withArticle } from "./english.ts";
@@ -18,7 +19,8 @@ export function formatViolation({ path, message }: Violation): string {
 export function rewordViolation(text: string): string {
   return text.replace(VIOLATION_TEXT, (original, subject: string, message: string) => {
     if (!subject.startsWith("/")) return `${subject} ${formatProblem(message)}`;
-    // A file path in a node's error looks like a JSON Pointer, so check that the wording is the validator's.
+    // Check that the message really comes from the validator. Otherwise `subject` could be a file path that
+    // only looks like a JSON Pointer.
     const isFromValidator = formatProblem(message) !== message || /^must be (an? |"|null)/.test(message);
     return isFromValidator ? formatViolation({ path: subject, message }) : original;
   });

@@ -14,7 +14,8 @@ export const BUDGETS: { readonly [language in GuestLanguage]: SimulationBudget }
   go: { messages: 400_000, megabytes: 40 },
   javascript: { messages: 800_000, megabytes: 160 },
   python: { messages: 120_000, megabytes: 100, timersPerSecond: 13_000 },
-  // Allows for tokio, where each message crosses extra threads and costs more than in the benchmark.
+  // Leave a margin for tokio programs. Their messages cross extra threads, and so cost more than in the
+  // benchmark.
   rust: { messages: 80_000, megabytes: 60, timersPerSecond: 13_000 },
   server: { messages: 700_000, megabytes: 250 },
 };

@@ -1,5 +1,5 @@
 /**
- * How far the I/O of a run's nodes would reach if they were processes.
+ * What the nodes' I/O would touch if they ran as real processes.
  *
  * - `none`: only stdin, stdout and stderr.
  * - `own`: a path in their working directory or home folder, or a listening socket.

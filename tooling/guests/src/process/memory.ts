@@ -1,4 +1,7 @@
-/** Measures the memory of the nodes' processes, for the watchdog. Only Linux shows it cheaply, so elsewhere it is 0. */
+/**
+ * Measures the memory of node processes for the watchdog. Reports 0 outside Linux, because other systems have
+ * no cheap way to measure it.
+ */
 import { readFileSync } from "node:fs";
 
 /** Each node's memory size when it was forked, by PID. That part is shared with the fork server. */

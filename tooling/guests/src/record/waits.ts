@@ -24,16 +24,16 @@ export class Waits {
   readonly #run: Pick<RunRecords, "now" | "plumbing">;
   readonly #stops = new Map<number, Stop>();
   /**
-   * Maps each statement that ran for `init` to its thread. If that thread later blocks on the same statement,
-   * it is just waiting for the next message.
+   * Maps each statement that ran for the `init` message to the thread that ran it. If the thread later blocks
+   * on that statement, we assume that it is idle and waiting for the next message.
    */
   readonly #dispatchers = new Map<Statement, number>();
   /** Loops that blocked before their first iteration, such as a loop over a channel. Keyed by `toLineKey`. */
   readonly #waitingLoops = new Set<string>();
   #latestThread = 0;
   /**
-   * Whether the node has replied to `init`. Until then, we also record waits on the statements in
-   * `#dispatchers`, because the `init` handler may be stuck.
+   * Whether the node has replied to `init`. We ignore waits in `#dispatchers` only after that reply. An
+   * earlier wait may mean that the `init` handler is stuck.
    */
   #isInitialized = false;
 
@@ -76,8 +76,8 @@ export class Waits {
 
   /**
    * Ends a thread's wait.
-   * @param next - the line that the thread is starting. Pass it if the wait may have happened between the two
-   * lines.
+   * @param next - the line that the thread is starting. Pass it if the thread may have blocked between its
+   * previous line and `next`.
    */
   end(thread: number, next?: DraftLine): void {
     const stop = this.#stops.get(thread);
@@ -104,7 +104,10 @@ export class Waits {
     }
   }
 
-  /** Returns the line responsible for a wait between the starts of `previous` and `next`, if known. */
+  /**
+   * The thread waited after it started `previous` and before it started `next`. Returns the line that caused
+   * the wait, if known.
+   */
   #locate(previous: DraftLine, next: DraftLine): DraftLine | undefined {
     if (this.#isDispatch(next)) return undefined;
     if (next.statement.action === "pass") {
@@ -113,9 +116,9 @@ export class Waits {
         this.#waitingLoops.add(loop);
       if (this.#waitingLoops.has(loop)) return next.draft === previous.draft ? next : undefined;
     }
-    // Do not blame a `return`, because the wait may have happened in the caller. In `sleep(backoff())`,
-    // `previous` is the `return` in `backoff`. Message helpers are exempt, because their waits are attributed
-    // to the caller anyway.
+    // Do not blame a `return`, because the wait may have happened in the caller. For example, in
+    // `sleep(backoff())`, the last line before the wait is the `return` in `backoff`. Blaming a message
+    // helper is safe, because its waits are attributed to its caller anyway.
     const { statement, messages } = previous;
     const mayHaveReturned = statement.action === "jump" && messages.length === 0;
     return mayHaveReturned && !this.#run.plumbing.has(statement) ? undefined : previous;

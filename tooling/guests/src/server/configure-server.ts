@@ -1,9 +1,9 @@
 /**
  * Gets the server from the exports of a `--module`.
  *
- * Every module exports `server`, which sets up a node with default options. A configurable module also
- * exports `options`, the table that its bin parses its command line with, and `createServer`, which builds
- * a server from the parsed values. The same arguments therefore work in real and in virtual time:
+ * Every module exports `server`, which sets up a node with default options. A configurable module has two
+ * more exports. `options` defines the command-line flags of the module's executable. `createServer` builds a
+ * server from the parsed flags. The same arguments therefore work in real and in virtual time:
  *
  *     glomers test --bin dist/bin.js -- --profile frugal
  *     glomers test --module . -- --profile frugal

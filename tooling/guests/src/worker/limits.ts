@@ -19,13 +19,13 @@ const DEFAULT_MEMORY_MEGABYTES = 2_048;
 /** Below this, a worker thread cannot even load the simulator. */
 const MIN_MEMORY_MEGABYTES = 64;
 
-/** A run's real-time budget starts at this multiple of `stepSeconds`. */
+/** The fixed part of a run's real-time budget, as a multiple of `stepSeconds`. */
 const STEP_LIMITS_PER_RUN = 30;
 
 /** The rest of the budget grows with `--time-limit`: this many real seconds for each simulated second. */
 const REAL_SECONDS_PER_VIRTUAL_SECOND = 10;
 
-/** @throws {OptionError} if a variable is set to something other than a sufficient number */
+/** @throws {OptionError} if a variable's value is not a number, or is too small */
 export function readGuestLimits(env: NodeJS.ProcessEnv): GuestLimits {
   return {
     stepSeconds: readVariable(env, "GLOMERS_STEP_SECONDS", 0.1) ?? DEFAULT_STEP_SECONDS,

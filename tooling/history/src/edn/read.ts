@@ -105,8 +105,8 @@ function byteAt(bytes: Uint8Array, offset: number): number {
 }
 
 /**
- * Our runs allow message bodies nested 1,000 deep, and the enclosing operation adds a few levels. This depth
- * cannot overflow the call stack.
+ * The nesting limit. Message bodies may be 1,000 levels deep, and the enclosing operation adds a few more.
+ * The limit is still low enough to prevent a stack overflow.
  */
 const MAX_DEPTH = 1_100;
 /** Integers of up to this many digits are exact in a double. */
@@ -269,7 +269,7 @@ export class EdnReader {
     this.#offset = end + 1;
   }
 
-  /** Every recursion calls this, which bounds the call stack. */
+  /** Enforces `MAX_DEPTH` to prevent a stack overflow. Call it before every recursive read. */
   #descend(start: number): void {
     this.#depth++;
     if (this.#depth > MAX_DEPTH) throw this.#error(`values are nested more than ${MAX_DEPTH} deep`, start);

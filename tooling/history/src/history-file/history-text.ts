@@ -129,8 +129,8 @@ function parseLine(bytes: Uint8Array, head: LineHead, position: number): Operati
     valueOffset = reader.offset;
     const value = reader.read();
     const rest = decodeUtf8(bytes.subarray(reader.offset));
-    // Trailing text is an error column only after a tab, or in a `fail` or `info`. Elsewhere it probably
-    // belongs to a value with missing brackets.
+    // Treat trailing text as the error column only if it follows a tab, or the operation's type is `fail` or
+    // `info`. Otherwise the text is probably part of a value with missing brackets.
     const mayHaveError = rest.startsWith("\t") || head.type === "fail" || head.type === "info";
     const hasError = mayHaveError && rest.trim() !== "";
     if (!hasError) reader.expectEnd();

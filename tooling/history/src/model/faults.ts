@@ -24,7 +24,7 @@ interface Interval {
   readonly from: Nanoseconds;
   /** Infinity if the fault never ended. */
   readonly to: Nanoseconds;
-  /** Null for an exit. */
+  /** Null if the node exited by itself. */
   readonly startedBy: NemesisAct | null;
   /** Null if the fault never ended, or if another replaced it, as a kill replaces a pause. */
   readonly endedBy: NemesisAct | null;

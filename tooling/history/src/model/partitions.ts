@@ -54,10 +54,11 @@ function findSides(nodes: readonly string[], grudge: Grudge): Partition["sides"]
 }
 
 export interface PartitionSummary {
-  /** The sides, if no message can pass between them. Empty for a ring or a one-way partition. */
+  /** Groups of nodes that are completely cut off from each other. Empty for a ring or a one-way partition. */
   readonly sides: readonly (readonly string[])[];
   /**
-   * The nodes outside the largest side. If `sides` is empty, every node that drops messages from some peer.
+   * The nodes outside the largest side. If `sides` is empty, this instead lists every node that cannot
+   * receive from some peer.
    */
   readonly cutOff: readonly string[];
 }

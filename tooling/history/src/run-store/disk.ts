@@ -92,8 +92,8 @@ export function readGzippedTrace(path: string, maxBytes: number): Uint8Array {
     return gzipSync(bytes);
   }
   const lastMemberLength = bytes.readUInt32LE(bytes.length - GZIP_LENGTH_BYTES);
-  // In a multi-member file, no member exceeds the chunk size. A longer member proves that the file has only
-  // one, so large traces need no decompression.
+  // Avoid decompressing a large trace. In a multi-member file, no member exceeds the chunk size. So if the
+  // last member is larger, it must be the only member.
   if (lastMemberLength > COMPRESSION_CHUNK_BYTES && lastMemberLength <= maxBytes) return bytes;
   const text = gunzipSync(bytes, { maxOutputLength: maxBytes });
   return lastMemberLength === text.length ? bytes : gzipSync(text);

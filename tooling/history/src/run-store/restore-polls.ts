@@ -30,7 +30,7 @@ export function restorePollResults(
   });
 }
 
-/** Whether a poll succeeded, and still has the value of its invocation: `[[:poll]]`. */
+/** Whether a successful poll has no result. Its value then just repeats the invocation: `[[:poll]]`. */
 export function lacksPollResult({ type, f, value }: Operation): boolean {
   return type === "ok" && f === "poll" && itemsOf(itemsOf(value)?.[0])?.length === 1;
 }

@@ -27,11 +27,11 @@ interface LogRequest {
 
 export interface SentOffset {
   readonly offset: number;
-  /** Null if the operation sent nothing else. */
+  /** The sent value. Null if the operation sent only one value. */
   readonly value: Operand | null;
 }
 
-/** The completion of an operation in a history without a trace, as far as it concerns one key. */
+/** An operation's result for a single key. Used when the history has no trace. */
 interface LogCompletion {
   readonly client: string;
   readonly noun: "send" | "poll" | "transaction";
@@ -212,7 +212,7 @@ export const KAFKA_WORDING = {
   "request-log": (p: LogRequest, renderer: Renderer): string => formatLogRequest(p, renderer),
   "step-log-completion": (p: LogCompletion, renderer: Renderer): string => formatLogCompletion(p, renderer),
 
-  // The step of a poll's reply, and the phrases for its content
+  // Poll replies and their contents
   "step-poll-reply": (p: PollReply, renderer: Renderer): string => {
     const poll = p.fromOffset === null ? p.client : `${p.client}'s poll from offset ${p.fromOffset}`;
     return `${p.node} replies to ${poll} with ${renderer.phrase(p.content)}`;

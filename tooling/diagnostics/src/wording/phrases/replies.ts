@@ -80,8 +80,8 @@ export const REPLY_WORDING = {
 
   // Silences
   /**
-   * `request` is the type of the client's request. Pass null if the node's later messages may belong to that
-   * request. The sentence then only claims silence until the next input.
+   * `request` is the type of the client's request. Pass null if the node may have resumed work on that
+   * request later. The sentence then says only that the node sent nothing before its next input.
    */
   "silent-after-reply": (p: Call & { isRefused: boolean; request: string | null }): string => {
     const silence = p.request === null ? "before its next input" : `more for that ${p.request} request`;

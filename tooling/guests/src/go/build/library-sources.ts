@@ -8,8 +8,8 @@ import { runGo } from "./toolchain.ts";
 export type LibrarySources = ReadonlyMap<string, string>;
 
 /**
- * Inserts one statement at the start of a function. It goes on the line of the opening brace, so that the line
- * numbers in stack traces still hold.
+ * Inserts one statement at the start of a function. The statement goes on the same line as the opening brace,
+ * to preserve line numbers in stack traces.
  */
 export interface Patch {
   /** Relative to GOROOT/src. */

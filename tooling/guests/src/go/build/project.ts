@@ -1,4 +1,4 @@
-/** A Go program as `go` sees it when it compiles for WebAssembly: the toolchain, the flags and the packages. */
+/** Determines the toolchain, flags and packages for compiling a Go program to WebAssembly. */
 import { copyFileSync, existsSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { type GoTarget, listPackageFiles } from "./target.ts";
@@ -128,8 +128,9 @@ interface ModuleVersion {
 }
 
 /**
- * Copies go.work with absolute paths, because Go adds checksums to go.work.sum even in read-only mode. A
- * vendored workspace is not copied: it needs no checksums, and must stay next to its vendor folder.
+ * Copies go.work and makes its paths absolute. Without a copy, Go would add checksums to the user's
+ * go.work.sum, even in read-only mode. A vendored workspace is not copied: it needs no checksums, and must
+ * stay next to its vendor folder.
  */
 async function copyWorkspace(
   goWork: string,

@@ -45,7 +45,9 @@ interface StreamUser {
   readonly id: number;
   /** The start address for walking the goroutine's stack while it is parked. */
   readonly context: number;
-  /** Set when a reader exits. Null if it never ran user code. */
+  /**
+   * The last line that the stdin reader ran, set when that goroutine exits. Null if it never ran user code.
+   */
   lastLine?: DraftLine | null;
 }
 
@@ -84,7 +86,10 @@ export class ProcessRecorder implements ProcessObserver {
     this.#log.endStalls();
   }
 
-  /** Called at the end of a turn, unless the goroutine that reads stdin is waiting for more input. */
+  /**
+   * Records where the stdin reader is stuck. Called if a turn ends while that goroutine is not waiting for
+   * input.
+   */
   noteStall(): void {
     const reader = this.#reader;
     if (reader === undefined || reader.lastLine === null) return;
@@ -103,7 +108,7 @@ export class ProcessRecorder implements ProcessObserver {
     this.#unread.push(message);
   }
 
-  /** Called whenever the program reads stdin, even if that is empty. */
+  /** Called whenever the program reads stdin, even if no input is available. */
   noteRead(): void {
     this.#reader = this.#streamUser;
     this.#goroutines.get(MAIN_GOROUTINE)?.draft.running.delete(MAIN_GOROUTINE);
@@ -177,8 +182,8 @@ export class ProcessRecorder implements ProcessObserver {
     const key = `${toLineKey(location)} ${details}`;
     const statement = getOrAdd(this.#statements, key, () => parseStatement(location, details));
     const line = this.#log.addLine(this.#enterDraft(timerMark === "1"), statement, this.#current);
-    // A goroutine without an owner may go back to reading input without recording another line. We then
-    // cannot be sure that it waits at this line.
+    // The wait's location is certain only if an execution owns the goroutine. Other goroutines may go back to
+    // reading input without recording another line.
     this.#log.waits.begin(line, this.#goroutines.get(line.thread)?.owner === line.draft);
   }
 
@@ -228,7 +233,7 @@ export class ProcessRecorder implements ProcessObserver {
     return this.#turn.timer;
   }
 
-  /** Returns a goroutine's latest statement, or its latest one at a location. */
+  /** Returns the last statement that the goroutine ran, optionally filtered by `location`. */
   #findLine(location?: SourceLocation, goroutine = this.#current): DraftLine | undefined {
     const lines = this.#goroutines.get(goroutine)?.draft.lines;
     return lines?.findLast(

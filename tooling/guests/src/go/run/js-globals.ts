@@ -146,7 +146,8 @@ function createFileSystem(system: GuestSystem, queueCallback: QueueCallback): ob
     lchown: stat,
     utimes: stat,
     link: withCallback((existing: string, path: string) => files.link(existing, path)),
-    // Fail without aborting the run. Loggers symlink their latest file, and carry on if that fails.
+    // Return an error instead of aborting the run. Logging libraries create a symlink to their latest log
+    // file, but tolerate a failure.
     symlink(_target: string, _path: string, callback: unknown): void {
       system.writeStderr(NO_SYMLINKS_NOTICE);
       queueCallback(callback, [{ code: "ENOSYS" }]);

@@ -10,7 +10,10 @@ export function findFolderWith(name: string, file: string): string | null {
   }
 }
 
-/** Returns the folder that a program's source locations are relative to: its package, or else its own folder. */
+/**
+ * Returns the base folder for source locations. This is the package root, or the entry file's folder if there
+ * is no package.
+ */
 export function findProgramFolder(entry: string): string {
   return findFolderWith("package.json", entry) ?? dirname(entry);
 }

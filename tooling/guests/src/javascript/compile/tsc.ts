@@ -1,6 +1,6 @@
 /**
- * Runs TypeScript's own compiler on one file. It takes more than half a second to load, and each process of a run in
- * real time would pay that, so its results are cached on the disk.
+ * Runs the TypeScript compiler on one file, and caches the result on disk. Without the cache, every process
+ * in a real-time run would spend over half a second loading the compiler.
  */
 import { createHash } from "node:crypto";
 import { statSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** Describes for the recorder what a statement does, and which node state it reads and writes. */
+/** Analyses a statement for the recorder: what it does, and which node state it reads and writes. */
 import type { LineAction } from "@gossip-glomers/history";
 import type { AnyNode, Function as FunctionNode } from "acorn";
 import { base, full, make } from "acorn-walk";

@@ -25,7 +25,8 @@ export class MachineFiles {
   readonly #directory: string;
   readonly #descriptors = new Set<number>();
   /**
-   * The names in `#directory` that the process creates or writes itself, without relying on existing content.
+   * The entries of `#directory` that the process creates or writes itself. The process does not depend on
+   * their earlier content.
    */
   readonly #ownNames = new Set<string>();
   /** The paths that a dry run has moved to the simulated disk. Null in any other run. */
@@ -97,9 +98,9 @@ export class MachineFiles {
   }
 
   /**
-   * Returns the real path. Also records any access that modifies the machine's files, or would behave
-   * differently in an empty folder. The latter matters because we confirm a pass by running real processes in
-   * an empty folder.
+   * Returns the real path. Also records the access if it modifies the machine's files, or would behave
+   * differently in an empty folder. An empty folder matters because we rerun a passing test there, with real
+   * processes.
    */
   #use(name: string, target: unknown, flags?: unknown): string {
     const seen = this.#files.resolve(isPath(target) ? toText(target) : "");

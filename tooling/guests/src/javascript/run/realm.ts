@@ -18,8 +18,9 @@ import { acceptThreadValues } from "./shared-types.ts";
 import { REASONS } from "./unsupported.ts";
 
 /**
- * Node globals that use no time or randomness. Binary types are shared so that a `Buffer` is an instance of
- * the program's `Uint8Array`. Importing `undici` requires `Blob`, `File` and `MessagePort`.
+ * Globals that all nodes share with the host, because they use no time or randomness. The list includes the
+ * binary types so that `buffer instanceof Uint8Array` holds in the program. Importing `undici` requires
+ * `Blob`, `File` and `MessagePort`.
  */
 const SHARED_GLOBALS = [
   "AbortController",
@@ -58,7 +59,7 @@ export class Realm {
   #channel: { readonly sender: MessagePort; readonly receiver: MessagePort } | null = null;
 
   constructor() {
-    // An ordinary global object, which Node has since 20.18, is much faster to access than a contextified one.
+    // `DONT_CONTEXTIFY` (Node 20.18 and later) makes access to globals much faster.
     this.#context = vm.createContext(Object(Reflect.get(vm, "constants")).DONT_CONTEXTIFY);
     this.global = GET_GLOBAL.runInContext(this.#context);
   }

@@ -99,8 +99,8 @@ export async function buildPythonProgram(
 }
 
 /**
- * Lists the folder's modules. They affect a fork server's setup, because the server unloads standard modules
- * with the same names. See `list_shadowed_modules`.
+ * Lists the folder's modules. A fork server's setup depends on this list: if a module shadows a standard
+ * module, the server unloads the standard one. See `list_shadowed_modules`.
  */
 function listModules(folder: string): readonly string[] {
   return readdirSync(folder).filter(
@@ -135,8 +135,8 @@ function runListing(executable: string, script: string, folders: readonly string
 }
 
 /**
- * Throws if the package is not installed. `list_sources.py` cannot check this, because it runs without
- * `site`.
+ * Throws if the package is not installed. `list_sources.py` cannot check this, because it runs with
+ * `python -S` and does not see site-packages.
  */
 async function requirePackage(
   { name, ...place }: PackageImport,

@@ -34,7 +34,7 @@ export interface Waiter {
   /** The message being handled, if any. */
   readonly message: number | null;
   readonly wait: ThreadWait;
-  /** Who holds the lock that it is waiting for. */
+  /** If the wait is for a lock, describes the lock's holder. */
   hold?: Hold;
 }
 
@@ -71,12 +71,12 @@ export function findDeadlocks(waiters: readonly Waiter[]): Deadlock[] {
  * Whether a wait can count towards a deadlock. If a thread waits for a lock held by a `with` block, the wait
  * counts immediately, because the thread has no way out.
  *
- * Other waits may still end, so they count only after the client timeout. For example, a task can be
- * cancelled. Or the first of several readers may acquire a lock, and the last reader may release it.
+ * Other waits may still end, so they count only once they outlast the client timeout. For example, a waiting
+ * task can be cancelled. A lock can also be released by a different thread, as in a readers-writer lock.
  */
 function isCertain({ unit, age }: ThreadWait, { release, hasEnded }: Hold): boolean {
-  // A holder can end inside a `with` block only if the block is in a generator that was handed to other code.
-  // That generator may still release the lock.
+  // If the holder ended inside a `with` block, the block must be in a generator. Other code may still resume
+  // the generator and release the lock.
   if (release === "anyone" || (release === "block" && hasEnded)) return false;
   return (release === "block" && unit === "thread") || age >= MIN_WAIT_NS;
 }
@@ -92,8 +92,8 @@ function findCycle(first: LockWait, edges: ReadonlyMap<number, LockWait>): LockW
 }
 
 /**
- * Returns one fault per blocked line. Diagnostics decide whether it matters, since the handler may already
- * have replied.
+ * Returns one fault per blocked line. The fault may be harmless, because the handler may already have
+ * replied. The diagnostics package decides that later.
  */
 export function findBlockedHandlers(waiters: readonly Waiter[]): BlockedHandler[] {
   const blocked = waiters.filter(isBlocked).sort((a, b) => b.wait.age - a.wait.age);
@@ -115,8 +115,8 @@ function isBlocked({ message, wait, hold }: Waiter): boolean {
   if (wait.age < MIN_WAIT_NS) return false;
   // If the lock changed hands recently, its queue is still moving, so the waiter is not stuck.
   if (hold !== undefined && hold.lock.age < MIN_WAIT_NS) return false;
-  // A background thread or task may just be idle. Count it only if it waits for a reply, or for a lock held
-  // by a `with` block.
+  // A thread or task that is not handling a message may just be idle. It counts as blocked only if it awaits
+  // a reply, or a lock held by a `with` block.
   return message !== null || wait.on === "call" || hold?.release === "block";
 }
 

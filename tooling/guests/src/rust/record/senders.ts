@@ -68,8 +68,8 @@ export class Senders {
     for (const place of places) {
       if (getOrAdd(this.#writtenTypes, place, () => type) !== type) this.#writtenTypes.set(place, null);
     }
-    // Skip call sites that write several types. For example, `run(Broadcast { .. })` seems to send a
-    // `broadcast`, but it is on the stack for every write.
+    // Skip a call site if it was on the stack for several message types. For example, `run(Broadcast { .. })`
+    // looks as if it sends a `broadcast`, but every write happens inside that call.
     const unshared = places.filter((place) => this.#writtenTypes.get(place) === type);
     const builder = unshared.find((place) => this.#reader.listTypes(place).has(type));
     if (builder === undefined) return undefined;

@@ -23,7 +23,9 @@ export interface LoadedRust {
   close(): void;
 }
 
-/** The level of detail that the shim reports beyond the messages. Each level includes the one before, and is slower. */
+/**
+ * What the shim reports in addition to messages. Each level adds to the previous level, and runs more slowly.
+ */
 type Detail = "none" | "senders" | "blocks";
 
 export function loadRust(program: RustProgram): LoadedRust {
