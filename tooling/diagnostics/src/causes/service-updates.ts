@@ -61,8 +61,8 @@ export function explainLostUpdate(
 }
 
 /**
- * A write that replaced a value the node had not read. It is only a candidate: a concurrent request may have
- * made the write, to a similarly named key.
+ * A write that replaced a value before the node had read that value. It is only a suspect, because it may
+ * belong to a concurrent request for a similarly named key.
  */
 interface Overwrite {
   readonly write: ServiceCall;
@@ -122,8 +122,8 @@ function isSuccessfulCas({ type, isOk }: ServiceCall): boolean {
 }
 
 /**
- * Whether the key looks like a lock: every successful cas starts from the same value, so restoring that value
- * is intended.
+ * Whether the key looks like a lock, because every successful cas starts from the same value. Restoring that
+ * value releases the lock, and is not a bug.
  */
 function isLock(run: Run, { key, from }: ServiceCall): boolean {
   return listServiceCalls(run)
@@ -154,7 +154,10 @@ function describeOverwrite(update: ServiceCall, overwritten: ServiceCall): Cause
   return { facts: [fact], cited: [overwritten.request, lastRead.reply, request], endsInOverwrite: true };
 }
 
-/** Whether the overwritten update was sent later, but arrived first. Message ids grow in the order of sending. */
+/**
+ * Whether `overwritten` was sent after `update`, but arrived first. A higher message id means that the
+ * message was sent later.
+ */
 function wasOvertaken(update: ServiceCall, overwritten: ServiceCall): boolean {
   return overwritten.request.id > update.request.id;
 }
@@ -176,7 +179,7 @@ export function explainOverwrite(update: ServiceCall): Cause | undefined {
   const overwrite = describeOverwrite(update, overwritten);
   const isReordered = wasOvertaken(update, overwritten);
 
-  // The node overwrote its own update. It can prevent such a local race without using cas.
+  // The node overwrote its own update. This race is local to one node, so fixing it does not require cas.
   if (overwritten.node === update.node) {
     if (isReordered) return { ...overwrite, advice: phrase("advice-wait-before-storing-again") };
     const hadReadOwnUpdate = lastRead !== undefined && isSameDatum(overwritten.value, lastRead.value);

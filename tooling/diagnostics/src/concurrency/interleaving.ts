@@ -22,7 +22,7 @@ export interface NodePreemption extends Preemption {
   readonly end: Nanoseconds;
 }
 
-/** A preemption during which other handlers ran, and its relation to a story. */
+/** A preemption that let other handlers run. Also records which of the handlers appear in the story. */
 export interface Interleaving {
   readonly preemption: NodePreemption;
   /** Whether the story shows the message that the preempted goroutine was handling. */
@@ -67,7 +67,7 @@ export const listPreemptions: (run: Run) => readonly NodePreemption[] = perRun((
   }),
 );
 
-/** Returns the earliest of the interleavings that are most relevant to the story, if any is relevant. */
+/** Returns the interleaving that is most relevant to the story, if any. In a tie, the earliest wins. */
 export function findInterleaving(run: Run, story: Story): Interleaving | undefined {
   const shownMessages = collectShownMessages(run, story);
   const interleavings = listPreemptions(run)

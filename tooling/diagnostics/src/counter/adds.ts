@@ -64,8 +64,8 @@ export function boundPartialSums(run: Run): { readonly min: number; readonly max
 }
 
 /**
- * Whether missing adds could produce this total. A false result rules out lost messages, stale reads and
- * kills as the cause.
+ * Whether `total` could be the sum of a subset of the adds. If not, a lost message, stale read or killed node
+ * cannot explain the total.
  */
 export function mayBePartialSum(run: Run, total: number | bigint): boolean {
   const { min, max } = boundPartialSums(run);
@@ -91,7 +91,7 @@ export function sumDeltas(items: readonly { readonly delta: number }[]): number 
   return items.reduce((sum, { delta }) => sum + delta, 0);
 }
 
-/** The nodes to which clients sent requests, sorted by name. */
+/** Lists the target nodes of all client requests, sorted by name. */
 export const listCounterNodes: (run: Run) => readonly string[] = perRun((run) => {
   const nodes = [...run.operationEvents.values()].flatMap(({ node }) => node ?? []);
   return [...new Set(nodes)].sort();

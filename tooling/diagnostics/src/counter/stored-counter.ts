@@ -1,9 +1,9 @@
 /**
  * Explains a wrong total of a counter that the nodes keep in a key-value service.
  *
- * The numbers that the service holds in the end tell which half of the program to look at. If they add up to
- * the right total, the mistake is in the read, which this file examines. Otherwise it is in an update: a
- * write lost another (lost-updates.ts), or a node did not store what its clients added (unstored-adds.ts).
+ * We first sum the service's final values. If the sum is right, the bug is in the read path, and this file
+ * examines it. Otherwise the bug is in the update path. Either one write overwrote another (lost-updates.ts),
+ * or a node failed to store its clients' adds (unstored-adds.ts).
  */
 import { isBetweenNodes, type Run } from "@gossip-glomers/history";
 import { explainReadWithoutServiceCall, explainStaleInput } from "../causes/service-reads.ts";
@@ -17,8 +17,9 @@ import { explainUnstoredAdds } from "./unstored-adds.ts";
 import type { WrongRead } from "./wrong-read.ts";
 
 /**
- * Whether the nodes store numbers in a service, or call a service and never each other. A service call alone
- * is not enough, because nodes that gossip may use a service for something else, such as leader election.
+ * Whether the nodes keep the counter in a service. True if they store numbers there. Other service calls
+ * count only if the nodes never message each other, because gossiping nodes may use a service for another
+ * purpose, such as leader election.
  */
 export function isCounterInService(run: Run): boolean {
   if (listCounterUpdates(run).length > 0) return true;
@@ -31,7 +32,8 @@ export function explainStoredCounter(
   read: WrongRead,
   isAcceptable: (total: number) => boolean,
 ): Cause | undefined {
-  // Counts inside objects or strings cannot be added up, so the updates cannot be checked then.
+  // Check the updates only if they store plain numbers. We cannot sum counts that are embedded in objects or
+  // strings.
   const storesPlainNumbers = listCounterUpdates(run).length > 0;
   if (storesPlainNumbers && !isAcceptable(sumStoredNumbers(run))) return explainWrongUpdates(run, read);
 
@@ -39,7 +41,7 @@ export function explainStoredCounter(
   if (!mayBePartialSum(run, read.total)) return undefined;
   return (
     explainStaleInput(run, read.operation) ??
-    // A cache can be blamed only if the service is known to hold the right total.
+    // Blame the node's cache only if we verified above that the service holds the right total.
     (storesPlainNumbers ? explainReadWithoutServiceCall(run, read.operation) : undefined) ??
     explainPartialSum(run, read)
   );

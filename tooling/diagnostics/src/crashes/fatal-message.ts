@@ -34,9 +34,9 @@ export interface FatalMessage {
 }
 
 export interface LastWords {
-  /** The error and the last line of each stream, the most telling first. */
+  /** The error message if there is one. Otherwise the last stdout and stderr lines, most useful first. */
   readonly lines: readonly string[];
-  /** The lines of the innermost frame in user code. */
+  /** The stack trace text for the innermost frame in user code. */
   readonly frame: string;
   /** When the error was logged. A message that arrived later cannot have caused it. */
   readonly at: Nanoseconds;
@@ -44,14 +44,20 @@ export interface LastWords {
   readonly isInTimer: boolean;
 }
 
-/** The start of a message as the node received it, in JSON or as Python, Ruby, JavaScript or Clojure prints it. */
+/**
+ * Matches the `id` and `src` at the start of a logged message. Accepts JSON, Python, Ruby, JavaScript and
+ * Clojure notation.
+ */
 const QUOTED_ENVELOPE = /\bid\W{1,5}(\d+),\W{0,3}src\W{1,6}([\w-]+)/;
 
-/** The words with which dispatchers reject a type of message. */
+/** Matches words that typically appear in an error about an unsupported message type. */
 const REJECTION =
   /\b(handler|unknown|unexpected|unhandled|unsupported|unrecogni[sz]ed|(un|not )implemented)\b/i;
 
-/** The lookahead lets matches overlap, so that an apostrophe cannot hide the quote after it. */
+/**
+ * Matches quoted text. The lookahead lets matches overlap. Otherwise, in `can't handle 'read'`, the
+ * apostrophe would consume the opening quote.
+ */
 const QUOTED_TEXT = /(["'`])(?=([^"'`]+)\1)/g;
 
 /**
@@ -122,8 +128,8 @@ function findQuotedMessage(received: readonly SendEvent[], line: string): SendEv
 }
 
 /**
- * Uses the first quoted type that matches, because an error such as `unknown variant "x", expected "y"` goes
- * on to list valid types.
+ * Finds a message whose type is quoted in `line`. The first matching quote wins, because later quotes may
+ * list valid types: `unknown variant "x", expected "y"`.
  */
 function findByQuotedType(messages: readonly SendEvent[], line: string): SendEvent | undefined {
   for (const [, , quoted] of line.matchAll(QUOTED_TEXT)) {

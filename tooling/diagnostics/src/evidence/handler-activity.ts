@@ -1,8 +1,8 @@
 /**
  * Lists what a node sent and received while it handled a request.
  *
- * No message says for which request it was sent. If the node was handling several at once, the results
- * include the messages of all of them.
+ * The trace does not record which request caused a message. If the node handled several requests
+ * concurrently, the results include the messages for all those requests.
  */
 import {
   isClient,
@@ -16,8 +16,8 @@ import type { Handling } from "./handling.ts";
 import { listServiceCalls, type ServiceCall } from "./service-calls.ts";
 
 /**
- * Lists the messages that a node sent to peers and services after receiving `request` and before receiving
- * anything else. Unless a timer fired, they were sent for that request.
+ * Lists the messages that a node sent to peers and services between `request` and the node's next input. The
+ * request caused these messages, unless a timer fired in that interval.
  */
 export function listReactions(run: Run, request: SendEvent): readonly SendEvent[] {
   return listSentBeforeNextInput(run, request).filter(({ dest }) => !isClient(dest));
@@ -61,7 +61,7 @@ export function listRoundTripPeers(
   end: TracePosition,
 ): readonly string[] {
   const journal = Journal.of(run);
-  // For each peer, when the first of the node's messages reached it.
+  // Maps each peer to the position where it first received a message from `node`.
   const firstArrivals = new Map<string, TracePosition>();
   for (const message of journal.sentBetween(node, start, end)) {
     if (isClient(message.dest) || message.dest === node) continue;

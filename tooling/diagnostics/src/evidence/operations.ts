@@ -1,4 +1,4 @@
-/** Finds what belongs to an operation of the history: its invocation and its messages. */
+/** Looks up the invocation and messages for an operation in the history. */
 import { exchangeOf, type Operation, pairCalls, perRun, type Run, senderOf } from "@gossip-glomers/history";
 
 /** Returns the ids of an operation's request and reply, if they were traced. */
@@ -12,7 +12,8 @@ const indexInvocationsByCompletion = perRun(
 );
 
 /**
- * Returns the invocation of a completion. An invocation, or a completion that has none, is returned as is.
+ * Returns the invocation that matches a completion. Returns `operation` itself if it is already an invocation
+ * or has no match.
  */
 export function findInvocation(run: Run, operation: Operation): Operation {
   return indexInvocationsByCompletion(run).get(operation.index) ?? operation;

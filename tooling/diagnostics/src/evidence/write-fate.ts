@@ -45,13 +45,16 @@ export type Fate =
   | {
       readonly kind: "lost";
       /**
-       * Normally the last of `attempts`. If `isCertain` is false, this is the first attempt, because that
-       * most likely contained the write.
+       * The last of `attempts` if `Carriers.isCertain` is true. Otherwise the first attempt, because it is
+       * the most likely to contain the write.
        */
       readonly carrier: SendEvent;
-      /** One sender's attempts to deliver the write to the reader, up to the time the reader replied. */
+      /**
+       * The lost messages from one sender to the reader. Includes only messages sent before the reader
+       * replied.
+       */
       readonly attempts: readonly SendEvent[];
-      /** Whether no node sent the write to the reader afterwards. */
+      /** True if the write was never sent to the reader again. */
       readonly isFinal: boolean;
     }
   | { readonly kind: "late"; readonly carrier: SendEvent }

@@ -34,7 +34,7 @@ interface RecordAnomaly {
   readonly at?: Nanoseconds;
 }
 
-/** An operation takes up to two steps, and a story has room for twelve. */
+/** A story can show twelve steps, and each operation needs up to two. */
 const MAX_SHOWN_OPERATIONS = 6;
 
 export function buildRecordCase(analysis: LogAnalysis, anomaly: RecordAnomaly): FindingCase {

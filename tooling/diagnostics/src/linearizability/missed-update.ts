@@ -11,8 +11,8 @@ import { isSameDatum } from "@gossip-glomers/checkers";
 import { mayHaveWritten, type RegisterCall } from "./operations.ts";
 
 /**
- * Returns an update that `call` must have missed. It was confirmed before `call` began, and follows every
- * update that could have written the value that `call` saw.
+ * Returns an update that `call` must have missed. The update meets two conditions: it was confirmed before
+ * `call` began, and it came after every possible write of the observed value.
  *
  * @param history all operations on the key
  */

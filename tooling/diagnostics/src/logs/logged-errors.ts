@@ -35,7 +35,10 @@ const MAX_ERROR_WORDS = 14;
 /** `TypeError: …`, `callback error: …` or `Exception handling …`, after any prefix of a logger. */
 const ERROR_TEXT = /\b[\w.]*(Error|Exception)(: |\(| handling ).*|(\b[a-z]+ )?\b(error|ERROR): .*/;
 
-/** Every match of `ERROR_TEXT` contains this, which is much faster to rule out. Many nodes log every message. */
+/**
+ * A fast prefilter for `ERROR_TEXT`, whose matches all contain one of these words. Speed matters because many
+ * nodes log every message.
+ */
 const ERROR_WORD = /[Ee]rror|ERROR|Exception/;
 
 /**
@@ -44,7 +47,10 @@ const ERROR_WORD = /[Ee]rror|ERROR|Exception/;
  */
 const QUOTATION = /in_reply_to|^\s/;
 
-/** Longer lines are data, and the pattern would take quadratic time on them. */
+/**
+ * Search only the start of each line. Longer lines are data dumps, and `ERROR_TEXT` would take quadratic time
+ * on them.
+ */
 const MAX_SEARCHED_CHARS = 500;
 
 /**
@@ -117,7 +123,10 @@ export function isQuotedIn(phrases: readonly Phrase[], { message }: LoggedError)
   });
 }
 
-/** Quotes what the error's sentence omits: the full message if `text` is truncated, and the source line. */
+/**
+ * Quotes the source line that raised the error. If the excerpt in `text` was truncated, also quotes the full
+ * error message.
+ */
 export function quoteRestOfError(error: LoggedError, text: string): readonly Quote[] {
   const message = phrase("detail-output", { stream: "stderr", line: truncateLine(error.message) });
   return [...(text.endsWith("…") ? [message] : []), ...quoteSourceLine(error)];
@@ -129,7 +138,10 @@ export function quoteSourceLine({ frame, source }: LoggedError): readonly Quote[
   return [{ ...phrase("detail-source-line", { line, text: truncateLine(source) }), repeats: "code" }];
 }
 
-/** Counts errors, keyed by the service's error text for echoes, and by `identifyError` otherwise. */
+/**
+ * Groups the logged errors by `identifyError`, and counts each group. Errors that echo a service's reply are
+ * grouped by the reply's text instead.
+ */
 const countErrors = perRun((run: Run): ReadonlyMap<string, CountedError> => {
   const counts = new Map<string, CountedError>();
   for (const entry of [...listEntriesByNode(run).values()].flat()) {

@@ -12,7 +12,10 @@ export function identifyWrongCall({ invocation, outcome }: DescribedCall): Sympt
   return { type: "operation", f: invocation.f, outcome: outcome.type, error };
 }
 
-/** Identifies a violation by its name, or else by the call that completed last. Null if there is neither. */
+/**
+ * Identifies a violation by its name. For an unnamed violation, uses the last call to complete, or returns
+ * null if there are no calls.
+ */
 export function identifyViolation({ name, calls }: ViolatedInvariant): Symptom | null {
   if (name !== null) return { type: "property", name };
   const last = calls.toSorted((a, b) => endIndex(a) - endIndex(b)).at(-1);

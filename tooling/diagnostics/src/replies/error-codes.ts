@@ -1,8 +1,9 @@
 /**
  * Warns of error replies whose code is missing, is not an integer, or is unknown to Maelstrom.
  *
- * The outcome of such an operation is indeterminate (MAELSTROM.md 7.3). If a node rejects every second cas
- * with `"code": "22"`, its history allows almost anything, and the verdict says little.
+ * An invalid code makes the operation's outcome indeterminate (MAELSTROM.md 7.3). Suppose a node rejects half
+ * of all cas requests with the string code `"22"`. The checker must then accept almost any result, so a pass
+ * means little.
  */
 
 import {
@@ -28,7 +29,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 /** The codes that Maelstrom's protocol defines. */
 const MAELSTROM_CODES: ReadonlySet<number> = new Set([0, 1, 10, 11, 12, 13, 14, 20, 21, 22, 30]);
 
-/** Maelstrom reserves the codes from 0 up to this one. Nodes may use all others as they like. */
+/** Maelstrom reserves error codes 0 to 999. Nodes may define their own codes outside that range. */
 const MAX_RESERVED_CODE = 999;
 
 /** Limits a quoted code, so that it fits into a headline. */

@@ -32,7 +32,8 @@ const MAX_QUOTED_WORDS = 20;
 export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis): readonly Finding[] {
   const isMalformed = (op: Operation) => classifyFailure(run, op) === "malformed-reply";
   const others = operations.filter((op) => !isMalformed(op));
-  // Group by function too: a failed read is harmless, while a failed update leaves its outcome unknown.
+  // Group by node and operation type, because the consequences differ. A failed read is harmless, but a
+  // failed update has an unknown outcome.
   const groupOf = (op: Operation) => `${findReplier(run, op)} ${op.f}`;
   return [
     ...explainMalformedReplies(run, operations.filter(isMalformed)),

@@ -1,4 +1,4 @@
-/** Builds the case of a value that some nodes lack in the end: headline, cause and steps. */
+/** Builds the headline, cause and steps for a value that is missing from some nodes when the run ends. */
 
 import { abbreviate, type ElementTimeline, type SetRead } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
@@ -79,8 +79,8 @@ function explainFromTrace(
     at: (known ?? add.invocation).time,
   });
 
-  // A step's `gives` makes the diagram mark a node as having the value. An unmarked node looks as if it
-  // lacked the value, so either all nodes that received it are marked, or none.
+  // The diagram uses `gives` to mark the nodes that have the value. Readers assume that an unmarked node
+  // lacks the value. If the steps cannot mark every receiver, remove all the marks.
   const steps = sortSteps(missing.flow.run, built.steps);
   if (showsAllArrivals(missing, steps)) return { ...built, steps };
   return { ...built, steps: steps.map(({ gives: _, ...step }) => step) };

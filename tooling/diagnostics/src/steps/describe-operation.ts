@@ -15,16 +15,17 @@ import { historyValue, nodeValue, operand, type Phrase, phrase } from "../wordin
 import type { RequestedMicroOp } from "../wording/phrases/steps.ts";
 import { describeLogRequest } from "./describe-log-request.ts";
 
-/** The default of --max-txn-length. The steps of a longer transaction would not fit a line. */
+/** Equals the default `--max-txn-length`. A longer transaction would not fit on one line. */
 const MAX_SHOWN_MICRO_OPS = 4;
 
 /** Limits an error's text, to leave room on the line for the rest of the step. */
 const MAX_ERROR_WORDS = 12;
 
 /**
- * `write 3 to key 0`, `send 5 to key 9`. An unknown operation is described by its name and value.
+ * Describes a request, such as `write 3 to key 0` or `send 5 to key 9`. For an unknown operation, prints its
+ * name and value.
  *
- * @param isThirdPerson selects `writes 3 to key 0`
+ * @param isThirdPerson whether to say `writes` instead of `write`
  */
 export function describeRequest({ f, value }: Pick<Operation, "f" | "value">, isThirdPerson = false): Phrase {
   return (
@@ -69,7 +70,10 @@ export function describeReply(run: Run, { f, value }: Pick<Operation, "f" | "val
   return phrase("reply-value", { value: nodeValue(run, value) });
 }
 
-/** The text of an error such as `[:not-supported "cas is not supported yet"]`, or else its name. */
+/**
+ * Extracts the text from an error such as `[:not-supported "cas is not supported yet"]`. Falls back to the
+ * error's name.
+ */
 export function describeError(error: Datum): Operand {
   const [name, text] = isVector(error) ? error : [];
   if (typeof text === "string" && text.trim() !== "") return abbreviateError(text, MAX_ERROR_WORDS);

@@ -18,7 +18,7 @@ export interface Foldable {
   /** Events fold only within a series, such as one message type on one link. Null means never fold. */
   readonly series: string | null;
   readonly content: string;
-  /** The messages whose fields make up the content. */
+  /** The event's messages. `content` is derived from their fields. */
   readonly messages?: readonly Pick<SendEvent, "body">[];
   /** The client that sent or received the message. One series may involve several clients. */
   readonly client?: string | undefined;
@@ -27,7 +27,7 @@ export interface Foldable {
    * input's content.
    */
   readonly isInput: boolean;
-  /** Marks an input that changes no data, so that the messages before and after it may be folded together. */
+  /** Whether this input is read-only. Messages can be folded across a read, because it changes no data. */
   readonly isRead?: boolean;
   /** Lazy, because most events are folded and never drawn. */
   readonly draw: () => Step;
@@ -38,23 +38,26 @@ export interface Fold {
   readonly first: Foldable;
   readonly repeats: readonly Foldable[];
   /**
-   * A counter that increases with each drawn input, except reads. Messages with different content can fold
-   * together only if their epochs are equal.
+   * The number of inputs drawn so far, excluding reads. Messages with different content can be folded
+   * together only within one epoch.
    */
   readonly epoch: number;
 }
 
-/** Consecutive steps of one series that may be folded into fewer. */
+/** Consecutive steps from one series. They can be merged to save space. */
 interface Stretch {
   readonly folds: readonly Fold[];
   /**
-   * Whether the messages differ only in one drifting field, such as a round number, and share a nonempty
-   * payload. The last message then needs no step of its own.
+   * Whether the messages repeat the same nonempty payload, and only one field drifts, such as a round number.
+   * If so, even the last message can be folded.
    */
   readonly isSteady: boolean;
 }
 
-/** Limits on the steps per `Stretch`. We try each limit in order until the run fits. */
+/**
+ * The maximum number of steps to keep per `Stretch`. We try each limit in order until the total fits in
+ * `maxSteps`.
+ */
 const STEP_LIMITS = [Number.POSITIVE_INFINITY, 3, 2, 1];
 
 /**
@@ -99,7 +102,7 @@ function foldEqualEvents(events: readonly Foldable[]): readonly Fold[] {
  * Splits a series of messages wherever the payload changes. Ignores drifting fields, such as a round number.
  */
 function splitAtChanges(folds: readonly Fold[]): readonly Stretch[] {
-  // Detecting drift requires at least three messages, none of them repeated.
+  // We need at least three messages to detect a drifting field. An exact repeat proves that no field drifts.
   if (folds.length <= 2 || folds.some(({ repeats }) => repeats.length > 0)) return [];
   const rows = folds.map((fold) => ({ fold, fields: flattenFields(fold.first.messages ?? []) }));
   const hasDrift = (path: string): boolean =>

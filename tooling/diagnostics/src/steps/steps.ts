@@ -50,8 +50,8 @@ const UNKNOWN_NODE = "a node";
 type Mark = "gives" | "takes" | "isWrong" | "isGuilty";
 
 /**
- * The fields that a caller may set. The others come from the run, and are forbidden so that a spread cannot
- * overwrite them.
+ * The step fields that a caller may set. All other fields are derived from the run. They are typed as
+ * `never`, so that `...marks` cannot overwrite them.
  */
 export type StepMarks = Partial<Pick<Step, Mark>> & {
   readonly [Field in Exclude<keyof Step, Mark>]?: never;
@@ -113,7 +113,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   const followUp = findFailedFollowUp(run, completion);
   const replyId = followUp === undefined ? event?.reply : followUp.reply?.id;
   const reply = replyId === undefined ? undefined : run.messages.get(replyId);
-  // A leader may reply in place of the node that was asked.
+  // Prefer the reply's actual sender, because a leader may reply on another node's behalf.
   const node = senderOf(reply) ?? event?.node;
   const replier = node ?? `process ${completion.process}`;
   // A missing reply message does not prove that the node was silent, because a history without a trace has no
@@ -131,7 +131,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
     phrase: isUnanswered
       ? describeSilence(replier, followUp?.request, mayBeAnsweredLate(run, completion))
       : describeOutcome(run, completion, isReplierUnproven(run, reply) ? UNKNOWN_NODE : replier),
-    // Use the send time, because the node may have learned more by the time the reply arrives.
+    // Use the reply's send time, because the node's state may change while the reply is in flight.
     at: reply?.at ?? completion.time,
     ...(node === undefined ? {} : { node }),
     operation: completion.index,
@@ -140,7 +140,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   });
 }
 
-/** Whether a reply to an operation that timed out may have been sent after all. */
+/** Whether the node may have replied, but too late to prevent the client's timeout. */
 export function mayBeAnsweredLate(run: Run, completion: Operation): boolean {
   const { request } = findLastExchange(run, completion);
   const kind = request && findOutcome(run, request, completion.time - 1).kind;
@@ -153,8 +153,8 @@ function describeSilence(node: string, followUp: SendEvent | undefined, isLate: 
 }
 
 /**
- * Whether the operation has no result, like a write. It then completes with the value that it was invoked
- * with.
+ * Whether the reply is just an acknowledgement with no result, such as `write_ok`. In that case, the
+ * invocation and completion have the same value.
  */
 function isAcknowledgement(run: Run, completion: Operation): boolean {
   const { f, type, value } = completion;

@@ -7,7 +7,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 
 const MAX_REASON_WORDS = 20;
 
-/** Jepsen runs its checkers as futures, which wrap what they throw. */
+/** Jepsen runs each checker in a future, and the future wraps any error in an `ExecutionException`. */
 const WRAPPERS = /^(java\.util\.concurrent\.ExecutionException: )+/;
 const CLASS_AND_MESSAGE = /^(?:[\w$]+\.)*([\w$]*)(?:: (?:Assert failed: )?)?(.*)/;
 /** Matches a Clojure name, keyword or namespaced function. */
@@ -25,8 +25,8 @@ export function summarizeException(exception: string): string {
 }
 
 /**
- * Truncates the message at the first Clojure syntax. Showing the class name instead would not help, because
- * Jepsen and Maelstrom use `ExceptionInfo` for everything.
+ * Truncates an `ExceptionInfo` message where Clojure syntax begins. For other exceptions we show the class
+ * name instead, but Jepsen and Maelstrom use this class for everything.
  */
 function cutAtClojure(message: string): string {
   const words = message.split(" ");

@@ -38,10 +38,10 @@ import { toReadResult } from "../wording/read-result.ts";
 import type { TransactionContext } from "./context.ts";
 import { describeTransaction } from "./steps.ts";
 
-/** The accesses to one key by the committed transactions sent to one node. */
+/** The reads and writes of one key on one node. Includes only committed transactions. */
 interface Register {
   readonly node: string;
-  /** Each transaction's final write, in the order of their confirmations. */
+  /** Each transaction's last write to the key, sorted by when the transaction completed. */
   readonly writes: TransactionAccess[];
   /**
    * Excludes reads that follow a write to this key in the same transaction. Those reads do not reveal the

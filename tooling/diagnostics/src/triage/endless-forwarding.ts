@@ -1,17 +1,20 @@
 /**
- * Recognises nodes that forward every value which they receive, however slowly. storm.ts reports that.
+ * Recognises nodes that forward every incoming value, even after a long delay. storm.ts reports the finding.
  *
  * endless-exchange.ts assumes that a node forwards a value soon after receiving it. But a slow node may queue
  * the value for so long that the forward looks timer-driven. So this file uses counts instead of times. It
- * calls each forwarded message a *copy*, and checks two rules on every link a → b:
+ * calls each forwarded message a *copy*, and checks two rules on every link A → B.
  *
- * 1. Each copy has a cause of its own: a has received the value, from a client or from a node other than b. Periodic
- *    gossip breaks this rule, because it sends a value again without having received it again.
- * 2. When a acknowledges a client's value, it has sent as many copies as it had received values before that one. A node
- *    that ignores known values breaks this rule, and so does one that keeps values for its next tick.
+ * Rule 1: Each copy has a separate *cause*. A cause is a message that brought the value to A, from a client
+ * or from any node except B. Periodic gossip breaks this rule, because it resends a value without receiving
+ * it again.
  *
- * Such nodes never stop once a value has completed a cycle, that is, once a copy's causes lead back to its
- * own link.
+ * Rule 2: Suppose A receives n values, and then another from a client. A must send n copies before it
+ * acknowledges that client. A node breaks this rule if it ignores known values, or buffers values until its
+ * next tick.
+ *
+ * If both rules hold, a value that completes one cycle will circulate forever. We detect a cycle by following
+ * a copy's causes back to the same link.
  */
 
 import {
@@ -35,7 +38,7 @@ type ValueReader = (message: SendEvent) => number | undefined;
 
 interface Cause {
   readonly receipt: SendEvent;
-  /** How many copies of the value had passed the link before. */
+  /** How many times the value had already been sent over this link. */
   readonly earlierCopies: number;
 }
 
@@ -47,7 +50,7 @@ interface Cause {
 export function findEndlessForwarding(run: Run, sample: readonly SendEvent[]): SendEvent | null {
   if (sample.every((message) => readSoleNumber(message) === undefined)) return null;
   const valueRequests = clientRequests(run).filter(({ request }) => readSoleNumber(request) !== undefined);
-  // Rule 2 needs enough acknowledgements to be meaningful.
+  // Give up if there are too few acknowledgements to test rule 2 in the file header.
   if (valueRequests.filter(({ reply }) => reply !== undefined).length < MIN_REPEATS) return null;
   const clientValues = new Set(valueRequests.map(({ request }) => readSoleNumber(request)));
   const readValue: ValueReader = (message) => {
@@ -118,7 +121,10 @@ function forwardsInTurn(
   return acknowledgementCount > 0 && inTurnCount >= acknowledgementCount * MIN_REACTION_SHARE;
 }
 
-/** Follows a copy's causes backwards until a link repeats. Returns the latest copy on that link, or null. */
+/**
+ * Retraces a value's route backwards from `last` until a link appears twice. Returns the later copy on that
+ * link, or null if the route has no cycle.
+ */
 function findCopyOnCycle(last: SendEvent, causes: ReadonlyMap<SendEvent, Cause>): SendEvent | null {
   const latestByLink = new Map<string, SendEvent>();
   let copy: SendEvent | undefined = last;

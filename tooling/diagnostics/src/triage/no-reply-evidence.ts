@@ -1,9 +1,9 @@
 /**
  * Finds out what a node did instead of replying to a request, from its stderr and its other messages.
  *
- * Each check looks only at an interval taken from the trace, such as a client's wait, and tests whether
- * something happened throughout it or never. So no node is blamed merely for being slow, or for a slow
- * machine.
+ * Each check takes an interval from the trace, such as the time that a client waited. It tests only whether
+ * an activity lasted for the whole interval or never happened. This avoids blaming a node just because the
+ * node or the machine is slow.
  *
  * Each `find…` function returns null if its evidence is absent. no-reply.ts decides their order.
  */
@@ -27,14 +27,17 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "traits"> {
   readonly facts: readonly Phrase[];
-  /** A more specific headline. The missing reply is then stated as a fact instead. */
+  /**
+   * A more specific headline. If set, the report mentions the missing reply among the facts instead of in the
+   * headline.
+   */
   readonly headline?: HeadlinePhrase;
   /**
-   * Replaces the "never replied" headline when that would be unfair, for example because the node was still
-   * working when the run ended.
+   * Replaces the "never replied" headline if it would be misleading. For example, the node may still have
+   * been working when the run ended.
    */
   readonly replacesPattern?: HeadlinePhrase;
-  /** The lines of stderr that show it. */
+  /** The stderr lines that support the facts. */
   readonly quotes?: readonly Phrase[];
   /** The message whose handler raised the error. Set only if the error came before the unanswered request. */
   readonly fatalMessage?: SendEvent | undefined;
@@ -44,12 +47,12 @@ export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "trait
 const MAX_WORK_PAUSE_NS: Nanoseconds = 1e9;
 
 /**
- * Recognises a handler that threw: the node logs an error while the client waits. That often takes down only the
- * handler's own thread.
+ * Detects a handler that threw, by finding an error logged while the client waited. Such an error often kills
+ * only the handler's thread.
  *
- * Failing that, looks for an earlier error, logged after `since`, that may have killed the main loop. In
- * Python and on the JVM, other threads keep the process alive. An earlier error counts only if it has a frame
- * outside libraries, since it may otherwise be an ordinary log line.
+ * If there is no such error, searches between `since` and the request. An error in that period may have
+ * killed the main loop. In Python and on the JVM, other threads then keep the process alive. An earlier error
+ * must have a stack frame in user code, to rule out ordinary log lines.
  */
 export function findError(
   run: Run,

@@ -1,12 +1,15 @@
 /**
- * Shortens text that a node wrote. Every cut is marked with an ellipsis, which the tests that verify quotes
- * rely on.
+ * Shortens a node's output for quoting. Every cut is marked with an ellipsis. Tests rely on that ellipsis
+ * when they verify quotes.
  */
 
-/** A node may print ten megabytes on one line. */
+/** Lines need a limit, because a node may print ten megabytes without a newline. */
 const MAX_LINE_CHARS = 1_000;
 
-/** Limits an excerpt of a text that has few spaces, such as JSON. */
+/**
+ * Converts a word limit into a character limit. A word limit alone cannot shorten text with few spaces, such
+ * as JSON.
+ */
 const MAX_AVERAGE_WORD_CHARS = 12;
 
 /** Everything up to the last colon and space that comes before any quoted string or JSON. */
@@ -23,7 +26,7 @@ export function truncateLine(line: string): string {
   return `${line.slice(0, MAX_LINE_CHARS)}… (${line.length - MAX_LINE_CHARS} characters more)`;
 }
 
-/** The beginning of a text. The default fits into a headline. */
+/** Returns the first `maxWords` words. The default is short enough for a headline. */
 export function firstWords(text: string, maxWords = 5): string {
   const words = text.trim().split(/\s+/);
   const kept = words.slice(0, maxWords).join(" ");
@@ -42,7 +45,10 @@ export function abbreviateError(text: string, maxWords?: number): string {
   return wasCut ? firstWords(text.replace(ERROR_PREFIX, "… "), maxWords) : excerpt;
 }
 
-/** Like `abbreviateError`, but in quotation marks, unless the text has some itself. */
+/**
+ * Shortens the text with `abbreviateError`, and wraps it in double quotes unless it already contains a double
+ * quote.
+ */
 export function quoteExcerpt(text: string, maxWords?: number): string {
   const excerpt = abbreviateError(text, maxWords);
   return excerpt.includes('"') ? excerpt : JSON.stringify(excerpt);
@@ -52,8 +58,9 @@ export function quoteExcerpt(text: string, maxWords?: number): string {
 const COLOUR_CODE = /\u001b\[[\d;]*m/g;
 
 /**
- * Removes the colour (SGR) codes from a line of stderr. Some loggers write them even to a pipe, and as
- * escapes they would bury the text. Other control characters stay, and renderers escape them.
+ * Removes colour (SGR) codes from a line of stderr. Some loggers write colours even to a pipe. Renderers
+ * print control characters as visible escapes, so the codes would clutter the text. Other control characters
+ * are kept.
  */
 export function removeColours(line: string): string {
   return line.replace(COLOUR_CODE, "");

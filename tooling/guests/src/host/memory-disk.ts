@@ -1,13 +1,13 @@
 /**
- * A node's disk in virtual time: a tree of directories and files in memory, with POSIX's errors.
+ * A node's disk in virtual time: an in-memory file system that reports POSIX errors.
  *
- * The disk outlives the node's process, as a real one does. A write survives a kill as soon as it returns, and
- * a power loss once it is synced (power-loss.ts).
- * Each start of the node opens the disk through a new `ProcessFiles`. Timestamps come from the run's clock,
- * so that a seed repeats them; the in-memory file systems on npm read the real one.
+ * The disk outlives the node's process. Every completed write survives a kill, but only synced writes are
+ * sure to survive a power loss (power-loss.ts). Each time the node starts, it opens the disk through a new
+ * `ProcessFiles`. Timestamps come from the run's clock, so they are reproducible from the seed. The in-memory
+ * file systems on npm use the real clock instead.
  *
- * A real folder is mirrored on the disk, without its files, when the node first accesses it. So a program can
- * log to /var/tmp without writing to the real one.
+ * When the node first accesses a real folder, this disk creates an empty copy. A program can therefore log to
+ * /var/tmp without touching the real disk.
  */
 import type { LostWrite, SavedFile } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
@@ -63,7 +63,9 @@ export interface Place {
   readonly path: string;
 }
 
-/** The inodes and the space that they use. `ProcessFiles` has the system calls. */
+/**
+ * Stores the inodes and tracks disk usage. `ProcessFiles` implements the system calls on top of this class.
+ */
 export class MemoryDisk {
   #root: DirectoryInode;
   /** Unsynced directory changes, oldest first. */
@@ -198,7 +200,10 @@ export class MemoryDisk {
     this.#countUnsynced(oldBytes.length);
   }
 
-  /** As in a journaling file system, syncing a directory also commits all earlier changes of other directories. */
+  /**
+   * Makes an inode's changes durable. Syncing a directory also commits all earlier changes to other
+   * directories. Journaling file systems do the same.
+   */
   sync(inode: Inode): void {
     if (inode.kind === "file") {
       inode.unsynced.length = 0;
@@ -227,7 +232,7 @@ export class MemoryDisk {
     return lost;
   }
 
-  /** Returns an independent disk with the same content, synced or not, on which no file is open. */
+  /** Returns a deep copy of the disk, including unsynced changes. The copy has no open files. */
   clone(): MemoryDisk {
     const copy = new MemoryDisk(this.#readClockMs, this.#capacityBytes, this.#isMachineFolder);
     // Clone both together, so that the log refers to the copied inodes.

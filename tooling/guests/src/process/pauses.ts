@@ -21,7 +21,10 @@ export class Pauses {
     this.#schedule = new PreemptionSchedule(maxPauseMs, system.sharedRandom.split("preemption"));
   }
 
-  /** @param siteCount - a rough upper bound on the preemption sites in a turn; earlier sites are favored */
+  /**
+   * @param siteCount - a rough upper bound on the number of places where a thread can pause in one turn. The
+   * schedule favors earlier places.
+   */
   plan(siteCount: number): PlannedPause | null {
     return this.#isPausing ? null : this.#schedule.plan(Math.floor(this.#system.now()), siteCount);
   }
@@ -34,7 +37,7 @@ export class Pauses {
     this.#system.beginPreemption(pauseMs);
   }
 
-  /** @param pause - null if it is not to be reported */
+  /** @param pause - the details to report, or null to skip reporting */
   end(pause: Pick<Preemption, "source" | "message" | "overtakenBy" | "mayBeInGap"> | null): void {
     this.#isPausing = false;
     this.#unreported = pause && { ...pause, duration: this.#measure() };

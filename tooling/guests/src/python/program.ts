@@ -4,7 +4,7 @@ import type { SourceFile } from "@gossip-glomers/history";
 export type PythonEntry =
   { readonly kind: "script"; readonly path: string } | { readonly kind: "module"; readonly name: string };
 
-/** One version of a file, and the instrumented code that `loader.py` expects for it. */
+/** A snapshot of a file's source, together with its instrumented code for `loader.py`. */
 export interface CompiledFile {
   readonly path: string;
   readonly isRecording: boolean;
@@ -32,11 +32,14 @@ export interface PythonProgram {
   readonly workingDirectory?: string;
   /** The root of the user's code. Only files under it are instrumented and shown in reports. */
   readonly root: string;
-  /** A snapshot of the user's files, by path. Nodes run it even if a file is saved during the command. */
+  /**
+   * A snapshot of the user's files, keyed by path. Nodes run this snapshot, so edits made during the command
+   * do not affect them.
+   */
   readonly sources: ReadonlyMap<string, SourceFile>;
   /**
-   * A digest of everything that a fork server reads at startup. Editing the user's files does not change it.
-   * If absent, nothing is reused from an earlier version of the program.
+   * A hash of everything that a fork server reads at startup. Edits to the user's files do not affect the
+   * hash. Without a hash, we reuse nothing from the program's previous version.
    */
   readonly setup?: string;
   /** The files that were compiled during the build. Workers compile other files on import. */

@@ -20,7 +20,8 @@ export function listShimArguments(output: string): string[] {
     "--cap-lints=allow",
     "-Copt-level=2",
     "-Cpanic=abort",
-    // Stack walks start in the shim, and older compilers omit unwind tables with `panic=abort`.
+    // The shim needs unwind tables, because stack walks start inside it. Older compilers omit the tables
+    // under `panic=abort`.
     "-Cforce-unwind-tables=yes",
     `-Clink-arg=-Wl,${wrapped.join(",")}`,
     "-o",
@@ -49,12 +50,12 @@ export function listHooksArguments(output: string): string[] {
 /** Returns the rustc flags that make a crate call the hooks in `object`. */
 export function listHookFlags(object: string): string[] {
   return [
-    // Use the thread sanitizer's pass to replace atomic operations. It changes nothing else, because no
-    // function is marked for sanitizing.
+    // Use the ThreadSanitizer pass to replace atomic operations with hook calls. The pass leaves other code
+    // alone, because no function is marked for sanitizing.
     "-Cpasses=function(tsan)",
     "-Cllvm-args=-tsan-instrument-func-entry-exit=0",
-    // Level 2 instruments basic blocks. Disable pruning, which skips blocks whose execution is implied by
-    // others.
+    // Coverage level 2 instruments basic blocks. Disable pruning to cover every block. Otherwise LLVM skips a
+    // block if it can infer the coverage from other blocks.
     "-Cpasses=sancov-module",
     "-Cllvm-args=-sanitizer-coverage-level=2",
     "-Cllvm-args=-sanitizer-coverage-trace-pc",

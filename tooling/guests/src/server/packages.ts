@@ -8,7 +8,10 @@ import { resolveWithLoaders } from "../javascript/build/node-loaders.ts";
 import { type Packages, toEsExports } from "../javascript/run/module-loader.ts";
 import { describeMissingExport, type PackageImport } from "./program.ts";
 
-/** Imports the packages in advance, because a node that waited for the disk would lose virtual time. */
+/**
+ * Imports the packages before the run starts. Otherwise virtual time would advance while a node waited for
+ * the real disk.
+ */
 export async function importPackages(imports: readonly PackageImport[]): Promise<Packages> {
   const imported = new Map<string, object>();
   for (const { importer, specifier, url, names } of imports) {

@@ -53,8 +53,8 @@ export interface LoadedProgram {
 }
 
 /**
- * Loads a program. The worker may have loaded another program in the same language before. An earlier
- * JavaScript program may have left changes in Node's built-in modules.
+ * Loads a program. A worker can be reused for programs in the same language. If an earlier JavaScript program
+ * modified Node's built-in modules, those changes may remain.
  *
  * @throws {InvalidValue} if a server's module throws, or lacks an export
  */
@@ -119,7 +119,7 @@ function wrapPython({ prepareRun, describeStack, replace, close }: LoadedPython)
   };
 }
 
-/** Each node is a process, with its own disk. */
+/** Runs each node as a process with its own disk. */
 function asProcesses(createGuest: CreateGuest): CreateNodes {
   return (onStep) => {
     const createEnvironment = asGuests(createGuest, onStep, isFolder);

@@ -19,7 +19,8 @@ export function groupBy<K, T>(items: Iterable<T>, keyOf: (item: T) => K): Map<K,
   for (const item of items) {
     const key = keyOf(item);
     const group = groups.get(key);
-    // Start with `[item]`, because many groups never get a second, and `push` reserves room for 17 items.
+    // Create the array as `[item]` to save memory. Pushing to an empty array reserves 17 slots, and many
+    // groups have only one item.
     if (group === undefined) groups.set(key, [item]);
     else group.push(item);
   }

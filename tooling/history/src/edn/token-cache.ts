@@ -1,4 +1,7 @@
-/** A power of two. A history repeats a few dozen keywords or strings. */
+/**
+ * Must be a power of two. This size is ample, because a history repeats only a few dozen distinct keywords
+ * and strings.
+ */
 const SLOT_COUNT = 1024;
 /** Longer tokens rarely repeat, and should not be kept alive. */
 const MAX_TOKEN_BYTES = 32;

@@ -49,8 +49,8 @@ function assertSingleKey(keys: KeyFields): void {
 }
 
 /**
- * Whether the operation's value is already `[key value]`. A plain cas, `[from to]`, looks the same, so a cas
- * must be `[key [from to]]`.
+ * Whether the operation's value is already `[key value]`. For a cas, we require `[key [from to]]`, because a
+ * keyless `[from to]` is also a pair.
  */
 function hasKeyInValue(op: Operation | undefined, key: Datum): boolean {
   const items = itemsOf(op?.value);

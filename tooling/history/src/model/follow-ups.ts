@@ -7,8 +7,8 @@ import { perRun } from "./per-run.ts";
 import { bodyField, type Exchange, exchangeOf, type Run } from "./run.ts";
 
 /**
- * Returns the RPC in which an operation failed. The trace links an operation only to its first RPC, but a
- * Kafka poll, for example, is followed by a commit.
+ * Returns the RPC in which an operation failed. An operation can make several RPCs, such as a Kafka poll and
+ * then a commit. The trace links only the first RPC to the operation.
  */
 export function findLastExchange(run: Run, op: Operation): Exchange {
   const { request, reply } = findFollowUps(run).get(op.index) ?? exchangeOf(run, op.index);

@@ -125,7 +125,10 @@ function writeAll(descriptor: number, bytes: Uint8Array): void {
   while (written < bytes.length) written += writeSync(descriptor, bytes, written);
 }
 
-/** A trace up to this size becomes a single gzip member, which the run's page can embed as it is. */
+/**
+ * A trace up to this size is compressed as a single gzip member. The run's page can then embed the trace
+ * without recompressing it.
+ */
 const MAX_SINGLE_MEMBER_BYTES = 150_000_000;
 /**
  * If a trace cannot be a single gzip member, it gets one member per chunk of this size. Older releases wrote

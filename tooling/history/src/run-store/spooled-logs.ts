@@ -16,8 +16,8 @@ function closeAll(descriptors: Descriptors): void {
 }
 
 /**
- * Closes the files on garbage collection. Many commands pass a run around, so no caller knows when closing is
- * safe.
+ * Closes the files when their `SpooledLogs` is garbage-collected. Many commands pass a run around, so no
+ * single caller knows when the logs are no longer needed.
  */
 const finalizer = new FinalizationRegistry(closeAll);
 

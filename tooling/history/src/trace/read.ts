@@ -32,8 +32,8 @@ export class TraceFormatError extends Error {
 
 /** @throws {TraceFormatError} at the first malformed line */
 export function parseTrace(text: string): Trace {
-  // Check once whether `JSON.parse` could round any number, because checking each line is much slower. Skip
-  // the header, where a harmless option value such as 0.5 would slow the check down.
+  // Check whether `JSON.parse` could round any number. One scan of the whole text is much faster than a scan
+  // per line. Skip the header, because a harmless option value such as 0.5 would slow down the scan.
   const eventsNeedExactJson = mayBeRounded(text.slice(text.indexOf("\n")));
   let header: TraceHeader | null = null;
   const events: TraceEvent[] = [];
@@ -88,8 +88,8 @@ function parseHeader(line: string): TraceHeader {
 }
 
 /**
- * Matches any line that may contain a key starting with `$` or its escape, `\u0024`. Only these lines need
- * `datumFromJson`. All other lines contain plain JSON.
+ * Matches lines that may contain a `$`-prefixed key, even if the `$` is escaped as `\u0024`. Only these lines
+ * need `datumFromJson`. All other lines contain plain JSON.
  */
 const MAY_HAVE_DOLLAR_KEY = /"[$\\]/;
 

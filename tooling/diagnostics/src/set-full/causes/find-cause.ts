@@ -1,7 +1,7 @@
 /**
- * Explains why a node's last read lacks a value. Follows the value's route backwards, from the read to the
- * client. Going forwards would report that a node did not forward the value, and miss that the node discarded
- * it.
+ * Explains why a node's last read lacks a value. We follow the value's route backwards, from the read to the
+ * client. The direction matters when a node discards the value: a search from the client would report only
+ * that the node failed to forward it.
  */
 import { isClient, type SendEvent, senderOf, typeOf } from "@gossip-glomers/history";
 import { explainLoss } from "../../causes/lost-write.ts";
@@ -30,8 +30,8 @@ export function findCause(missing: MissingValue): MissingValueCause {
 }
 
 /**
- * Explains a value that nodes returned and later lost. Blames the node that returned it last, which held the
- * last copy.
+ * Explains a value that appeared in reads and later disappeared. Blames the last node to return the value,
+ * because that node held the last copy.
  */
 function explainForgotten(missing: MissingValue): MissingValueCause | undefined {
   const holders = missing.lackingNodes.flatMap((node) => findLastReadWith(missing, node) ?? []);
@@ -59,7 +59,7 @@ function listInputsBetween(
     .deliveriesBetween(first.request.dest, first.requestPosition, second.replyPosition)
     .map(({ message }) => message)
     .filter((message) => message !== first.request && message !== second.request);
-  // Reserve half of the steps for the add, the two reads and the value's route.
+  // The inputs may fill only half of the diagram. The add, the two reads and the value's route need the rest.
   return inputs.length <= MAX_STEPS / 2 ? inputs : [];
 }
 
@@ -75,8 +75,8 @@ function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
   );
   if (first === undefined) return undefined;
   const { loss, carrier } = first;
-  // If a message was lost, do not blame the node that received the client's request. It may be a follower,
-  // waiting for the leader to send the value back.
+  // If a message was lost, do not blame the node that received the client's request. That node may be a
+  // follower that was still waiting for its leader to replicate the value.
   if (isClient(carrier.src) && losses.some(({ fate }) => fate.kind === "lost")) return undefined;
   const node = carrier.dest;
   const cause = {
@@ -93,8 +93,8 @@ function explainLateMessage({ losses }: MissingValue): MissingValueCause | undef
 }
 
 /**
- * A fallback that reports only that the node received a message containing the same number as the value. If
- * all nodes ignore their peers, we cannot claim more, because no read proves which messages carry values.
+ * A fallback that reports only that the node received a message containing the missing number. We rely on
+ * reads to prove which messages carry values. If all nodes ignore their peers, no read provides that proof.
  */
 function explainPossibleReceipt(missing: MissingValue): MissingValueCause | undefined {
   const { value, lackingNodes, arrivals } = missing;

@@ -11,10 +11,7 @@ function formatMaelstromVerdict(valid: Validity): string {
   return valid ? "accepts" : "rejects";
 }
 
-/**
- * Describes what Maelstrom fails to check. Each key names a checker or anomaly for which we are stricter than
- * Maelstrom.
- */
+/** Describes where Maelstrom's checks are weaker than ours, keyed by checker or anomaly name. */
 const OVERSIGHTS = {
   "altered-reply": "does not compare a reply with its request",
   counter: "checks only the final reads",

@@ -16,7 +16,10 @@ const CGO_IMPORT = /^\s*(import\s+)?"C"\s*$/m;
 /** Matches errors caused by the build target: system calls, or platform-specific files. */
 const SIGNS_OF_PORTABILITY = /syscall\.|x\/sys|unix\.|build constraints|missing function body/;
 
-/** An error in Go's output, with the indented lines that continue it. An error in `go.mod` has no column. */
+/**
+ * Matches one error in Go's output, including its indented continuation lines. The column is optional,
+ * because `go.mod` errors omit it.
+ */
 const DIAGNOSTIC = /^(.+?\.(?:go|mod)):(\d+)(?::(\d+))?: (.*(?:\n\t.*)*)\n?/gm;
 
 /** Matches the package heading above a group of errors. Their paths make it redundant. */
@@ -99,10 +102,10 @@ function hasErrorInPatchedLibrary({ goroot, scratchFolder, invocation }: GoProje
 }
 
 /**
- * Creates an error from Go's output. Adds a note if the program requires a newer Go, which old releases
- * rarely mention.
+ * Creates an error from Go's output. Adds a note if the program requires a newer Go, because old compilers
+ * rarely report the version mismatch themselves.
  *
- * @param directory - where `go` has run
+ * @param directory - the working directory of the `go` command
  */
 export function createGoFailure(
   directory: string,
@@ -134,7 +137,7 @@ function parseDiagnostics(output: string, directory: string): readonly Diagnosti
   }));
 }
 
-/** With cgo turned off, Go lists the files that need it as ignored. */
+/** Searches `IgnoredGoFiles`, because Go lists cgo files there when cgo is disabled. */
 function usesCgo({ Dir = "", IgnoredGoFiles = [] }: GoPackage): boolean {
   return IgnoredGoFiles.some((name) => CGO_IMPORT.test(readFileSync(join(Dir, name), "utf8")));
 }

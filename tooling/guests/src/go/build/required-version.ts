@@ -1,6 +1,6 @@
 /**
- * Finds the Go version that a program requires. Before 1.21, Go tries to compile regardless of that
- * requirement.
+ * Finds the Go version that a program requires. Go releases before 1.21 do not enforce this requirement, and
+ * try to compile anyway.
  */
 import { existsSync, readFileSync } from "node:fs";
 import type { GoPackage } from "./project.ts";
@@ -36,8 +36,8 @@ export function findUnmetRequirement(
 }
 
 /**
- * Returns the minor version in the file's `go` directive, or 0 if there is no file. In that case, Go gives us
- * "off" or the null device as the path.
+ * Returns the minor version in the file's `go` directive, or 0 if there is no file. Go reports a missing
+ * file's path as "off" or as the null device.
  */
 function readGoDirective(path: string): number {
   if (!/\.(mod|work)$/.test(path) || !existsSync(path)) return 0;

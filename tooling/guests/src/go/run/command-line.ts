@@ -1,7 +1,7 @@
 /** Passes arguments and environment variables to a Go program, in the layout of C's `argv`. */
 import { type GoMemory, WORD_BYTES } from "./go-memory.ts";
 
-/** Go's linker leaves the memory from 4 KiB to 12 KiB free for this. */
+/** Go's linker reserves the addresses from 4 KiB to 12 KiB for arguments and environment variables. */
 const START_ADDRESS = 4_096;
 const AVAILABLE_BYTES = 8_192;
 

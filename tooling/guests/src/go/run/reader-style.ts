@@ -7,7 +7,10 @@
  */
 import type { StackFrame } from "./symbol-table.ts";
 
-/** build/library-features.ts checks that these exist. */
+/**
+ * Standard library functions that identify such a reader on the stack. build/library-features.ts checks that
+ * they exist.
+ */
 const SPLITTING_READERS: ReadonlySet<string> = new Set([
   "bufio.(*Scanner).Scan",
   "bufio.(*Reader).fill",
@@ -18,8 +21,8 @@ const SPLITTING_READERS: ReadonlySet<string> = new Set([
 export class ReaderStyle {
   #hasSplittingReader: boolean | null = null;
   /**
-   * The end address of the last read's buffer. It identifies the buffer, because a reader may start at any
-   * offset but always reads up to the end.
+   * The end address of the buffer in the last read. We identify a buffer by its end, because a reader passes
+   * `buf[n:]` with a varying `n`.
    */
   #bufferEnd = 0;
   #hasKeptBuffer = false;

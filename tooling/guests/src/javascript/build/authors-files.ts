@@ -1,10 +1,15 @@
-/** Reads a program's own source files without building it, so it also works if the build fails. */
+/**
+ * Reads the user's source files without building the program. This works even for a program that does not
+ * compile.
+ */
 import { readFileSync, realpathSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { sep } from "node:path";
 import { resolveSpecifier } from "./resolve.ts";
 
-/** Also matches in comments and strings. That only adds a file which is never loaded. */
+/**
+ * Matches an import specifier. A false match in a comment or string is harmless: we just read an extra file.
+ */
 const SPECIFIER = /\b(?:from|import|require)[\s(]*["']([^"'\n]+)["']/g;
 
 const SOURCE_FILE = /\.[cm]?[jt]sx?$/;

@@ -36,8 +36,9 @@ export async function findAliasedImport(
 }
 
 /**
- * Whether Node resolves the specifier through a package.json: the importer's `imports` or `exports`, or a
- * workspace package's manifest. These point to `tsc` output, which may not exist yet.
+ * Whether Node resolves the specifier through a package.json. This covers the importing package's `imports`
+ * and `exports` fields, and workspace packages. We do not check the target file, because `tsc` may not have
+ * emitted it yet.
  */
 function isLeftToManifest(importer: string, specifier: string): boolean {
   const { name, imports, exports } = readManifest(findProgramFolder(importer));

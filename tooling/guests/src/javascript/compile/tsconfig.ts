@@ -16,7 +16,7 @@ import { isInstalled } from "./file-kinds.ts";
 
 const FILE_NAME = "tsconfig.json";
 
-/** Deno reads the same `compilerOptions` from these, and prefers them. */
+/** Deno's config files can also contain `compilerOptions`. Deno prefers these files to `tsconfig.json`. */
 const DENO_FILE_NAMES = ["deno.json", "deno.jsonc"];
 
 /** A base config can use this placeholder to refer to the extending config's folder. */
@@ -43,8 +43,8 @@ export interface CompilerSettings {
 export interface Alias {
   readonly path: string;
   /**
-   * Whether the alias overrides an installed package. False if the alias's config includes neither the
-   * importer nor the main file.
+   * Whether the alias overrides an installed package. True only if the defining config includes the importing
+   * file or the main file.
    */
   readonly isPreferred: boolean;
 }
@@ -53,7 +53,7 @@ interface Config {
   readonly options: TsConfigJson.CompilerOptions;
   /** The file itself, and those that it extends. */
   readonly files: readonly string[];
-  /** The paths of the projects that it refers to. */
+  /** The project paths listed in the config's `references` field. */
   readonly references: readonly string[];
   includes(file: string): boolean;
   matchPaths(specifier: string): readonly string[];
@@ -121,7 +121,7 @@ function listImportMapAliases(importer: string, specifier: string): readonly Ali
     .filter((name) => name === specifier || (name.endsWith("/") && specifier.startsWith(name)))
     .toSorted((a, b) => b.length - a.length);
   const target = key === undefined ? "" : `${imports[key]}${specifier.slice(key.length)}`;
-  // Let an installed package win, because the project may also target Node.
+  // Prefer an installed package to this alias, because the project may run on Node as well as Deno.
   return target.startsWith(".") ? [{ path: resolve(dirname(file), target), isPreferred: false }] : [];
 }
 

@@ -1,4 +1,4 @@
-/** `node:crypto` and the global `crypto`, with random functions that follow the seed. */
+/** Implements `node:crypto` and the global `crypto`. Random values are derived from the run's seed. */
 import { createSeededCrypto, type Random, simulatedCrypto } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "./process.ts";
 import { getRandomStream, isServer } from "./random-streams.ts";

@@ -68,7 +68,10 @@ export function compileModule(module: CompiledModule, variables: readonly string
   }
 }
 
-/** Rebinds the imports on every generator step, because more modules may have run since. */
+/**
+ * Wraps the imports in a loop that rebinds them whenever the generator resumes. More modules may have run
+ * while the generator was suspended.
+ */
 function toGeneratorBody(code: string): string {
   return code
     .replace(IMPORTS_START, "for (;;) {")
@@ -105,9 +108,12 @@ export interface LoaderHost {
   readonly findLateScript?: FindLateModule<ModuleScript> | undefined;
   /** Set only for Deno and Bun programs. */
   readonly otherRuntime?: RuntimeModules | undefined;
-  /** The directory in which the program sees its modules, if that is not `PROGRAM_DIRECTORY`. */
+  /** Overrides `PROGRAM_DIRECTORY` as the base of the module paths that the program sees. */
   readonly directory?: string | undefined;
-  /** Called when a module cannot be compiled, if its specifier is a path or was computed at run time. */
+  /**
+   * Called when a module cannot be compiled. Applies only to path specifiers and to specifiers computed at
+   * run time.
+   */
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
 }
 
@@ -118,11 +124,14 @@ export class ModuleLoader {
   #main: ModuleScript | undefined;
   /** The modules whose evaluation has begun. */
   readonly #instances = new Map<ModuleScript, Instance>();
-  /** The modules that are waiting for a top-level `await`, their own or that of an import. */
+  /**
+   * Modules that are blocked on a top-level `await`. The `await` may be in the module itself or in a
+   * dependency.
+   */
   readonly #pending = new Map<ModuleScript, Promise<unknown>>();
   /**
-   * Generators of the ES modules that have not started. A module is removed temporarily while it is being
-   * linked.
+   * Maps each ES module to its generator until the module starts running. `#link` removes the entry
+   * temporarily while it links the module.
    */
   readonly #waiting = new Map<ModuleScript, Generator>();
   #isLinking = false;
@@ -133,7 +142,10 @@ export class ModuleLoader {
     this.#host = host;
   }
 
-  /** An error after a top-level `await` becomes an unhandled rejection. */
+  /**
+   * Runs the entry point without awaiting it. An error after a top-level `await` therefore becomes an
+   * unhandled rejection.
+   */
   runEntryPoint(): void {
     this.#main = this.#scripts[0];
     if (this.#main !== undefined) void this.#evaluate(this.#main);
@@ -170,7 +182,7 @@ export class ModuleLoader {
       loaded: false,
     };
     this.#instances.set(script, instance);
-    // Set this early, because in an import cycle it is checked before the module runs.
+    // Set `__esModule` now. In an import cycle, another module checks the flag before this module runs.
     if (hasEsSyntax(module)) Object.defineProperty(instance.exports, "__esModule", { value: true });
     const body = this.#createBody(script, instance);
     const generator: Generator | null =
@@ -285,8 +297,8 @@ export class ModuleLoader {
   }
 
   /**
-   * Returns the exports of an imported module, without running that module. While `from` is being linked,
-   * imports that the loader has not reached yet appear empty.
+   * Returns an imported module's exports without running the module. During linking, the loader may not have
+   * reached that module yet. The exports are then empty.
    */
   #getImport(from: CompiledModule, specifier: string): unknown {
     if (this.#isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
@@ -303,8 +315,8 @@ export class ModuleLoader {
   }
 
   /**
-   * Returns the host's package loader, if any. Returns undefined if the specifier refers to a module that we
-   * compiled.
+   * Returns the package loader to use for `specifier`. Returns undefined if we compiled the module ourselves,
+   * or if the host has no package loader.
    */
   #getPackagesFor(from: CompiledModule, specifier: string, table: LinkTable): Packages | undefined {
     return this.#find(from, specifier, table) === undefined ? this.#host.packages : undefined;

@@ -1,6 +1,6 @@
 import type { GuestSystem } from "../../host/guest.ts";
 
-/** The system as a JavaScript process uses it. */
+/** The parts of `GuestSystem` that a JavaScript process uses. */
 export interface ProcessSystem
   extends Omit<
     GuestSystem,
@@ -11,6 +11,9 @@ export interface ProcessSystem
     | "beginPreemption"
     | "reportPreemption"
   > {
-  /** Blocks until the next chunk of input, and returns it. Only a process with a thread of its own can do that. */
+  /**
+   * Blocks until the next chunk of input arrives, and returns it. Available only if the process has a
+   * dedicated thread.
+   */
   waitForInput?(): string;
 }

@@ -7,14 +7,18 @@ import type { CompiledFile, PythonProgram } from "../program.ts";
 import { planCompilation } from "../record/compiler.ts";
 import { runStep } from "./run-step.ts";
 
-/** A save changes one or two files. Any more, as after a branch switch, are compiled on demand. */
+/**
+ * The maximum number of files to precompile. A save changes only one or two. After a larger change, such as a
+ * branch switch, the rest are compiled on demand.
+ */
 const MAX_FILES = 2;
 
 /** Never rejects. The results are valid only for the earlier program's Python installation. */
 export async function compileEditedFiles(earlier: PythonProgram): Promise<readonly CompiledFile[]> {
   const compilations = listEdits(earlier)
     .slice(0, MAX_FILES)
-    // Also compile the recording variant, which is used to replay a failure for its code listing.
+    // Compile each file with and without recording. A failed run is replayed with recording to produce the
+    // code listing.
     .flatMap((edit) => [false, true].map((isRecording) => compile(earlier, { ...edit, isRecording })));
   return (await Promise.all(compilations)).filter((file) => file !== null);
 }

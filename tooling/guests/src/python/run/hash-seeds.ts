@@ -7,7 +7,9 @@ import type { GuestSystem } from "../../host/guest.ts";
 
 const HASH_SEED_COUNT = 6;
 
-/** Two are enough to expose a node that assumes its peers compute the same hashes. */
+/**
+ * A buggy node may assume that all nodes compute the same hashes. Two seeds are enough to expose that bug.
+ */
 const HASH_SEEDS_PER_RUN = 2;
 
 /**

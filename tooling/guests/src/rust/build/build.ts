@@ -1,4 +1,7 @@
-/** Turns a Rust executable into a guest. The caller runs Cargo, as it does for real time. */
+/**
+ * Prepares a Rust executable to run in virtual time. The caller is responsible for running Cargo, in both
+ * virtual and real time.
+ */
 import type { RunSelfTest } from "../../self-test.ts";
 import type { RustProgram } from "../program.ts";
 import { describeProgram, type ProgramPlace, type RustBuild } from "./describe-program.ts";
@@ -14,7 +17,7 @@ interface RustBuildOptions extends ProgramPlace {
 
 /**
  * @param folder - the folder of the program's crate
- * @param build - builds the workspace's crates with the flags, or without them if that fails
+ * @param build - builds the workspace's crates with `hookFlags`, and retries without the flags on failure
  * @throws {NeedsRealTime} if this machine, the compiler or the executable does not support the shim
  */
 export async function buildRustProgram(

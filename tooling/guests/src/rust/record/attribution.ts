@@ -34,11 +34,14 @@ interface Pause {
 
 export class Attribution {
   readonly #log: ProcessLog;
-  /** Null for a thread whose message is not known. */
+  /** Maps each handler thread to its execution, or to null if we do not know which message it handles. */
   readonly #handlers = new Map<number, Draft | null>();
   /** The value of `#silentCount` when each execution last sent a message. */
   readonly #silentCounts = new Map<Draft, number>();
-  /** The number of turns that read a request and sent nothing. Each may have left its request in a queue. */
+  /**
+   * Counts the turns in which the node read a request but sent nothing. Those requests may still be in a
+   * queue.
+   */
   #silentCount = 0;
   #unread: number[] = [];
   #turn: Turn = createTurn(false, null);
@@ -80,7 +83,8 @@ export class Attribution {
 
   noteStart(parent: number, child: number): void {
     const draft = this.find(parent);
-    // Treat threads spawned during setup as shared, because they usually serve all later messages.
+    // Register the child as a handler, unless it was spawned during setup. Setup threads count as shared,
+    // because they usually serve all later messages.
     if (draft?.isSetup !== true) this.#handlers.set(child, draft);
   }
 
@@ -96,8 +100,8 @@ export class Attribution {
   }
 
   /**
-   * If we can no longer tell which execution the thread is running, returns its execution from before the
-   * pause. Otherwise returns null.
+   * Normally returns null. If the pause made us lose track of the thread's execution, returns the last known
+   * execution.
    */
   endPause(thread: number): Draft | null {
     const pause = this.#pause;
@@ -123,8 +127,8 @@ export class Attribution {
     if (own === undefined) return this.findCause();
     const { cause, hasRequest } = this.#turn;
     if (!hasRequest || cause === null || cause === own) return own;
-    // Another request woke this thread, so we no longer know which message it handles. It may have waited for
-    // that request's lock, or be a worker that was spawned late.
+    // Another request woke this thread, so we no longer know which message the thread is handling. It could
+    // be a handler that waited for that request's lock. It could also be a shared worker spawned after setup.
     this.#handlers.set(thread, null);
     return null;
   }

@@ -1,14 +1,14 @@
 /**
- * Records where a thread is blocked while it delays the node's messages. Two kinds of thread count:
+ * Records the line where a blocked thread is delaying the node's messages. There are two cases:
  *
- * - The stdin *reader*, while there is unread input. Otherwise it may just be idle.
- * - A *main loop* fed by the reader, while it sleeps. In any other wait, it may be idle.
+ * - The stdin *reader* is blocked while input is waiting. Without input, the reader may just be idle.
+ * - A *main loop*, fed by the reader, calls `sleep`. Any other wait may just mean that the loop is idle.
  *
- * A thread counts as the main loop only if no other thread has replied to a request. Running after most
- * inputs is not enough, because a worker that gossips each value does that too.
+ * The main loop must run after most inputs, and must be the only thread that replies to requests. The second
+ * condition rules out a worker that gossips each value.
  *
- * A reader that has exited gets no line, because its last line may share a basic block with another and go
- * unrecorded.
+ * If the reader has exited, we report no line. Its last line may not have been recorded, because several
+ * lines can share one basic block.
  */
 import type { SendEvent } from "@gossip-glomers/history";
 import type { DraftLine } from "../../record/drafts.ts";
