@@ -1,4 +1,4 @@
-/** For the entry points of a guest worker, and of the threads that it starts. */
+/** Exports for the entry scripts of a guest worker and its child threads. */
 export { runProcessThread } from "./javascript/run/process-thread.ts";
 export { watchRealIo } from "./server/real-io.ts";
 export { type JobContext, type SimulatedRun, serveJobs } from "./worker/serve-jobs.ts";

@@ -1,4 +1,6 @@
-/** Computes the size of a value's JSON text. For a typical message, printing the text takes three times as long. */
+/**
+ * Computes a value's JSON size without serializing it. For a typical message, this is three times as fast.
+ */
 import { type ExactJson, isExactList, isExactRecord, printExactJson } from "./exact-json.ts";
 
 /** Returns the size of a text. It must count each ASCII character as 1. */

@@ -77,7 +77,10 @@ export function decodeLatin1(bytes: Uint8Array): string {
   return LATIN1.decode(bytes);
 }
 
-/** Overwrites a Markdown code fence around the whole text with spaces, in a copy. Positions do not change. */
+/**
+ * If the text is wrapped in a Markdown code fence, returns a copy with the fence replaced by spaces. This
+ * preserves byte offsets.
+ */
 export function blankCodeFence(bytes: Uint8Array): Uint8Array {
   const [opening] = OPENING_FENCE.exec(decodeLatin1(bytes.subarray(0, FENCE_SEARCH_BYTES))) ?? [];
   if (opening === undefined) return bytes;
@@ -88,7 +91,7 @@ export function blankCodeFence(bytes: Uint8Array): Uint8Array {
   return copy.fill(space, bytes.length - closing.length);
 }
 
-/** Both are counted from 1. */
+/** A 1-based line and column. */
 export interface TextPosition {
   readonly line: number;
   readonly column: number;

@@ -1,6 +1,6 @@
 /**
- * Recognises nodes that each keep their own state, and never share it. That is a solution for a single node,
- * run on several. The evidence is that every message of the run is from or to a client.
+ * Detects a single-node solution running on several nodes, so that the nodes never share their state. In such
+ * a run, every message is from or to a client.
  */
 
 import { getOrAdd, isClient, type Run, senderOf } from "@gossip-glomers/history";

@@ -1,8 +1,9 @@
 /**
- * Explains a request that had no reply when the run ended, by the line at which its handler was waiting.
+ * Explains a request that was still unanswered when the run ended. Shows the line where its handler was
+ * blocked.
  *
- * Unlike a deadlock, this does not prove that the handler would never finish. So the finding is a warning,
- * and is omitted if a network fault may only have delayed the handler.
+ * The handler might have finished eventually, so the finding is only a warning. We omit the warning if a
+ * network fault could explain the delay.
  */
 
 import {
@@ -55,7 +56,7 @@ interface OpenRpc {
 /**
  * Returns null if the handlers have replied, or may still be making progress.
  *
- * @param end - the end of the run. The age of each wait counts back from then.
+ * @param end - when the run ended. Each wait began at `end - age`.
  */
 export function explainBlockedHandler(
   run: Run,
@@ -115,8 +116,8 @@ export function explainBlockedHandler(
     facts,
     advice: holder?.wait ? phrase("advice-unlock-before-waiting") : undefined,
     steps: listWitnessSteps(run, { messages, events, symptom }),
-    // Quotes are omitted if the code listing shows them. Without a known holder, it shows only this handler's
-    // line.
+    // Mark the lines that also appear in the code listing, so that the report omits their quotes. If the
+    // holder is unknown, the listing shows only this handler's line.
     details: quoteLines(lines, holder === null ? 1 : lines.length),
     lines,
     at: request.at,
@@ -155,7 +156,10 @@ export function describeWaiters(node: string, { handlers, wait }: BlockedHandler
   });
 }
 
-/** Lists the requests that were sent from the waiting line as the wait began. */
+/**
+ * Lists the RPCs that a blocked thread is waiting for. We match them by the wait's source line and start
+ * time.
+ */
 function listAwaitedCalls(run: Run, node: string, end: Nanoseconds, wait: ThreadWait): readonly SendEvent[] {
   const journal = Journal.of(run);
   const start = end - wait.age;
@@ -191,7 +195,9 @@ function findOpenRpc(run: Run, node: string, end: Nanoseconds, wait: ThreadWait)
   return null;
 }
 
-/** Whether a fault was in force shortly before the end, so that a retry or a late reply may be on its way. */
+/**
+ * Whether a fault was active shortly before the run ended. If so, a retry or a late reply may still arrive.
+ */
 function isRecovering(run: Run, node: string, end: Nanoseconds): boolean {
   const since = end - RECOVERY_NS;
   return hadFaultSince(run, since) || hadDropSince(run, node, since);

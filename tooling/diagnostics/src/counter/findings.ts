@@ -51,14 +51,14 @@ const MAX_TOTAL_CHARS = 24;
 export function explainCounter(run: Run, analysis: CounterAnalysis): readonly Finding[] {
   const wrong = analysis.finalReads.filter(({ valid }) => valid === false);
   if (wrong.length === 0) return [...explainEarlierReads(run, analysis), ...warnOfCounter(run, analysis)];
-  // Three nodes that agree on a wrong total are one case, not three.
+  // Report each wrong total once, even if several nodes returned it.
   const readsByTotal = groupBy(wrong, ({ read }) => `${totalOf(read)}`);
   const cases = [...readsByTotal.values()].flatMap(
     (reads) => buildWrongTotalCase(run, analysis, reads) ?? [],
   );
   const findings = buildFindings(run, "wrong-total", "error", cases);
-  // If lost adds can explain all the wrong final reads, an impossible total earlier in the run would be a
-  // separate bug. In that case, report the earlier reads too.
+  // Report the earlier reads too if lost adds explain all the wrong final reads. Lost adds cannot cause an
+  // impossible total, so such a total is a separate bug.
   const areAddsOnlyMissing = wrong.every(({ read }) => mayBePartialSum(run, totalOf(read)));
   return areAddsOnlyMissing ? [...findings, ...explainEarlierReads(run, analysis)] : findings;
 }
@@ -127,9 +127,8 @@ function describeWrongRead(operation: Operation): WitnessOperation {
 }
 
 /**
- * Picks an example for the story: the latest add that was acknowledged although one of its handler's messages
- * failed. Considers only the handler's last message to the reading node, and its last message to each
- * service.
+ * Picks an example add for the story: the latest add that the node acknowledged despite a lost or refused
+ * message. We check only the handler's last message to each service and to the node that served `read`.
  */
 function findFailedAdd(run: Run, read: Operation): readonly WitnessOperation[] {
   const reader = run.operationEvents.get(read.index)?.node;

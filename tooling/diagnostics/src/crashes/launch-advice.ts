@@ -4,7 +4,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 const ENOENT = 2;
 const EACCES = 13;
 
-/** Advises on the system's error for a program that could not be executed. */
+/** Returns advice for a program that failed to start, based on the OS error code. */
 export function adviseOnStartError(errno: number | null): Phrase {
   if (errno === EACCES) return phrase("advice-make-executable");
   return phrase(errno === ENOENT ? "advice-correct-bin-path" : "advice-run-doctor");
@@ -17,11 +17,12 @@ export function adviseOnStartError(errno: number | null): Phrase {
 const CARRIAGE_RETURN_IN_SHEBANG = /\benv: \W?\w[\w.]*(\\r|\r|\n: No such file)/;
 const MISSING_INTERPRETER = /\benv: \W?([\w.-]+)\W?: No such file/;
 const UNKNOWN_TYPESCRIPT = /Unknown file extension "\.m?ts"/;
-/** Some versions parse a file with an unknown extension as CommonJS. */
+/** Matches the syntax error from old Node.js versions that parse a `.ts` file as CommonJS. */
 const TYPESCRIPT_ON_OLD_NODE = /\.ts:\d+\n.*\n.*\n\nSyntaxError: [\s\S]*\nNode\.js v(1\d|2[01])\./;
 
 /**
- * Shell errors begin with `FILE: 3: ` or `FILE: line 3: `. Java runs any script without a shebang in a shell.
+ * Matches a shell error (`FILE: 3: ` or `FILE: line 3: `) in a non-shell script. This happens when the
+ * shebang is missing, because Java then runs the script in a shell.
  */
 const SHELL_ERROR_IN_OTHER_LANGUAGE = /^\S[^:\n]*\.(py|[cm]?[jt]s|rb|clj|exs|php|pl|lua): (line )?\d+: /m;
 

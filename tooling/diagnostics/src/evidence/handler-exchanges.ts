@@ -96,8 +96,8 @@ export function hasFailed({ outcome }: HandlerExchange): boolean {
 }
 
 /**
- * Follows a chain of calls and replies back to the message that started the chain. Returns undefined if a
- * step is ambiguous: exactly one message must have arrived just before each call.
+ * Follows a chain of calls and replies back to the message that started the chain. Each call must directly
+ * follow exactly one incoming message. Otherwise the trigger is ambiguous, and we return undefined.
  */
 export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);

@@ -30,7 +30,8 @@ const MAX_REACTION_NS: Nanoseconds = 5e7;
 const MAX_SHOWN_CALLS = 3;
 
 /**
- * Returns the node's last input before `position`, unless it is so old that a timer is the likelier trigger.
+ * Returns the last message that the node received before `position`. Ignores messages older than
+ * `MAX_REACTION_NS`, because a timer is then the likelier trigger.
  */
 export function findPrecedingInput(run: Run, node: string, position: TracePosition): SendEvent | undefined {
   const journal = Journal.of(run);
@@ -38,7 +39,7 @@ export function findPrecedingInput(run: Run, node: string, position: TracePositi
   return journal.deliveriesBetween(node, since, position).at(-1)?.message;
 }
 
-/** Lists the requests to peers and services that can be traced to a request, in the order of sending. */
+/** Lists the calls that a node made to peers and services to serve `request`, in send order. */
 export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): readonly SendEvent[] {
   const journal = Journal.of(run);
   const node = request.dest;
@@ -105,9 +106,9 @@ export function identifyCall(call: SendEvent): string {
  * Finds a call that the node was still retrying for `request` in the second half of the client's wait.
  * Prefers a refused call.
  *
- * We cannot trace a retry to its request if the node slept in between. Instead we count similar calls, and
- * check whether other requests could account for them all. An answered request can account for any number of
- * calls. An unanswered request can account for as many calls as `request` made.
+ * If the node sleeps before a retry, we cannot trace the retry to its request. So we count similar calls, and
+ * treat them as retries if there are more than other requests can explain. We assume that an answered request
+ * may have made any number of calls, and that an unanswered request made as many as `request` did.
  */
 export function findRepeatedCall(
   run: Run,

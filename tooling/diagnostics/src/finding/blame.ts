@@ -5,10 +5,10 @@ import { render } from "../wording/render.ts";
 import type { Finding } from "./finding.ts";
 import type { Story, StoryStep } from "./story.ts";
 
-/** Whether the root cause of a story is an act of the network or the nemesis, and not of a node's code. */
+/** Whether the story blames the network or the nemesis, rather than a node's code. */
 export function blamesFault(run: Run, { steps }: Story): boolean {
-  // A node that stopped retrying after a loss also counts, because the failure could not happen without the
-  // lost message.
+  // Also blame the network if a node stopped retrying after a message was lost, because the failure depends
+  // on that loss.
   const followsLoss =
     steps.some(({ precedesSilence }) => precedesSilence) && steps.some(({ role }) => role === "lost");
   return followsLoss || steps.some((step) => step.isGuilty === true && showsFault(run, step));
@@ -26,7 +26,7 @@ function showsFault(run: Run, { message, operation }: StoryStep): boolean {
   );
 }
 
-/** Removes a finding's advice and the mark on the step that it blames. Its facts stay. */
+/** Removes a finding's advice and its root-cause markers. Keeps the facts. */
 export function withdrawDiagnosis(finding: Finding): Finding {
   const { story } = finding;
   const summary = removeAdvice(finding.phrases.summary);

@@ -1,6 +1,6 @@
 /**
  * A story explains one case of a finding: the symptom, its cause, and the steps of the run that show both.
- * The terminal and the pages only draw it, so they always agree.
+ * The terminal and the web pages render the same story, so they always agree.
  *
  * For a broadcast of 5 that never reaches n1, the steps are:
  *
@@ -49,11 +49,11 @@ export type Story = {
  */
 export type Quote = Phrase & { readonly repeats?: "code" | "linearization" | "log" | "run" };
 
-/** A further case of a finding. */
+/** Another occurrence of the problem that the main story describes. */
 export type StoryCase = {
   /** A few words that distinguish this case from the others. */
   readonly label: string;
-  /** Empty if the label says everything. */
+  /** Empty if `label` already serves as the headline. */
   readonly headline: string;
   readonly because: string;
   readonly steps: readonly StoryStep[];
@@ -83,8 +83,8 @@ export type StepRole =
   /** The end of a `cut`: the partition heals, or the node resumes. */
   | "healed"
   /**
-   * An expected event did not happen: "n0 gives no answer". Also used for a step that shows the reason inside
-   * the node.
+   * An expected event did not happen: "n0 gives no answer". Also used for events inside the node that explain
+   * the silence, such as an exception.
    */
   | "silence";
 
@@ -107,7 +107,7 @@ export type StoryStep = {
   readonly operation?: number;
   /** The id of the message in the trace. */
   readonly message?: number;
-  /** The trace index of an event without an id, such as an output line that is not a message. */
+  /** The event's index in the trace. Used for events that have no id, such as a non-message output line. */
   readonly position?: number;
   /** The line that sent the message, if the trace has it. */
   readonly source?: { readonly file: string; readonly line: number };
@@ -131,8 +131,8 @@ export type StoryStep = {
    */
   readonly isGuilty?: boolean;
   /**
-   * Set on the root-cause step if the receiver went silent after this message, and handled no other relevant
-   * message in between.
+   * Set on the root-cause step if this was the last relevant message that the receiver handled before going
+   * silent.
    */
   readonly precedesSilence?: boolean;
   /**

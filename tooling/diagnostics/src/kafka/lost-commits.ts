@@ -1,5 +1,5 @@
 /**
- * Warns of a node that forgets a commit which it acknowledged itself, or never learns of another node's.
+ * Warns when a node acknowledges a commit and then forgets it, or never learns about another node's commit.
  *
  *     c1 -> n0   commit_offsets {"7":4}        n0 -> c1   commit_offsets_ok
  *     c2 -> n0   list_committed_offsets ["7"]  n0 -> c2   {"offsets":{}}, or an offset below 4
@@ -24,8 +24,8 @@ import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /**
- * A node need not list another node's commit until it is this old. Nodes may replicate commits periodically,
- * and the final phase may begin immediately.
+ * The time allowed for a commit to reach other nodes. Nodes may replicate commits only periodically, and the
+ * final phase may begin right after a commit.
  */
 const MIN_FOREIGN_COMMIT_AGE_NS: Nanoseconds = 10e9;
 
@@ -44,12 +44,12 @@ export function explainLostCommits(run: Run): readonly Finding[] {
     listing.request.at >= finalStart &&
     listing.request.at - commit.reply.at >= MIN_FOREIGN_COMMIT_AGE_NS;
   const forgotten = explainUnlisted(run, "lost-commit", wasAcknowledgedAtSameNodeBefore);
-  // If a node forgets even its own commits, do not report unshared commits as a second mistake.
+  // Skip the replication check if a node forgets even its own commits, to avoid reporting one bug twice.
   if (forgotten.length > 0 || finalStart === Number.POSITIVE_INFINITY) return forgotten;
   return explainUnlisted(run, "unshared-commit", isOldAtEnd);
 }
 
-/** Whether a listing must reflect a commit. */
+/** Whether a `list_committed_offsets` reply must already include the commit. */
 type IsDue = (commit: AcknowledgedExchange, listing: AcknowledgedExchange) => boolean;
 
 function explainUnlisted(

@@ -46,7 +46,10 @@ export interface RegisterCall extends RegisterOp {
   readonly end: Operation;
   readonly request: SendEvent | undefined;
   readonly reply: SendEvent | undefined;
-  /** Null without a trace. It is lazy, because following forwards is slow and few operations need it. */
+  /**
+   * Returns null if the run has no trace. Computed lazily, because tracing forwarded requests is slow and
+   * rarely needed.
+   */
   readonly findHandling: () => Handling | null;
 }
 
@@ -134,8 +137,8 @@ export function describeCall(
 }
 
 /**
- * Whether a message between nodes contains the update's key and new value. Only fields that may hold written
- * values count.
+ * Whether a message between nodes contains the update's key and new value. Searches only the fields that may
+ * carry client-written values.
  */
 export function carriesUpdate(run: Run, message: SendEvent, { key, newValue }: RegisterCall): boolean {
   const flow = ValueFlow.of(run);

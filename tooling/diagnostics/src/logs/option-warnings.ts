@@ -7,8 +7,8 @@ import { type PhraseOf, phrase } from "../wording/phrase.ts";
 import { listEntriesByNode } from "./entries.ts";
 
 /**
- * The warning may follow a log level and, in a real process, a timestamp. Longer lines are not from the
- * library.
+ * Matches a warning with an optional log level. A real process also prefixes a timestamp. The library's
+ * warnings never exceed 300 characters.
  */
 const OPTION_WARNING = /^(?:(?:\S+ )?WARN +)?Invalid option: (.{1,300}\.)$/;
 

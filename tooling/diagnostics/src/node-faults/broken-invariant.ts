@@ -1,4 +1,4 @@
-/** Explains the violation of a user's invariant with the messages that the invariant cited. */
+/** Explains why a user-defined invariant failed. The story shows the messages that the invariant cited. */
 import type { NodeFault, Run } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";

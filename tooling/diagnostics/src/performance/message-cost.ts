@@ -39,8 +39,7 @@ const MIN_LISTED_TYPE_SHARE = 0.1;
 const MIN_EARLY_RETRY_SHARE = 0.1;
 
 /**
- * How far the request count may exceed the unbatched minimum, as a fraction, before forwarding is reported as
- * redundant.
+ * We report redundant forwarding if the request count exceeds `unbatchedMinimum` by more than this fraction.
  */
 const TOLERATED_EXCESS_SHARE = 0.1;
 
@@ -60,8 +59,8 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
 
   // Report empty requests on their own: they carry no value, so a cost per value would mislead.
   //
-  // The threshold is relative to all messages, because the challenge's limit counts them all. The reported
-  // total covers only requests, because replies are never counted as empty.
+  // Compare `emptyCount` with all messages, because the challenge limits all messages. But report it as a
+  // share of the requests, because only requests can count as empty.
   const emptyCount = requests.filter(({ body }) => isEmptyRequest(body)).length;
   if (emptyCount >= messages.length * MIN_EMPTY_SHARE) {
     return [
@@ -148,7 +147,10 @@ function isEmptyRequest(body: SendEvent["body"]): boolean {
   return !mayEncodeValue(payload);
 }
 
-/** Values are integers, so any encoding of one contains a digit. The digits of node names do not count. */
+/**
+ * Whether the JSON may contain a broadcast value. Values are integers, so we look for any digit outside a
+ * node name.
+ */
 function mayEncodeValue(json: unknown): boolean {
   if (json === null || typeof json === "boolean") return false;
   if (typeof json === "string") return /\d/.test(json) && !isDefaultNodeName(json);

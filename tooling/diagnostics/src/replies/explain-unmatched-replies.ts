@@ -1,5 +1,5 @@
 /**
- * Says what is wrong with each reply that no client could match: its `src` or `dest`, or else its
+ * Explains replies that no client could match to a request. Checks `src` and `dest` first, and then
  * `in_reply_to`.
  */
 

@@ -1,6 +1,7 @@
 /**
- * Warnings about replies that only the messages reveal: a reply is missing, sent twice, misaddressed, or has
- * an unknown error code. They apply to every workload, and Maelstrom reports none of them.
+ * Warns about replies that are missing, duplicated, misaddressed, or have an unknown error code. Detecting
+ * these problems requires the run's messages. The checks apply to every workload, and Maelstrom has no
+ * equivalent.
  */
 import type { CheckOptions } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";

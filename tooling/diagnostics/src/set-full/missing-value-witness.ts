@@ -1,4 +1,7 @@
-/** The witness of a missing value: its add, the reads with and without it, and the route that it took. */
+/**
+ * Collects the evidence for a missing value: the add operation, reads with and without the value, and the
+ * value's route between nodes.
+ */
 
 import type { ElementTimeline, SetRead } from "@gossip-glomers/checkers";
 import { type Datum, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
@@ -40,9 +43,9 @@ export function listSetOperations(
 }
 
 /**
- * Chooses which reads to show besides `cause.read`. Prefers reads at the node involved in the cause. Includes
- * a read containing the value only as proof: either the node later forgot the value, or an unacknowledged add
- * took effect.
+ * Chooses which reads to show besides `cause.read`. Prefers reads at the node involved in the cause. A read
+ * that contains the value is shown for only two reasons: to prove that the node later forgot the value, or
+ * that an unacknowledged add took effect.
  */
 export function chooseReads(
   missing: MissingValue,
@@ -145,7 +148,7 @@ function describeCarrier({ flow, spread, lackingNodes }: MissingValue, message: 
   return lackingNodes.includes(message.dest) ? { gives } : { focus, gives };
 }
 
-/** The messages that brought the value from its origin to a node, the last one first. */
+/** Follows the value backwards from `destination` to its origin, and lists the messages in that order. */
 function listRoute({ arrivals }: MissingValue, destination: string): readonly SendEvent[] {
   const route: SendEvent[] = [];
   let message = arrivals.get(destination);

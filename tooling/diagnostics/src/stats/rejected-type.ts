@@ -1,5 +1,5 @@
 /**
- * Warns of a type of request that always, or nearly always, gets the same error, while other types work.
+ * Warns when one request type (nearly) always fails with the same error, while other types succeed.
  *
  *     c8 → n0   list_committed_offsets
  *     n0 → c8   error 20                   (as for every other list_committed_offsets)
@@ -27,7 +27,7 @@ import { phrase } from "../wording/phrase.ts";
 import { hasRejectionCode, hasResultCode } from "./expected-failures.ts";
 
 /**
- * The minimum number and share of a type's requests that must get the same error. Fewer could be a
+ * We report a request type only if one error reaches both this count and this share. Fewer errors could be a
  * coincidence.
  */
 const MIN_ERRORS = 3;
@@ -39,7 +39,10 @@ const MAX_ERROR_WORDS = 7;
 /** Under contention, a correct database may abort almost every transaction. */
 const TXN_CONFLICT = 30;
 
-/** Kafka's requests about several keys. A key without data is left out of the reply, and is not an error. */
+/**
+ * Kafka request types that take several keys. If a key has no data, the node should omit that key rather than
+ * return an error.
+ */
 const MULTI_KEY_TYPES: ReadonlySet<string> = new Set(["poll", "list_committed_offsets"]);
 
 /** Setup requests are ignored, because they succeed even on a node that can serve nothing. */
@@ -58,7 +61,7 @@ export function explainRejectedTypes(run: Run): readonly Finding[] {
     .filter(({ request }) => !SETUP_TYPES.has(typeOf(request)))
     .map(({ request }): Exchange => ({ request, reply: findOutcome(run, request).reply }));
   const byType = [...groupBy(exchanges, ({ request }) => typeOf(request))];
-  // If no type works, the bug is not in one handler. findings.ts reports that case.
+  // If every request type fails, no single handler is to blame. findings.ts reports that case.
   if (!byType.some(([, sameType]) => mostlySucceed(sameType))) return [];
   return byType.flatMap(([type, sameType]) => explainType(run, type, sameType));
 }

@@ -1,9 +1,9 @@
 /**
  * Describes the steps of sends, polls and transactions.
  *
- * A poll may return hundreds of records, so its step shows only what matters for one of them, as in
- * "n1 replies to c2's poll from offset 3 with offsets 3 and 5". A history without a trace has no nodes, and
- * there the step is "process 2's poll returns offsets 3 and 5 of key 7".
+ * A poll may return hundreds of records, so its step focuses on one record: "n1 replies to c2's poll from
+ * offset 3 with offsets 3 and 5". Without a trace, node names are unknown, so the step says "process 2's poll
+ * returns offsets 3 and 5 of key 7".
  */
 
 import {
@@ -40,7 +40,7 @@ export function describeOperation(
   record: RecordFocus,
   isWrong: boolean,
 ): WitnessOperation {
-  // The step of a poll's reply repeats the requested offset, so the request needs no step.
+  // Omit the step for a poll request, because the reply's step already shows the requested offset.
   const isReplyEnough =
     findReplyingNode(analysis.run, operation) === null
       ? describeInvocation(analysis, operation, record) === undefined
@@ -73,7 +73,10 @@ export function describeRecord(
   });
 }
 
-/** Quotes one pair of a poll's reply as the node wrote it, or says that the reply has none for the key. */
+/**
+ * Quotes one `[offset, message]` pair from a poll reply verbatim, or says that the poll returned nothing for
+ * `key`.
+ */
 export function describePolledPair(
   run: Run,
   reply: SendEvent,
@@ -133,7 +136,7 @@ function isInFocus(value: Identity, focus: RecordFocus): boolean {
   return value === focus.value || focus.otherValues?.includes(value) === true;
 }
 
-/** Describes what a poll returned, as far as it matters for one record: `offsets 0 to 6 and 8`. */
+/** Summarizes a poll's result, as in `offsets 0 to 6 and 8`. Keeps only the details relevant to `record`. */
 function summarizePoll(analysis: LogAnalysis, polled: readonly Message[], record: LogRecord): Phrase {
   const offsetsOfRecord = listOffsets(polled.filter(({ value }) => value === record.value));
   if (offsetsOfRecord.length > 0)

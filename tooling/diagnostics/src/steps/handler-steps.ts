@@ -1,6 +1,7 @@
 /**
- * Quotes the messages that the handlers of a story's operations sent, and their outcomes. That often lets the
- * user find the bug without a dedicated recogniser. For example, a wrong read of 3 gains the middle step:
+ * Shows the messages that nodes sent while handling a story's operations, with their outcomes. These often
+ * reveal the bug even if we have no detector for it. In this story about a wrong read, we add the middle
+ * step:
  *
  *     c1 asks n0 to read key 0
  *     lin-kv replies to n0 that key 0 is 5
@@ -36,8 +37,8 @@ import { findStepMessage, listStepMessages } from "./arrange.ts";
 import { hasFields } from "./causal-past.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
-// A handler may retry a thousand times, so only its last exchanges are shown. The wrong reply's handler gets
-// the most.
+// A handler may retry a thousand times, so we show only its last exchanges. The limit is highest for the
+// handler that sent the wrong reply.
 const MAX_FAILURES = 3;
 const MAX_EXCHANGES_OF_WRONG_REPLY = 4;
 const MAX_OTHER_EXCHANGES = 2;
@@ -48,7 +49,7 @@ export interface HandlerSteps {
   readonly others: readonly Step[];
 }
 
-/** One of the story's operations, and its exchanges, the latest first. */
+/** An operation in the story, with the exchanges made to serve it (newest first). */
 interface Handler {
   readonly operation: Operation;
   readonly exchanges: readonly HandlerExchange[];
@@ -110,7 +111,10 @@ function listOperations(run: Run, steps: readonly Step[]): readonly Operation[] 
   return [...byRequest.values()];
 }
 
-/** Keeps a handler's last failure on each link, unless the story has a loss on that link already. */
+/**
+ * Selects a handler's last failed exchange on each link. Skips a lost request if the story already shows a
+ * loss on that link.
+ */
 function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): readonly HandlerExchange[] {
   const { operation, exchanges } = handler;
   const wrong = steps.find(({ isWrong }) => isWrong);

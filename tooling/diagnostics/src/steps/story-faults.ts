@@ -94,9 +94,9 @@ export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly
 }
 
 /**
- * Adds an earlier start time to a partition's step if the partition dropped messages before that step. The
- * step shows when the nemesis operation completed, but Maelstrom may drop messages from its invocation
- * onwards.
+ * Adds an earlier start time to a partition's step if messages were dropped before that step. The step's time
+ * is when the nemesis operation completed. But Maelstrom may start dropping messages as soon as the operation
+ * is invoked.
  */
 export function annotateEarlyCuts(run: Run, steps: readonly Step[]): readonly Step[] {
   if (!run.isReconstructed) return steps;
@@ -126,8 +126,8 @@ function listRelevantFaults(run: Run, steps: readonly Step[], span: Span): reado
   const scripted = script.filter(
     (fault) => fault.from <= span.to && (arePartitionsFew || !isPartition(fault)),
   );
-  // Prefer a node's first kill, which loses its memory, and then the latest faults, which are closest to the
-  // anomaly.
+  // Prefer each node's first kill, because that kill erases the node's memory. Next come the latest faults,
+  // because they are closest to the anomaly.
   const firstKills = [...nodes].flatMap(
     (node) => onNodes.find((fault) => fault.kind === "kill" && fault.node === node) ?? [],
   );
@@ -175,8 +175,8 @@ function quoteUndrawn(steps: readonly Step[]): readonly Phrase[] {
 }
 
 /**
- * Notes network impairments, which have no step: they last the whole main phase, and their delays are not
- * recorded per message.
+ * Describes network impairments in notes rather than steps. An impairment lasts the whole main phase, and the
+ * trace does not record its delay per message.
  */
 function quoteImpairments(run: Run): readonly Phrase[] {
   return listFaults(run).flatMap((fault) =>

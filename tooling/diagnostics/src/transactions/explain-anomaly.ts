@@ -22,8 +22,8 @@ import {
 import { describeTransaction, labelRequests } from "./steps.ts";
 
 /**
- * A longer cycle's dependencies are not listed, because they would name transactions that do not fit the
- * diagram.
+ * We list dependencies only for cycles up to this length. A longer list would mention transactions that do
+ * not fit in the diagram.
  */
 const MAX_LISTED_DEPENDENCIES = 6;
 
@@ -89,7 +89,10 @@ export function findAlteredReplyAmong(
   return transactions.map((txn) => findAlteredReply(context, txn)).find((anomaly) => anomaly !== undefined);
 }
 
-/** Finds the first future read. It distorts the version order that Elle infers, and so appears as a cycle. */
+/**
+ * Finds the first read of a value that the same transaction writes later. Such a read distorts Elle's
+ * inferred version order, so Elle reports a cycle.
+ */
 function findFutureReadAmong(context: TransactionContext, transactions: readonly Transaction[]) {
   return transactions.map((txn) => findFutureRead(context, txn)).find((anomaly) => anomaly !== undefined);
 }

@@ -1,12 +1,12 @@
 /**
- * Explains the violations that the complete checks find and Elle does not.
+ * Explains the violations that Elle misses but our complete checks find.
  *
- * Elle finds cycles among the dependencies that reads reveal. The complete checks also consider the orders of
- * writes that no read reveals, and report one of three things:
+ * Elle searches for cycles using only the dependencies observed by reads. The complete checks also consider
+ * unobserved write orders. They report one of three things:
  *
- * - An impossible read, such as one of an aborted write. It is explained like Elle's.
- * - A cycle of dependencies. The finding lists its edges, and why each order of versions must hold.
- * - A few transactions for which every order of their writes leads to some cycle.
+ * - An impossible read, such as a read of an aborted write. We reuse the explanation for Elle's anomaly.
+ * - A dependency cycle. The finding lists the edges, and justifies each version order.
+ * - A few transactions that form a cycle however their writes are ordered.
  */
 import {
   anomalyName,
@@ -29,7 +29,7 @@ import { explainAnomaly, explainWitness, findAlteredReplyAmong } from "./explain
 import { describeGarbageRead, describeReorderedAppends } from "./read-anomalies.ts";
 import { describeTransaction, labelRequests } from "./steps.ts";
 
-/** A violation that concerns the order of several transactions, and not one impossible read. */
+/** A violation caused by the order of several transactions, rather than by a single read. */
 type OrderViolation = Exclude<Violation, ReadViolation>;
 
 /** Each inferred edge is justified by another cycle, so a full proof may have hundreds of lines. */
@@ -50,8 +50,8 @@ export function explainViolation(
 }
 
 /**
- * Explains an impossible read. Elle finds most of these reads too under stronger models, so we reuse the
- * explanations for Elle's anomalies.
+ * Explains an impossible read by reusing the explanations for Elle's anomalies. Under stronger consistency
+ * models, Elle detects most of the same reads.
  */
 function explainRead(context: TransactionContext, violation: ReadViolation): FindingCase {
   const { transaction: reader, step } = violation.read;

@@ -25,8 +25,8 @@ import { fingerprintMessage } from "../evidence/message-body.ts";
 import { maxBy } from "../performance/max-by.ts";
 
 /**
- * A link needs at least this many distinct requests, and this many copies of its oldest request. Fewer
- * messages could look like retries by chance.
+ * We report a link only if it carried at least this many distinct requests, and the oldest was sent at least
+ * this many times. Fewer messages could look like retries by chance.
  */
 const MIN_PILE_SIZE = 5;
 
@@ -104,7 +104,9 @@ function shareTimeout(pile: readonly Copies[]): boolean {
   return (delays.at(-1) ?? 0) <= (delays[0] ?? 0) * MAX_JITTER_FACTOR;
 }
 
-/** Whether the link was mostly silent between the last two copies of the oldest request. */
+/**
+ * Whether messages come in bursts. Looks for a long silence during the oldest request's last retry interval.
+ */
 function comeInBursts(sent: readonly SendEvent[], oldest: Copies): boolean {
   const from = getTime(oldest, -2);
   const until = getTime(oldest, -1);

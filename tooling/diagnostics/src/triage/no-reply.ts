@@ -1,7 +1,7 @@
 /**
  * Explains why a running node failed to reply. In Maelstrom's results, that looks the same as slowness.
  *
- * unanswered-requests.ts finds the requests for which only their node can be to blame. There are two
+ * unanswered-requests.ts finds the missing replies that must be the receiving node's fault. There are two
  * patterns:
  *
  *     a silence (`unresponsive`)      the node replies to nothing from some point on
@@ -107,7 +107,7 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
     const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
     cause = stop ?? { facts: [activity] };
   }
-  // A node is not merely slow if it sends nothing, yet keeps logging after the client has timed out.
+  // Rule out slowness if the node sends nothing but still logs after the client's timeout.
   const onlyLogs =
     evidence === null && count === 0 && readStderr(run, node).some((log) => log.at > first.until);
   const symptom = { phrase: phrase("step-still-silent", { node }), at: end };

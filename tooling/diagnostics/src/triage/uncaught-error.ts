@@ -38,8 +38,8 @@ interface UncaughtError extends LogEntry {
 }
 
 /**
- * Returns a warning for each of the first few distinct errors, in time order. Timeouts under faults come
- * last.
+ * Returns a warning for each of the first few distinct errors, in time order. Timeouts that occurred during a
+ * fault are moved to the end.
  */
 export function explainUncaughtErrors(run: Run): readonly Finding[] {
   const groups = groupMistakes(run);
@@ -63,8 +63,8 @@ function groupMistakes(run: Run): readonly (readonly UncaughtError[])[] {
 }
 
 /**
- * Whether a finding shows the execution that threw. It does if the library reported the exception as
- * structured data.
+ * Whether the finding's story shows how the exception was thrown. That requires structured exception data
+ * from the library.
  */
 export function showsException({ kind, story }: Finding): boolean {
   return kind === "uncaught-error" && story.steps.length > 0;

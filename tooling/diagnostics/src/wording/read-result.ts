@@ -10,7 +10,7 @@ export function toReadResult(value: Datum): ReadResult {
   return value === null ? null : formatValue(value);
 }
 
-/** A longer list is cut at its start, because lists grow at the end. */
+/** Shows only the last `maxElements` of a list, because the newest elements are at the end. */
 export function formatReadResult(result: ReadResult, maxElements = 3): string {
   if (result === null) return "nothing";
   if (typeof result === "string") return result;

@@ -1,4 +1,7 @@
-/** Runs each node as a guest: a whole program behind stdin and stdout, in this thread and in virtual time. */
+/**
+ * Runs each node as a guest, in this thread and in virtual time. A guest is a complete program that
+ * communicates through stdin and stdout.
+ */
 
 import { NeedsRealTime, type RealTimeNeed } from "@gossip-glomers/engine/data";
 import {
@@ -45,7 +48,10 @@ const MAX_QUOTED_CHARS = 200;
 
 const QUOTA_ADVICE = "Lower --rate or --time-limit, or run the program in real time, with --bin.";
 
-/** The time between two readings of the clock within one instant, about that of a real `clock_gettime`. */
+/**
+ * Successive clock readings at the same virtual instant differ by this much. A real `clock_gettime` call
+ * takes about this long.
+ */
 const CLOCK_READING_NS = 41;
 
 export interface GuestHostOptions {
@@ -113,7 +119,8 @@ export class GuestHost implements Host {
       machine: this.#machine,
       network,
       events,
-      // Each start gets a new stream, as a new process would. Reusing one would repeat random ids.
+      // Use a new random stream for each start. Otherwise a restarted node would repeat its random ids,
+      // unlike a real process.
       random: random.split(name).split(`start ${startCount}`),
       sharedRandom: random.split("shared by all nodes"),
       files: new ProcessFiles(disk, reportDiskCall),
@@ -190,7 +197,7 @@ class GuestNode implements HostedNode, GuestSystem {
   /** Holds back input and timers during a pause. */
   readonly #gate: PauseGate;
   readonly #stdin = new StdinPipe();
-  /** Whether a timer will pass on the input that is being held back. */
+  /** Whether a timer is already set to deliver the buffered input. */
   #isInputScheduled = false;
   readonly #stdout: GuestOutput;
   readonly #stderr: GuestLog;
@@ -415,7 +422,10 @@ class GuestNode implements HostedNode, GuestSystem {
     return this.abortRun(`flooded ${stream} with ${flood}. The last line: ${lastLine}`);
   }
 
-  /** Waits for the messages that are due at this instant, so that they come in one chunk. */
+  /**
+   * Delivers buffered input to the guest. First waits for any other messages due at this instant, to batch
+   * them into one chunk.
+   */
   #passChunk(): void {
     if (this.#stdin.isEmpty) return;
     if (!this.#context.network.hasDueMessage(this.name)) this.#guest?.input(this.#stdin.readChunk());

@@ -23,7 +23,7 @@ export interface DirectoryChange {
   }[];
 }
 
-/** Undoes some of the changes, and makes all others durable. */
+/** Randomly rolls back some unsynced changes, and makes the rest durable. */
 export function loseUnsynced(root: DirectoryInode, changes: DirectoryChange[], random: Random): LostWrite[] {
   const lost: LostWrite[] = [];
   const undone = changes.slice(drawSurvivors(changes.length, random));

@@ -1,4 +1,7 @@
-/** The simulator's connection to one process. The pipes of `spawn` cannot be read synchronously, so it uses FIFOs. */
+/**
+ * The simulator's connection to one process. We use FIFOs, because the pipes from `spawn` cannot be read
+ * synchronously.
+ */
 import { closeSync, writeSync } from "node:fs";
 import { readCpuMs } from "../thread-timer.ts";
 import { type Keeper, TICKS_PER_SECOND } from "./keeper.ts";
@@ -9,7 +12,7 @@ import { type Effect, parseReply, type Reply } from "./protocol.ts";
 /** A process that sleeps this long during a request is assumed to be blocked outside the simulator. */
 const MAX_ASLEEP_TICKS = 2 * TICKS_PER_SECOND;
 
-/** Read once more after a process ends, because it may have replied just before. */
+/** Allows one more read after a process ends, in case it replied just before exiting. */
 const MAX_ENDED_TICKS = 2;
 
 const LAST_WORDS_TICKS = 2 * TICKS_PER_SECOND;

@@ -1,8 +1,8 @@
 /**
  * Packs values into typed arrays, to pass them between threads.
  *
- * As JSON, an operation's value would need several passes on each side, because JSON has no exact numbers, keywords
- * or maps, and times are slow to print. This format takes one pass on each side, and is never stored.
+ * This format takes one pass to write and one to read, and is never stored. JSON would need extra passes to
+ * convert exact numbers, keywords and maps. Timestamps are also slow to print as text.
  *
  * A value starts with a 32-bit word: a tag in the low bits, and a payload in the others. The payload is a small
  * integer, an index into a table, or the size of a collection, whose contents follow.
@@ -45,7 +45,7 @@ const TAG = {
   record: 6,
   keyword: 7,
   map: 8,
-  /** A rare value, written as in a trace. */
+  /** The fallback for rare values: JSON text in the trace's format. */
   text: 9,
 } as const;
 
@@ -54,10 +54,13 @@ const TAG_MASK = (1 << TAG_BITS) - 1;
 
 const INITIAL_WORDS = 4096;
 
-/** Names and keys repeat, so they are stored once. Longer strings seldom do, and take time to hash. */
+/**
+ * Strings up to this length are deduplicated, because names and keys repeat. Longer strings rarely repeat,
+ * and are slow to hash.
+ */
 const MAX_SHARED_STRING_LENGTH = 64;
 
-/** Longer lists of scalars are smaller as JSON. */
+/** A list with more scalars than this is stored as JSON, to save space. */
 const MAX_PACKED_SCALARS = 16;
 
 export class ValueWriter {
@@ -161,7 +164,9 @@ function fitsPayload(value: number): boolean {
   return (value << TAG_BITS) >> TAG_BITS === value;
 }
 
-/** Reads values in the order in which they were written, each with the matching method. */
+/**
+ * Reads values in the order they were written. Use `readNumber` for a value from `writeNumber`, and so on.
+ */
 export class ValueReader {
   readonly #words: Int32Array;
   readonly #doubles: Float64Array;

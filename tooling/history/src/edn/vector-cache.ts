@@ -7,8 +7,8 @@ const SLOT_COUNT = 4096;
  * Shares recently read vectors that have identical items (hash-consing). A completion repeats most of its
  * invocation, and consecutive reads return the same list, so this saves a third of a history's memory.
  *
- * The cache is direct-mapped: a vector evicts any other with the same hash. Items are compared by identity,
- * which also finds nested vectors, because those were shared first.
+ * The cache is direct-mapped: a vector evicts any other with the same hash. Items are compared with `===`.
+ * This works for nested vectors too, because inner vectors are deduplicated first.
  */
 export class VectorCache {
   readonly #slots = new Array<readonly Datum[]>(SLOT_COUNT).fill([]);
@@ -53,8 +53,8 @@ function equalsRange(vector: readonly Datum[], items: readonly Datum[], start: n
 }
 
 /**
- * Equivalent to `slice`, but uses array literals for short vectors, which are the most common. V8 learns that
- * a literal's arrays are long-lived, and allocates them directly in the old generation.
+ * Equivalent to `slice`, but uses array literals for the common short vectors. V8 notices when arrays from
+ * one literal are long-lived, and then allocates them directly in the old generation.
  */
 function copyRange(items: readonly Datum[], start: number, end: number): readonly Datum[] {
   const first = items[start] ?? null;

@@ -2,9 +2,9 @@ import type { Operation } from "../operation.ts";
 import { OperationFieldError } from "./errors.ts";
 
 /**
- * Rejects a history that lists each completion directly after its invocation, although its timestamps show
- * concurrency. Exporters write this when they list calls one by one, or client by client. Checkers go by the
- * order of lines, so they would assume real-time constraints that never existed.
+ * Rejects a history if its lines look sequential but its timestamps show overlapping operations. This happens
+ * when an exporter writes each completion directly after its invocation, call by call or client by client.
+ * Checkers rely on line order, so they would assume real-time constraints that never existed.
  *
  * Jepsen's own timestamps can be slightly out of order, but then its lines show concurrency as well.
  *

@@ -2,8 +2,8 @@
  * An index of a run's messages by sender, by receiver and by the request that they answer. It needs no
  * knowledge of the protocol that the nodes speak.
  *
- * Events are ordered by their position in the trace, not by their time. Many events share a time, above all
- * in virtual time, and then only the position tells whether a message arrived before a reply went out.
+ * We order events by trace position, because many events share a timestamp, especially in virtual time. For
+ * such events, only the position shows whether a message arrived before a reply was sent.
  */
 
 import { countBefore } from "../collections/count-before.ts";
@@ -27,7 +27,7 @@ export interface Delivery {
 
 /** The messages on one link that share a msg_id. Ids can repeat when a node retries a request or restarts. */
 interface IdGroup {
-  /** The most recently delivered message. Before any delivery, the first message sent. */
+  /** The most recently delivered message, or the first one sent if none has arrived yet. */
   latest: SendEvent;
   /**
    * The delivered requests that still await a reply, with one entry per delivery. A linked list saves memory:
@@ -104,7 +104,7 @@ export class Journal {
     return this.#bySender.get(sender) ?? [];
   }
 
-  /** The messages with this `src`, whoever wrote them. */
+  /** The messages with this `src` field, even if another node actually sent them. */
   sentAs(src: string): readonly SendEvent[] {
     return this.#getBySrc().get(src) ?? [];
   }
@@ -140,15 +140,15 @@ export class Journal {
   }
 
   /**
-   * Whether a message has an `in_reply_to`. Serializers write an unset field as null, or as 0 in Go, so 0
-   * counts only if it matches a request.
+   * Whether a message has an `in_reply_to`. Serializers may write an unset field as null, or as 0 in Go. So
+   * we treat 0 as unset unless it matches a request's msg_id.
    */
   isReply(message: SendEvent): boolean {
     const inReplyTo = bodyField(message, "in_reply_to") ?? null;
     return inReplyTo === 0 ? this.#requestByReplyId[message.id] !== undefined : inReplyTo !== null;
   }
 
-  /** Whether a message asks for a reply: it has a numeric `msg_id`, and is no reply itself. */
+  /** Whether a message expects a reply: it has a numeric `msg_id` and is not itself a reply. */
   isRequest(message: SendEvent): boolean {
     return this.#groups[message.id] !== undefined && !this.isReply(message);
   }

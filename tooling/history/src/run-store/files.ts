@@ -32,9 +32,12 @@ export function findFirstFile(folder: string, names: readonly string[], files: F
   return names.map((name) => joinPath(folder, name)).find((path) => files.isFile(path)) ?? null;
 }
 
-/** The trace of a run in progress. Killed runs, and runs of early versions, also keep it uncompressed. */
+/**
+ * The uncompressed trace, written during a run. It remains if the run was killed or used an early glomers
+ * version.
+ */
 export const TRACE_FILE: string = "trace.jsonl";
-/** The trace of a finished run, about a tenth of the size. */
+/** The gzipped trace of a finished run, about a tenth the size of `TRACE_FILE`. */
 export const COMPRESSED_TRACE_FILE: string = `${TRACE_FILE}.gz`;
 
 export function findTraceFile(directory: string, files: Files): string | null {

@@ -53,7 +53,10 @@ export function traceLine(event: TraceEvent): string {
   }
 }
 
-/** Most events are sends and deliveries. Templates print them much faster than `JSON.stringify` prints a sorted copy. */
+/**
+ * Most events are sends and deliveries, so we print them with template strings. That is much faster than
+ * sorting keys and calling `JSON.stringify`.
+ */
 function printSend({ at, id, src, dest, body, source, writer }: SendEvent): string {
   let line = `{"kind":"send","at":${at},"id":${id},"src":${quote(src)},"dest":${quote(dest)}`;
   // Print a body's numbers as they were on the wire. Unlike operation values, bodies do not use the
@@ -71,10 +74,10 @@ interface Layout {
   readonly fields: readonly { readonly name: string; readonly prefix: string }[];
 }
 
-/** Bodies of one type nearly always have the same keys, which then need to be sorted and quoted only once. */
+/** Caches each message type's sorted and quoted keys. Bodies of one type nearly always have the same keys. */
 const layoutsByType = new Map<string, Layout>();
 
-/** Bounds the cache if a node generates its message types. */
+/** Limits the cache size, in case a node generates type names dynamically. */
 const MAX_LAYOUTS = 100;
 
 function getLayout(type: string, body: ExactRecord): Layout {

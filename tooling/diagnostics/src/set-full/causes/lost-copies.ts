@@ -11,7 +11,8 @@ import { findLastReadWith, listHolders, type MissingValue } from "../missing-val
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
 /**
- * Adds kills to the cause if the node was killed after it last held the value and before the failing read.
+ * Adds node kills to `cause` if they explain the loss. The kill must fall between the node's last contact
+ * with the value and the failing read.
  */
 export function addKills(
   missing: MissingValue,

@@ -1,10 +1,10 @@
-/** The wording of kills at events, power losses and skewed clocks. */
+/** The wording for machine faults: event-triggered kills, power losses and clock skew. */
 import type { ClockSkew, CrashPoint, LostWrite } from "@gossip-glomers/history";
 import { pluralize } from "../english.ts";
 import { truncateLine } from "../excerpts.ts";
 import { formatDuration } from "../time.ts";
 
-/** Further lost writes are only counted. The history lists them all. */
+/** A step names this many lost writes, and counts the rest. The history lists them all. */
 const MAX_LISTED_LOSSES = 3;
 
 export const MACHINE_FAULT_WORDING = {

@@ -67,9 +67,9 @@ function describeSkippedFiles(files: readonly string[]): string | null {
 }
 
 /**
- * Lists the OS-specific files that a native build uses but our build skipped. The user's files come first.
- * CPU-specific files are ignored, because they are only faster variants. Files that exclude only `js` are
- * ignored, because their authors planned for our target.
+ * Lists the OS-specific files that a native build uses but our build skipped. The user's files come first. We
+ * ignore CPU-specific files, because they are only faster variants. We also ignore files constrained only by
+ * `!js`, because their authors have already allowed for GOOS=js.
  */
 async function listSkippedSystemFiles(
   project: GoProject,

@@ -1,10 +1,10 @@
 /**
  * Runs a Go program that was compiled to WebAssembly (GOOS=js), as a guest in virtual time.
  *
- * On this target Go has one thread and no preemption, and reaches the world only through imports. It runs
- * until all goroutines wait, and is resumed for each event: input, a timer, or a finished file operation.
- * Its runtime seeds the order of maps and of `select` from the host's random bytes. So a run is a function of
- * the seed and the binary.
+ * On this target Go has one thread and no preemption, and does all I/O through WebAssembly imports. The
+ * program runs until all goroutines block. We resume it for each event: input, a timer, or a finished file
+ * operation. We also supply the random bytes that determine map iteration and `select` order. So the seed and
+ * the binary fully determine a run.
  */
 import { NS_PER_MS, NS_PER_SECOND, type SourceFile } from "@gossip-glomers/history";
 import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
@@ -54,16 +54,16 @@ export interface GoProgram {
   readonly sources: ReadonlyMap<string, SourceFile>;
 }
 
-/** The host's half of the code that an instrumenter has inserted into the program. */
+/** Host-side callbacks that support the instrumentation code inside the Go program. */
 export interface Instrumentation {
-  /** Called before the program is resumed, with the id of the message that it is resumed for, if any. */
+  /** Called before the program resumes. `message` is the id of the message that woke the program, if any. */
   beforeEntry(message: number | null): void;
   /**
-   * Answers `js.CallHost(call, buffer)`, from `FIRST_INSTRUMENTATION_CALL` on.
+   * Handles `js.CallHost(call, buffer)` when `call >= FIRST_INSTRUMENTATION_CALL`.
    * @param buffer - a view of Go's memory, valid during this call
    */
   handleCall(call: number, buffer: Uint8Array): number;
-  /** Called when a message is put on stdin, and before each read of stdin, respectively. */
+  /** `afterInput` runs when a message is queued on stdin. `beforeRead` runs before each stdin read. */
   afterInput?(message: number): void;
   beforeRead?(): void;
   /** Called when all goroutines are blocked and no goroutine is waiting for stdin. */
@@ -92,7 +92,7 @@ export type CreateInstrumentation = (process: GoProcess) => Instrumentation;
 interface SharedState {
   readonly program: GoProgram;
   readonly sourceLines: SourceLines;
-  /** Read from the memory of the first process that needs it. */
+  /** Loaded on first use, from the calling process's memory. */
   symbols?: SymbolTable;
 }
 
@@ -120,7 +120,10 @@ class GoGuest implements Guest, GoProcess {
   readonly #stderrDecoder = new Utf8Stream();
   readonly #timers = new Map<number, Scheduled>();
   readonly #dueCallbacks: CallbackEvent[] = [];
-  /** `syscall/js` expects these two names. A wrapped function is only ever passed back as a callback. */
+  /**
+   * `syscall/js` expects these two properties. A function's id can serve as its wrapper, because Go only
+   * passes wrappers back to us as callbacks.
+   */
   readonly #jsRuntime: { _pendingEvent: CallbackEvent | null; _makeFuncWrapper(id: number): number } = {
     _pendingEvent: null,
     _makeFuncWrapper: (id) => id,
@@ -210,7 +213,7 @@ class GoGuest implements Guest, GoProcess {
     return this.#shared.symbols;
   }
 
-  /** Enters the program, and then delivers callbacks until it can only wait for input or time. */
+  /** Calls `enter`, and then delivers pending callbacks until the program is waiting for input or a timer. */
   #runUntilIdle(enter: () => void, message: number | null = null): void {
     this.#instrumentation?.beforeEntry(message);
     try {
@@ -224,7 +227,8 @@ class GoGuest implements Guest, GoProcess {
       if (isDeadlocked) this.#deliverCallback({ id: DEADLOCK_CALLBACK_ID, args: [] });
       if (!this.#hasExited && !this.#isWaitingForInput) this.#instrumentation?.whenNotReading?.();
     } catch (error) {
-      // The engine throws a RangeError when its own stack, which is far smaller than Go's, is full.
+      // A RangeError means that the JavaScript engine's stack overflowed. That stack is far smaller than
+      // Go's.
       if (error instanceof RangeError) this.system.abortRun(`overflowed the stack${this.#describeCaller()}.`);
       if (isTrap(error))
         this.system.abortUnsupported(`crashed in WebAssembly: ${error.message}.`, "Try it with --bin.");
@@ -306,7 +310,7 @@ class GoGuest implements Guest, GoProcess {
         this.#timers.delete(id);
       },
       "runtime.getRandomData": (sp) => fillRandomly(memory.readSlice(wordAt(sp, 0)), this.#random),
-      // Go up to 1.20 imports this, but calls it only while its own developers debug the compiler.
+      // Go 1.20 and earlier require this import, but use it only for debugging the compiler.
       debug: () => {},
     };
   }

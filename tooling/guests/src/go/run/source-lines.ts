@@ -3,8 +3,8 @@ import type { SourceFile, SourceLocation } from "@gossip-glomers/history";
 import type { StackFrame } from "./symbol-table.ts";
 
 /**
- * Matches a Maelstrom library copied into the user's module. Its frames are skipped, because every message
- * passes through the same line.
+ * Matches functions in a Maelstrom library copied into the user's module. We skip these frames, because the
+ * library sends every message from the same line.
  */
 const LIBRARY_FUNCTION = /(^|\/)maelstrom\./;
 
@@ -19,7 +19,7 @@ export interface OwnFrame {
   readonly location: SourceLocation;
   /** The path within the program's folder, which the hooks use to identify the file. */
   readonly programPath: string;
-  /** The lines of the frame's function, and their text. */
+  /** The line range and source text of the enclosing function. */
   readonly firstLine: number;
   readonly lastLine: number;
   readonly functionText: string;

@@ -1,8 +1,8 @@
 /**
  * Moves a module's imports and exports before its first statement, because ES modules are linked before they run.
  *
- * Local bindings are exported through getters, to keep them live. Sucrase would use assignments, and would
- * export only `a` from `export const a = 1, b = 2`.
+ * We export local bindings through getters, so that importers see later changes. Sucrase would use
+ * assignments instead, and would miss `b` in `export const a = 1, b = 2`.
  */
 import {
   type Declaration,
@@ -71,7 +71,7 @@ function toOneLine(statement: string): string {
   return tokens.map(({ start, end }) => statement.slice(start, end)).join(" ");
 }
 
-/** Returns null for any other statement, and for a default export without a name. */
+/** Returns null if the statement is not a local export, or is an anonymous default export. */
 function readLocalExport(statement: Statement): LocalExport | null {
   if (statement.type === "ExportDefaultDeclaration") {
     const { declaration } = statement;

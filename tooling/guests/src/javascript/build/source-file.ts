@@ -23,11 +23,14 @@ export interface ReadOptions {
   readonly entry?: string;
   /** Whether to follow source maps. Unnecessary for libraries, whose lines are not shown. */
   readonly followsMap?: boolean;
-  /** Whether the program is for Deno or Bun. Both drop an unused import in spite of `verbatimModuleSyntax`. */
+  /**
+   * Whether the program targets Deno or Bun. These runtimes drop unused imports even if
+   * `verbatimModuleSyntax` is set.
+   */
   readonly isForeign?: boolean;
 }
 
-/** @throws {CompileError} if the file has a syntax error that hides its imports */
+/** @throws {CompileError} if a syntax error prevents us from listing the file's imports */
 export async function readSourceFile(path: string, options: ReadOptions = {}): Promise<SourceFile> {
   const text = stripShebang(readFileSync(path, "utf8"));
   try {

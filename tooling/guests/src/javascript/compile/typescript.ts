@@ -15,8 +15,8 @@ import { type CompilerSettings, findCompilerSettings } from "./tsconfig.ts";
 const PARAMETER_PROPERTY = /\bconstructor\s*\([^{]*?\b(private|protected|public|readonly)\s/;
 
 /**
- * Matches a namespace, because Sucrase would silently drop its values. A false positive in any of these
- * patterns only slows compilation.
+ * Matches a namespace. Sucrase would silently drop the values inside, so such files need the TypeScript
+ * compiler. A false positive in any of these patterns only slows compilation.
  */
 const NAMESPACE = /(?<!\bdeclare\s+)\b(namespace|module)\s+[\w$.]+\s*\{/;
 

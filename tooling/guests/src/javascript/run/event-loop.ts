@@ -2,8 +2,8 @@
  * The event loop of one JavaScript process, on the simulator's clock: it runs callbacks, handles their uncaught
  * errors, and ends the process when nothing keeps it alive.
  *
- * Promises and `process.nextTick` use the thread's real queues. The virtual clock drains those after each event,
- * so whatever runs between two events belongs to the process that was entered last.
+ * Promises and `process.nextTick` use the thread's real queues. The virtual clock drains these queues after
+ * each event. So a queued callback always belongs to the process that ran most recently (`activeLoop`).
  */
 import { EventEmitter } from "node:events";
 import { inspect } from "node:util";
@@ -21,8 +21,8 @@ import { BIN_ADVICE, UnsupportedError } from "./unsupported.ts";
 const MIN_RPC_TIMEOUT: Nanoseconds = milliseconds(20);
 
 /**
- * After this many chained immediates, each takes a millisecond instead of no time. Otherwise polling with
- * `setImmediate` would freeze the clock.
+ * After this many nested `setImmediate` calls, each further call is delayed by 1 ms. Otherwise polling with
+ * `setImmediate` would freeze the virtual clock.
  */
 const MAX_INSTANT_IMMEDIATES = 100;
 
@@ -30,7 +30,7 @@ const MAX_INSTANT_IMMEDIATES = 100;
 const MIN_DISK_CALL_NS = 20_000;
 const MAX_DISK_CALL_NS = 200_000;
 
-/** Unwinds the stack after `process.exit`. */
+/** Thrown by `process.exit` to unwind the stack. */
 class ProcessExited extends Error {}
 
 let activeLoop: EventLoop | null = null;
@@ -59,11 +59,11 @@ export class EventLoop {
   readonly #isReadingInput: () => boolean;
   readonly #diskRandom: Random;
   readonly #locator: SourceLocator | null;
-  /** Set during the turn of one of the program's timers. */
+  /** Describes the program's currently firing timer, if any. */
   #describeTimer: (() => TimerOrigin) | undefined;
   /** The number of pending callbacks that keep the process alive. */
   #referenceCount = 0;
-  /** The length of the chain of immediates that led to the running callback. */
+  /** How many nested `setImmediate` calls led to the running callback. */
   #immediateDepth = 0;
   #isIdleCheckScheduled = false;
   #hasExited = false;
@@ -150,7 +150,7 @@ export class EventLoop {
     this.checkIdleSoon();
   }
 
-  /** Ends the process if it still has nothing to wait for once its microtasks have run. */
+  /** Lets pending microtasks run, and then ends the process if it is still idle. */
   checkIdleSoon(): void {
     if (this.#isIdleCheckScheduled || !this.#isIdle()) return;
     this.#isIdleCheckScheduled = true;

@@ -1,4 +1,7 @@
-/** The thread of a process that may block on stdin. Its system calls go to `threaded-guest.ts`. */
+/**
+ * Runs a process in a separate thread, so that it can block on stdin. Forwards system calls to
+ * `threaded-guest.ts`.
+ */
 import { setImmediate } from "node:timers/promises";
 import type { Nanoseconds, SourceLocation, TimerOrigin } from "@gossip-glomers/history";
 import { Random, type Scheduled, type WallTime } from "@gossip-glomers/simulator/host";
@@ -63,7 +66,7 @@ class RemoteSystem implements ProcessSystem {
     return [Number(wholeMs), Number(remainder)];
   }
 
-  /** Forwards only the first reading, to avoid needless thread switches. */
+  /** Notifies the simulator of only the first wall-clock read, to avoid needless thread switches. */
   noteWallReading(): void {
     if (!this.#hasReadWallClock) this.#call({ kind: "noteWallReading" });
     this.#hasReadWallClock = true;

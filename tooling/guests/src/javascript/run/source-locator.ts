@@ -46,7 +46,7 @@ const BINDING_PATTERNS = [
   // Matches `["read", sum]` or `type === "read"`, but not `type: "read"` in an outgoing message.
   /["'](?<!\btype:\s*.)([\w-]+)["'](?!(?::\s*)?.{0,200}\b\1\()/g,
   ...FUNCTION_PATTERNS,
-  // A dispatcher may compute the name `handleRead` or `on_read`.
+  // Matches names like `handleRead` or `on_read`, because a dispatcher may derive them from the message type.
   /\b(?:handle|on)(?=[A-Z_])_?(\w+)/g,
 ];
 
@@ -63,8 +63,8 @@ const DISPATCHED_TYPE = /(?:\bcase|==|\.(?:on|handle)\()\s*["'`][\w-]+["'`]/g;
 const IMPORT_PREFIX = /^(_\w+)\.(?:default\.)?/;
 
 /**
- * Marks the template library as a dependency, including inside a bundle. The entry module is never mistaken
- * for it, whatever its name.
+ * Marks the template library as a dependency, even inside a bundle. The entry module stays user code even if
+ * it has the library's file name.
  */
 export function markTemplateLibrary(modules: readonly CompiledModule[]): CompiledModule[] {
   return modules.map((module, index) => {
@@ -92,7 +92,7 @@ type UniqueLocations = ReadonlyMap<string, SourceLocation | null>;
  * earlier runs.
  */
 export class CallHistory {
-  /** The message type sent through each call site, or null if there were several. */
+  /** Maps each call site to the message type it sent, or to null if it sent several types. */
   readonly #types = new Map<string, string | null>();
 
   /** Records that these frames are sending `type`, and returns those that have also sent another type. */
@@ -131,8 +131,8 @@ export class SourceLocator {
   }
 
   /**
-   * Includes a module loaded at run time in stack traces. Its handlers are not indexed, because changing the
-   * index would affect later runs.
+   * Registers a dynamically loaded module, so that its frames appear in stack traces. We do not index its
+   * handlers, because later runs share the index.
    */
   addLateModule(module: CompiledModule): void {
     this.#modulesByPath.set(module.path, module);
@@ -153,8 +153,8 @@ export class SourceLocator {
     const requestType = type?.endsWith("_ok") ? type.slice(0, -"_ok".length) : undefined;
     const speller = frames.find((frame) => this.#spells(frame, type));
     const caller = speller ?? findCaller(frames, shared, requestType);
-    // A handler that returns its reply is no longer on the stack. Only in that case, fall back to its
-    // location in `#handlers`.
+    // If a handler returns its reply, the handler has left the stack before the send. Only in that case, use
+    // its location from `#handlers`.
     const handler = requestType === undefined ? undefined : this.#handlers.get(requestType);
     const isOnlyLibrary = frames.every(({ file }) => file === frames[0]?.file && file !== handler?.file);
     if (handler && (caller === undefined || (speller === undefined && isOnlyLibrary))) return handler;
@@ -224,7 +224,7 @@ export class SourceLocator {
 
   /** Lists the user's lines in a thrown value's stack trace, innermost first. */
   locateError(thrown: unknown): readonly SourceLocation[] {
-    // V8 formats a stack only when it is first read.
+    // Read the stack to trigger `noteStack`, because V8 formats stacks lazily.
     return readStack(thrown) === "" ? [] : (this.#linesByError.get(Object(thrown)) ?? []);
   }
 
@@ -239,7 +239,7 @@ export class SourceLocator {
     return line !== undefined && (line.includes(`"${type}"`) || line.includes(`'${type}'`));
   }
 
-  /** Omits the functions that are only waiting, such as the top level with its `await serve()`. */
+  /** Captures the current stack. Omits suspended async frames, such as a top-level `await serve()`. */
   #captureFrames(): Frame[] {
     return this.#selectFrames(captureCallSites()).filter(({ site }) => !isAwaiting(site));
   }
@@ -320,8 +320,8 @@ function captureCallSites(maxFrames: number = MAX_FRAMES): readonly NodeJS.CallS
 }
 
 /**
- * Maps message types to handlers. A function named after a type may never run, so it counts only if there is
- * no other candidate.
+ * Maps message types to handlers. A function named `read` might not be the real `read` handler, so we accept
+ * it only if there is no other candidate.
  */
 function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
   const handlers = new Map<string, SourceLocation | null>();
@@ -337,7 +337,8 @@ function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
   const types = mapDefinitions(modules);
   for (const [name, location] of findMatches(modules, [DEFINITION_HANDLER])) {
     const type = types.get(name) ?? name;
-    // Skip a dispatcher's own `events.on(type, …`, where the variable is not a message definition.
+    // Skip generic dispatch code such as `events.on(type, …`. There, `type` is an ordinary variable rather
+    // than a message definition.
     if (!types.has(name) && handlers.has(type)) continue;
     handlers.set(type, handlers.has(type) ? null : location);
   }

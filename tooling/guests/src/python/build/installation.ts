@@ -27,7 +27,7 @@ export function digestInstallation({
   return createHash("sha256").update(description).digest("hex");
 }
 
-/** An entry of the search path may also be a zip file, or absent. */
+/** Lists `path` and its children. Returns only `path` for a zip file or a missing directory. */
 function listEntries(path: string): readonly string[] {
   try {
     const names = readdirSync(path).filter((name) => name !== "__pycache__");

@@ -28,7 +28,7 @@ export class Compiler {
       this.#latest.set(toKey(file.path, file.isRecording), file);
   }
 
-  /** Returns what `loader.py` expects for the file. */
+  /** Compiles a file into the format that `loader.py` reads. */
   compile(path: string, isRecording: boolean): Uint8Array {
     const key = toKey(path, isRecording);
     return getOrAdd(this.#codes, key, () => {
@@ -45,7 +45,7 @@ export class Compiler {
   }
 
   /**
-   * Returns the file's text, or its raw bytes if UTF-8 decoding lost characters, since a file may declare
+   * Returns the file's text. Falls back to raw bytes for invalid UTF-8, because a Python file may declare
    * another encoding.
    */
   #read(path: string): string | Uint8Array {

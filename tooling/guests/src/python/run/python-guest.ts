@@ -89,7 +89,7 @@ function readHashSeed({ PYTHONHASHSEED: seed = "" }: NodeJS.ProcessEnv): string 
   return seed === "" || seed === "random" ? null : seed;
 }
 
-/** `settings.py` reads the last argument. */
+/** Builds the fork server's command. The last argument is JSON for `settings.py`. */
 function describeServer(program: PythonProgram, env: NodeJS.ProcessEnv, isRecording: boolean): ServerCommand {
   const { interpreter, entry, args, root } = program;
   const directory = program.workingDirectory ?? program.directory;

@@ -39,8 +39,8 @@ export function describeProgram(
     environment: Object.fromEntries(variables.map(([name, value = ""]) => [name, value])),
     args,
     directory,
-    // Run outside the project, as Maelstrom does. Avoid `/`: backtraces shorten paths under the working
-    // directory, so std's files would look like the user's.
+    // Run outside the project, as Maelstrom does. Do not run in `/`. Backtraces would then print relative
+    // paths for standard library files, and those would look like user files.
     workingDirectory: dirname(shim),
     root,
     sources: readSources(sourcePaths, directory),

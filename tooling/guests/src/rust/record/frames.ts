@@ -32,13 +32,13 @@ export class FrameTable {
   readonly #describe: (address: number) => string;
   readonly #frames = new Map<number, Stack>();
 
-  /** @param describe - returns the `Backtrace` of a stack with only this address */
+  /** @param describe - formats a single address as a Rust `Backtrace` */
   constructor(program: Pick<RustProgram, "root" | "sources">, describe: (address: number) => string) {
     this.#program = program;
     this.#describe = describe;
   }
 
-  /** An address has several frames if calls were inlined. */
+  /** One address can resolve to several frames because of inlining. */
   resolve(addresses: readonly number[]): Stack {
     return addresses.flatMap((address) => getOrAdd(this.#frames, address, () => this.#read(address)));
   }
@@ -76,8 +76,8 @@ export interface Call {
 }
 
 /**
- * Returns the innermost call in user code, or undefined between async tasks, when `main` is only waiting in
- * `block_on`.
+ * Returns the innermost call in user code. Returns undefined if no async task is running and `main` is just
+ * waiting in `block_on`.
  */
 export function findCall(stack: Stack): Call | undefined {
   const callees: string[] = [];

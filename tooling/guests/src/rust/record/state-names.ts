@@ -1,6 +1,6 @@
 /**
- * Infers from its tokens which state a line of Rust reads and writes, since debug information does not record
- * that. The result only affects which executions a report lists.
+ * Infers which state a line of Rust reads and writes. Debug information does not record this, so we inspect
+ * the line's tokens. The result only affects which executions a report lists.
  */
 import type { Statement } from "../../record/drafts.ts";
 import { isOneOf, parseTokenTrees, type TokenTree } from "./token-trees.ts";
@@ -40,14 +40,15 @@ export function findStateNames(line: string): StateNames {
         if (target !== undefined) writes.add(target);
       }
     }
-    // Count taking a mutable lock guard as a write, because later lines mutate the state under the guard's
-    // name.
+    // Treat `let mut guard = state.lock()` as a write to `state`, because later lines modify `state` through
+    // `guard`.
     const takesGuard = isOneOf(trees[1], "mut") && trees.some((tree) => isOneOf(tree, "lock", "write"));
     if (takesGuard && target !== undefined) writes.add(target);
   }
 
   visit(parseTokenTrees(line.replace(/^[\s)\]}]+/, "")), false);
-  // After `let seen = seen.lock()`, the name still stands for the shared state.
+  // `let seen = seen.lock()` does not count as a declaration, because `seen` still refers to the shared
+  // state.
   const declares = [...bound].filter((name) => !reads.has(name));
   return { reads: [...reads], writes: [...writes], declares };
 }

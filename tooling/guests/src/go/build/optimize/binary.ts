@@ -49,8 +49,8 @@ export class ByteReader {
   }
 
   /**
-   * Reads an unsigned LEB128 number. Also consumes a signed number, but decodes it correctly only from 0 to
-   * 2^31.
+   * Reads an unsigned LEB128 number. Can also skip over a signed number, but the result is then correct only
+   * for values from 0 to 2^31.
    */
   readNumber(): number {
     let result = 0;
@@ -134,7 +134,7 @@ export class ByteWriter {
     this.writeBytes(bytes);
   }
 
-  /** Writes a number that is not negative. Its LEB128 encoding is valid both as signed and as unsigned. */
+  /** Writes a non-negative LEB128 number. Signed and unsigned decoders both read the same value. */
   writeNumber(value: number): void {
     let rest = value;
     for (; rest >= 0x40; rest >>>= 7) this.writeByte((rest & 0x7f) | 0x80);

@@ -1,6 +1,6 @@
 /**
- * Shims for `Bun` and its `console` extensions, covering the standard streams and features with a Node
- * equivalent.
+ * Shims for `Bun` and its `console` extensions. They support the standard streams, plus Bun features that
+ * have a Node equivalent.
  */
 import { inspect, types } from "node:util";
 import type { Timers } from "@gossip-glomers/simulator/host";
