@@ -1,2 +1,2 @@
-/** For running a server without a worker, as under a debugger. */
+/** Lets callers run a server without a worker thread, for example when debugging. */
 export { loadServer } from "./server/load-server.ts";

@@ -84,7 +84,7 @@ export interface DatumRecord {
   readonly [keyword: string]: Datum | undefined;
 }
 
-/** Like `Array.isArray`, which does not narrow to a readonly array. */
+/** Like `Array.isArray`, but also narrows the type to a readonly array. */
 export function isVector(datum: Datum | undefined): datum is readonly Datum[] {
   return Array.isArray(datum);
 }

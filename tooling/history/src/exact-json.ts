@@ -21,7 +21,7 @@ export type ExactJson =
 /** A JSON object with exact numbers, such as a message body. */
 export type ExactRecord = { readonly [key: string]: ExactJson };
 
-/** Like `Array.isArray`, which does not narrow to a readonly array. */
+/** Like `Array.isArray`, but also narrows the type to a readonly array. */
 export function isExactList(value: ExactJson | undefined): value is readonly ExactJson[] {
   return Array.isArray(value);
 }
@@ -41,7 +41,8 @@ export function isJson(value: ExactJson): value is Json {
     }
     return true;
   }
-  // V8 caches the keys for each shape of object, whereas `Object.values` often calls into its runtime.
+  // `Object.keys` is faster, because V8 caches the keys per object shape. `Object.values` often needs a
+  // runtime call.
   for (const key of Object.keys(value)) {
     if (!isJson(value[key] ?? null)) return false;
   }
@@ -75,13 +76,12 @@ export function readExactJson(text: string): ExactJson {
 const TOKEN = /\\.|"|-?\d[\d.eE+-]*/g;
 
 /**
- * Matches the numbers that `JSON.parse` may change: −0, and those with 16 digits, an exponent or an all-zero
- * fraction. False positives are possible. A delimiter must come first, so that a UUID such as `03e1-…` does
- * not look like an exponent.
+ * Matches numbers that `JSON.parse` may change: `-0`, `1.0`, `1e3`, or anything with 16 or more digits. False
+ * positives are possible. The number must follow a delimiter, so that a UUID such as `03e1-…` does not match.
  */
 const INEXACT_NUMBER = /(?:^|[[:,\s])(?:-0|-?(?:\d{16}|\d+(?:\.\d+)?[eE]|\d+\.0+(?!\d)))/;
 
-/** Spelled out, this is ten times faster than `\d{16}`, because V8 can then skip ahead. */
+/** Repeating `\d` 16 times is ten times faster than `\d{16}`, because it lets V8 skip ahead in the text. */
 const SIXTEEN_DIGITS = new RegExp("\\d".repeat(16));
 
 /** Whether `JSON.parse` may change a number in the text. It has false positives, but no false negatives. */
@@ -94,7 +94,8 @@ export function mayBeRounded(text: string): boolean {
 function parseExactNumber(literal: string): number | bigint | Float {
   const value = Number(literal);
   if (!/[.eE]/.test(literal)) return exactInteger(value, literal);
-  // From 10^21 on, JavaScript prints an exponent, so a plain number cannot be mistaken for an integer.
+  // Values of 10^21 or more need no `Float` wrapper. JavaScript prints them with an exponent, so they never
+  // look like integers.
   return Number.isInteger(value) && Math.abs(value) < 1e21 ? new Float(value) : value;
 }
 
@@ -151,8 +152,8 @@ function copyWithNumbers(value: ExactJson, toNumber: (exact: bigint | Float) => 
 }
 
 /**
- * Equivalent to `{ ...record, [name]: value }`, which is five times slower in V8 when the records have many
- * shapes, as message bodies do.
+ * A faster `{ ...record, [name]: value }`. Message bodies have many different shapes, and that makes spread
+ * syntax five times slower in V8.
  */
 export function withField(record: ExactRecord, name: string, value: ExactJson): ExactRecord {
   const copy: { [key: string]: ExactJson } = {};

@@ -41,7 +41,7 @@ export interface LostWrite {
 /** Returns undefined if the trace does not show where the write was lost. */
 export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostWrite | undefined {
   const { node, request, handlerReplyPosition: end } = reading;
-  // We need to know when the request reached the replying node. Give up if `request` went to a different
+  // `classifyWrite` needs the request's arrival at `node`. That is unknown if the request went to a different
   // node.
   if (request.dest !== node) return undefined;
   const fate = classifyWrite(run, write, { node, start: Journal.of(run).arrivalPosition(request), end });
@@ -99,8 +99,8 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
               isFinal,
             })
           : phrase("write-possibly-lost", { ...ends, ...loss, ...message, isOnlyAttempt });
-      // Give certain and possible losses the same signature, because a shrunk run has too few messages to
-      // prove which ones carry the write.
+      // Use one signature for both phrases. Shrinking can turn a certain loss into a possible one, because
+      // too few messages remain to prove which ones carry the write.
       return addBlockedThreads(run, senderOf(carrier), { facts: [fact], cited, signature: "write-lost" });
     }
   }

@@ -1,4 +1,4 @@
-/** Says where the threads of a node that stopped sending were blocked when the run ended. */
+/** Helps explain why a node stopped sending. Reports where its threads were blocked at the end of the run. */
 import type { Run, ThreadWait } from "@gossip-glomers/history";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { describeWaiters, listStuckRequests, listWaits } from "./blocked-handler.ts";
@@ -11,9 +11,10 @@ export function addBlockedThreads(run: Run, node: string, cause: Cause): Cause {
   // Take the first match. Goroutines are listed in start order, so a stuck worker precedes the handlers that
   // wait for it.
   //
-  // Prefer `BUSY_WAITS`, because any other wait may belong to an idle handler that has already replied. In
-  // Python, accept other waits only if a request is unanswered. A background loop looks like a handler there,
-  // because it inherits the message from the handler that started it.
+  // Prefer `BUSY_WAITS`, because any other wait may belong to an idle handler that has already replied.
+  //
+  // In Python, an idle background loop can look like a blocked handler, because it inherits the message of
+  // the handler that started it. So for Python, other waits count only if a request is unanswered.
   const first =
     waits.find(({ wait }) => BUSY_WAITS.includes(wait.on)) ??
     waits.find((fault) => fault.wait.unit === undefined || listStuckRequests(run, fault).length > 0);

@@ -88,7 +88,9 @@ function parseReports(run: Run, node: string): readonly RaceReport[] {
   return reports;
 }
 
-/** Ignores a line that is neither a header nor a frame's location, such as one that the node has logged. */
+/**
+ * Adds an access header or a stack frame to the report. Ignores other lines, such as the node's own logging.
+ */
 function addLine({ stacks }: RaceReport, line: string, previousLine: string): void {
   const [, verb] = ACCESS_HEADER.exec(line) ?? [];
   if (verb !== undefined) {

@@ -30,7 +30,10 @@ interface SentDelta {
   readonly delta: number;
 }
 
-/** Blames the deltas lost on the way to the reader, if they sum to exactly the shortfall. */
+/**
+ * Blames lost messages for a wrong read, if their deltas add up to exactly the amount that the read is
+ * missing.
+ */
 export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined {
   const shortfall = measureShortfall(run, read);
   for (const field of listPeerFields(run)) {
@@ -51,8 +54,8 @@ export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined 
 }
 
 /**
- * Lists the numbers sent to `receiver` in a field. A sender counts only if its numbers sum to the total of
- * its adds.
+ * Lists the deltas that peers sent to `receiver` in `field`. We treat a peer's numbers as deltas only if they
+ * have the same sum as that peer's adds.
  */
 function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly SentDelta[] {
   const sent: SentDelta[] = [];

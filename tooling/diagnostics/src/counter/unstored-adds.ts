@@ -29,7 +29,7 @@ import { listPeerMessages } from "./peer-fields.ts";
 import { getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
 import { measureShortfall, type WrongRead } from "./wrong-read.ts";
 
-/** An update, and by how much it changes its key if it succeeds. */
+/** A write or cas. `delta` is the amount that it tries to add to the stored value. */
 interface Change {
   readonly call: ServiceCall;
   readonly delta: number;
@@ -88,7 +88,8 @@ function explainImbalance(run: Run, balance: Balance): Cause {
   const { node, service, changes, addedSum, storedSum, shortfall } = balance;
   const imbalance = phrase("stored-sum-differs", { node, service, addedSum, storedSum });
   const refusedSum = sumDeltas(changes.filter(isFailedCas));
-  // With decrements, a lost add can make the sum too high or too low, so only an exact match points to a cause.
+  // Check whether failed cas calls can account for the shortfall. If there are decrements, require an exact
+  // match, because a lost add can then shift the sum either way.
   const mayBeRefused = hasDecrements(listAddsAt(run, node))
     ? shortfall === refusedSum
     : shortfall > 0 && shortfall <= refusedSum;
@@ -121,7 +122,7 @@ function citeMisstoredAdd(run: Run, { node, changes }: Balance): readonly SendEv
   return [];
 }
 
-/** In the order of sending. */
+/** Lists the node's counter updates in the order it sent them. */
 function listChanges(run: Run, node: string): readonly Change[] {
   const changes: Change[] = [];
   for (const call of listCounterUpdates(run)) {
@@ -155,8 +156,8 @@ function isFailedCas({ call }: Change): boolean {
 }
 
 /**
- * Finds the last failed cas that the node did not retry: either no successful update followed, or the next
- * one added less.
+ * Finds the last failed cas that the node did not retry. A cas counts as retried if the next successful
+ * update added at least the same amount.
  */
 function findAbandonedCas(changes: readonly Change[]): ServiceCall | undefined {
   let nextAppliedDelta = 0;

@@ -1,8 +1,8 @@
 /**
- * Determines which node executed a client's operation, and when. It need not be the node that was asked.
+ * Determines which node executed a client's operation, and when. We call that node the *handler*.
  *
- * If c1 asks the follower n1, which forwards the request to its leader n0, then n0 is the *handler*. A stale
- * result is n0's mistake, and what n0 knew when the forward arrived is what counts.
+ * For example, c1 sends a request to follower n1, and n1 forwards it to leader n0. The handler is n0. We
+ * blame n0 for a stale result, based on n0's state when the forwarded request arrived.
  */
 
 import {
@@ -22,7 +22,7 @@ import { mentions } from "./message-body.ts";
 import { nameNode } from "./operations.ts";
 
 export interface Handling {
-  /** The handler: the last node to which the request was forwarded, or else the one that was asked. */
+  /** The handler. If the request was forwarded, this is the last node in the chain. */
   readonly node: string;
   /** The request that reached the handler, from the client or from a forwarding node. */
   readonly request: SendEvent;
@@ -49,14 +49,18 @@ export function findHandling(run: Run, operation: Operation): Handling | null {
   };
 }
 
-/** Names the handler of an operation. A history without a trace has no nodes, so it names the process. */
+/**
+ * Returns the name of the operation's handler. Without a trace, node names are unknown, so this falls back to
+ * the process.
+ */
 export function nameHandler(run: Run, operation: Operation): string {
   return findHandling(run, operation)?.node ?? nameNode(run, operation);
 }
 
 /**
- * Whether another node may have replied in the handler's name. Maelstrom records only a message's `src`, not
- * its real sender. We therefore check whether any message revealed the client's address to another node.
+ * Whether another node may have sent the reply with the handler's name as `src`. Maelstrom does not record
+ * the real sender. To reply, a node needs the client's address, so we check whether any other node received
+ * that address.
  */
 export function mayHaveUnknownReplier(
   run: Run,

@@ -163,9 +163,9 @@ export function namesKey(clientKey: Datum, serviceKey: string): boolean {
 }
 
 /**
- * Whether a service key may hold the data for a client's key. For client key 9, this is true for `log-9` and
- * false for `log-8`. It is always true for a name with no number or several numbers. Such an entry may hold
- * all keys, or a version of any key.
+ * Whether a service key may hold the data for a client's key. For example, `log-9` may hold key 9, but
+ * `log-8` cannot. A name without exactly one number always matches, because it could hold the whole database
+ * or a version of any key.
  */
 export function mayStoreKey(serviceKey: string, clientKey: Datum): boolean {
   return namesKey(clientKey, serviceKey) || !/^\D*\d+\D*$/.test(serviceKey);

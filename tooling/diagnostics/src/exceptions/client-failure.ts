@@ -42,7 +42,10 @@ export function isTimeout(run: Run, op: Operation): boolean {
   return classifyFailure(run, op) === "timeout";
 }
 
-/** Names the node that replied, which may differ from the one that was asked. A bare history has no nodes. */
+/**
+ * Returns the name of the node that replied. The client may have contacted a different node. Without a trace,
+ * falls back to the process.
+ */
 export function findReplier(run: Run, op: Operation): string {
   return senderOf(findLastExchange(run, op).reply) ?? nameNode(run, op);
 }
@@ -70,7 +73,8 @@ export function findErrorReply(run: Run, op: Operation): ErrorReply | null {
 }
 
 /**
- * Quotes the reply that Maelstrom's exception prints in Clojure notation, or returns null if there is none.
+ * Extracts the node's reply from a Maelstrom exception message, and converts it from EDN to JSON. Returns
+ * null if the message contains no reply.
  */
 export function quoteReplyInException({ exception }: Operation): Phrase | null {
   const body = readQuotedReply(exception?.message ?? "");

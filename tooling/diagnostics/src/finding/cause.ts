@@ -38,7 +38,7 @@ export interface Cause extends StatedCause {
    * body does not show.
    */
   readonly endsInOverwrite?: boolean | undefined;
-  /** Whether the mistake is inside a node, so that no message is the root cause. */
+  /** Whether the bug is inside a node. If so, no message is marked as the root cause. */
   readonly isInternal?: boolean;
   /**
    * Whether the mistake is that a node received the last cited message and then failed to act. That message

@@ -1,4 +1,7 @@
-/** Finds what a failure is about, which determines the steps, log lines and code that the report shows. */
+/**
+ * Finds the key, value or request involved in a failure. The report uses this to select steps, log lines and
+ * code.
+ */
 import { type ClientRequest, clientRequests, type Run } from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Absence } from "../wording/phrases/set-full.ts";
@@ -14,7 +17,9 @@ export interface FailureSubject {
   readonly value?: string | undefined;
   /** The request whose reply did not come in time. */
   readonly waiting?: ClientRequest | undefined;
-  /** Whether the node that sent the wrong reply had returned the lost value in an earlier read. */
+  /**
+   * Whether the node forgot the value: it returned the value in an earlier read, but not in the failing one.
+   */
   readonly wasRead?: boolean;
 }
 

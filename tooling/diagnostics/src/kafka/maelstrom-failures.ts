@@ -8,8 +8,8 @@
  *     nothing-polled      no successful poll had any key
  *     huge-offset         a record has an offset of a million or more, such as a timestamp
  *
- * Maelstrom throws on the first four, which the checker detects; `REPORTS` has their severities. A huge
- * offset only makes Maelstrom slow, so the checker ignores it, and this file looks for it.
+ * The first four make Maelstrom throw. Our checker detects them, and `REPORTS` lists their severities. A huge
+ * offset only slows Maelstrom down, so it is detected here instead of in the checker.
  */
 
 import {
@@ -40,7 +40,10 @@ const REPORTS: { readonly [Kind in MaelstromFailureKind]: FailureReport } = {
   "nothing-polled": { severity: "warning", advice: [] },
 };
 
-/** Maelstrom fills a list from 0 to each key's highest offset. From about here on, that takes minutes. */
+/**
+ * Offsets this large make Maelstrom's analysis take minutes, because it fills a list from 0 to each key's
+ * highest offset.
+ */
 const MIN_HUGE_OFFSET = 1_000_000;
 
 export function explainMaelstromFailure(
@@ -54,8 +57,8 @@ export function explainMaelstromFailure(
   // Skip a key if clients sent records to it. A separate finding reports those records as missing.
   if (kind === "only-empty-polls") cases = cases.filter(({ key }) => !analysis.writerOf.has(key));
   const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
-  // The advice normally warns that Maelstrom's analysis fails. Omit the warning when this error makes the run
-  // invalid, because the note comparing our verdict with Maelstrom's already includes it.
+  // Warn that Maelstrom's analysis fails, unless this error makes the run invalid. In that case, the report
+  // already gives the warning when it compares our verdict with Maelstrom's.
   const isNotedElsewhere = isByDefinition && severity === "error";
   const allAdvice = isNotedElsewhere ? advice : [phrase("advice-maelstrom-analysis-fails"), ...advice];
   return buildFindings(analysis.run, kind, severity, explanations, { advice: allAdvice });

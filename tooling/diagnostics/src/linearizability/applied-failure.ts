@@ -1,5 +1,5 @@
 /**
- * Finds updates that a node reported as failed, although another node or a service had applied them for it.
+ * Finds updates that a node reported as failed, even though a peer or service had applied them.
  *
  * A definite error promises that nothing changed. Nodes break that promise in two usual ways:
  *
@@ -47,8 +47,8 @@ import {
 const STATE_ERROR_CODES: readonly number[] = [20, 21, 22];
 
 /**
- * The step budget for testing whether the history is linearizable if a failed update took effect. One more
- * step is added per operation.
+ * The step budget for each linearizability search in `findFailureThatResolves`. The search also gets one
+ * extra step per operation.
  */
 const TRIAL_STEPS = 20_000;
 
@@ -70,7 +70,7 @@ export interface AppliedFailure {
   readonly isConfirmed: boolean;
   /** An identical request that got an error. */
   readonly rejected: Attempt | undefined;
-  /** An operation that found the update's value. */
+  /** An operation that saw the value written by the update. */
   readonly observer?: RegisterCall;
 }
 
@@ -108,9 +108,9 @@ export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailu
     isConfirmed: confirmed !== undefined,
     rejected,
   };
-  // If a service accepted the update, the update was applied. If a peer accepted it, that may be only a vote,
-  // so an error in `STATE_ERROR_CODES` may still be legitimate. The exception is when an identical request
-  // was rejected: then the retry caused the error.
+  // A service that accepts an update has applied it. But a peer's acceptance may be only a vote, so an error
+  // such as precondition-failed may still be correct. We report such an error only if an identical request
+  // was rejected, because that shows that a retry caused it.
   const isCertain = rejected !== undefined || isKvService(answered.request.dest) || !reportsState(update);
   return isCertain ? failure : undefined;
 }
@@ -201,7 +201,7 @@ export function findFailureThatResolves(
     const failure = findAppliedFailure(run, update);
     if (failure === undefined) continue;
     if (Journal.of(run).arrivalPosition(failure.answered.request) > observer.completedAt) continue;
-    // Treat the update as an unconditional write, and ignore what its error said about the state.
+    // Recheck the history with an unconditional write in place of the failed update and its error.
     const invokedAt = update.invocation.index;
     const asWrite = {
       expected: undefined,

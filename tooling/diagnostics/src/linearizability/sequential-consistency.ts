@@ -47,7 +47,10 @@ export function isSequentiallyConsistent(ops: readonly ClientRegisterOp[]): bool
   return false;
 }
 
-/** Orders a session's next reads of `value` immediately. Postponing a read never helps. */
+/**
+ * Advances past consecutive reads of `value`, and returns the next index. This is safe because postponing a
+ * read never helps the search.
+ */
 function skipReads(session: Session, start: number, value: Datum): number {
   for (let index = start; ; index++) {
     const op = session[index];

@@ -1,8 +1,8 @@
 /**
  * Explains one fault of a node: what it did, how Maelstrom reacts, and what to do instead.
  *
- * A fault is a violation of the protocol that the host has recorded, such as a line of stdout that is not a
- * message. So nothing needs to be inferred here, except the likely reason for such a line.
+ * A fault is a protocol violation, such as printing plain text to stdout. The host has already detected the
+ * fault. This file only has to guess why the node printed a bad line.
  */
 
 import { findInterleavedLine, readQuotedMessage } from "@gossip-glomers/checkers";
@@ -37,7 +37,7 @@ const MUTED = phrase("advice-maelstrom-mutes-node");
 
 const ENVELOPE_KEYS: readonly string[] = ["id", "src", "dest", "body"];
 
-// Limits on quotations, which keep a sentence readable. The details have the whole line.
+// Quoted text is truncated to keep sentences readable. The finding's details show the whole line.
 const MAX_LINE_WORDS = 8;
 const MAX_ADDRESS_WORDS = 3;
 const MAX_JSON_ERROR_WORDS = 24;

@@ -20,7 +20,7 @@ export interface LoadFacts {
   readonly machineLoad: MachineLoad | null;
   /** Describes CPU starvation that could explain the run's problems, or null if there was none. */
   readonly symptoms: string | null;
-  /** Counts only successful operations, in milliseconds. */
+  /** The latency of successful operations, in milliseconds. */
   readonly clientLatencies: { readonly median: number } | null;
 }
 
@@ -69,7 +69,8 @@ function explainSaturation({ header, run, clientLatencies }: LoadFacts): Phrase 
   if (typeof rate !== "number" || typeof concurrency !== "number") return null;
   if (typeof networkLatencyMs !== "number" || typeof seconds !== "number") return null;
 
-  // Little's law: the rate needs this many requests in flight, and each client has only one.
+  // By Little's law, sustaining the rate requires this many concurrent requests. Each client sends only one
+  // request at a time.
   const requiredConcurrency = (clientLatencies.median / MS_PER_SECOND) * rate;
   if (requiredConcurrency <= concurrency) return null;
   const isNetworkBound = clientLatencies.median < MAX_HOPS_PER_REQUEST * networkLatencyMs;

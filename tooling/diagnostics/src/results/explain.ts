@@ -57,8 +57,8 @@ export function explainVerdict(
     case "specification":
       return explainSpecification(run, analysis);
     case "stats":
-      // Only warn if the verdict is valid. A bare history stays valid even if one kind of operation never
-      // succeeded.
+      // Downgrade to a warning if the verdict is valid. A history without a trace can be valid even if one
+      // kind of operation never succeeded.
       return explainStats(run, analysis, valid === true ? "warning" : "error");
     case "transactions":
       return explainTransactions(run, analysis, valid);

@@ -1,5 +1,6 @@
 /**
- * Gathers what the trace shows about a value that some nodes lack in the end. This is the recognisers' input.
+ * Collects trace evidence about a value that is missing from some nodes' final reads. The recognisers in
+ * causes/ use this evidence.
  */
 
 import type { SetRead } from "@gossip-glomers/checkers";
@@ -16,7 +17,9 @@ import type { Spread, ValueFlow } from "../evidence/value-flow.ts";
 import type { WrittenValue } from "../evidence/written-values.ts";
 import type { NodeReads } from "./node-reads.ts";
 
-/** A read with its positions in the trace. The node took its snapshot of the set between the two. */
+/**
+ * A read located in the trace. The node read its set sometime between `requestPosition` and `replyPosition`.
+ */
 export interface TracedRead extends SetRead {
   readonly request: SendEvent;
   readonly requestPosition: TracePosition;
@@ -40,7 +43,7 @@ export interface MissingValue extends SetTrace {
   readonly value: number;
   /** The node that received the value from a client. */
   readonly origin: string;
-  /** That client's request. */
+  /** The client request that added the value. */
   readonly request: SendEvent | undefined;
   /** The nodes whose last read lacks the value. There is at least one. */
   readonly lackingNodes: readonly [string, ...string[]];
@@ -168,7 +171,7 @@ export function findProcessedPosition(missing: MissingValue, node: string): Trac
   return flow.processedPosition({ message, position, values: [spread.writtenValue] });
 }
 
-/** The first read that shows that a node has dropped the value for good. */
+/** Finds the node's first read after it permanently lost the value. */
 export function findFirstReadWithout(missing: MissingValue, node: string): TracedRead | undefined {
   const reads = missing.readsAt(node);
   const lastReadWith = findLastReadWith(missing, node);

@@ -33,7 +33,7 @@ export function selectSteps<S extends Step>(steps: readonly S[], limit: number =
 
 function identify(step: Step): string {
   if (step.message !== undefined) return `message ${step.message}`;
-  // One operation of the nemesis may hit several nodes.
+  // Include the node, because one nemesis operation may affect several nodes.
   if (step.operation !== undefined) return `operation ${step.operation} ${step.node}`;
   return JSON.stringify(step.phrase);
 }
@@ -127,8 +127,8 @@ function annotateAge<S extends Step>(run: Run, step: S): S | undefined {
 }
 
 /**
- * Steps are sorted by send time, which suggests that each message arrives before the next step. This adds a
- * note where that is false: the receiver acts first, or a later message overtakes.
+ * Adds a note if a message arrives late: after the receiver's next action, or after a later message. Steps
+ * are sorted by send time, so readers would otherwise assume that it arrived before the next step.
  */
 function annotateLateArrival<S extends Step>(step: S, later: readonly Step[]): S {
   const { to, arrives } = step;

@@ -10,7 +10,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { RequestedMicroOp, ReturnedRead } from "../wording/phrases/transactions.ts";
 import { toReadResult } from "../wording/read-result.ts";
 
-/** @param keys micro-operations on other keys are left out, unless that would leave none */
+/** @param keys the keys to show. If the transaction uses none of them, all its keys are shown. */
 export function describeKeys(
   run: Run,
   operation: Operation,

@@ -9,7 +9,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findStepMessage, MAX_STEPS } from "./arrange.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
-/** If there are more changes, they are only counted, so that they do not bury the other steps. */
+/** Above this limit, the report shows only a count. Drawing every change would bury the other steps. */
 const MAX_DRAWN_CHANGES = 2;
 
 /** Adds all of the changes, or none. */

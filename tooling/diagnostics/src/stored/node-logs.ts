@@ -29,8 +29,8 @@ export function describeErrorsInLogs(nodeLogs: StoredRun["nodeLogs"], finding?: 
 }
 
 /**
- * Describes a node's last exception, because only the last one can have been fatal. Returns nothing if that
- * exception is also the first result of `describeErrorsInLogs`.
+ * Describes a node's last exception, because only the last one can have been fatal. Skips the exception if
+ * `describeErrorsInLogs` already lists it first.
  */
 export function describeLastError(node: string, log: readonly string[]): readonly Phrase[] {
   const nodeLogs = new Map([[node, log]]);
@@ -41,7 +41,7 @@ export function describeLastError(node: string, log: readonly string[]): readonl
   return [phrase("last-error-logged", { text: abbreviateError(last) })];
 }
 
-/** Quotes the first of the exceptions that `describeErrorsInLogs` names. */
+/** Quotes the stderr lines of the first exception from `describeErrorsInLogs`. */
 export function quoteErrorInLogs(nodeLogs: StoredRun["nodeLogs"]): readonly Phrase[] {
   const lines = listErrors(nodeLogs)[0]?.error.excerpt ?? [];
   return lines.map((line) => phrase("detail-output", { stream: "stderr", line: truncateLine(line) }));

@@ -52,8 +52,8 @@ export function findUnwrittenValues(context: TransactionContext): readonly Findi
 }
 
 /**
- * Explains replies that change or omit a requested step. Such a reply is normally an error. It is a warning
- * if we have only a history, or use Maelstrom's verdict.
+ * Explains replies that change or omit one of the requested micro-operations. `severity` is normally "error".
+ * It is "warning" if the run has no trace or we use Maelstrom's verdict.
  */
 export function explainAlteredReplies(
   context: TransactionContext,
@@ -88,7 +88,7 @@ function warnOfUnintendedAnomalies(
   for (const kind of UNINTENDED_ANOMALIES) {
     const cases = found.anomalies.get(kind) ?? [];
     const witness = cases[0]?.witness ?? null;
-    // An anomaly that the model prohibits is an error already.
+    // Skip anomalies that the model prohibits. They are already reported as errors.
     if (witness === null || reported.has(kind)) continue;
     const explained = explainWitness(context, witness);
     const details = [phrase("detail-allowed-by-model")];

@@ -19,7 +19,7 @@ export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at:
     headline: phrase("output-limit-exceeded", { node, amount: reason, stream }),
     advice: phrase("advice-maelstrom-reads-all-output"),
     steps: [],
-    // Override the `flood` kind's default traits, which describe a message storm.
+    // By default, a `flood` finding is treated as a message storm. Classify this one as bad output.
     traits: { question: "bad-output", reach: "requests" },
     details: [phrase("detail-output", { stream, line })],
   };

@@ -37,8 +37,8 @@ const MAX_ERRORS_PER_NODE = 3;
 const MAX_ERROR_WORDS = 10;
 
 /**
- * Errors that count even without a frame in user code. A program may raise and catch a `KeyError` or
- * `ValueError` on purpose, but rarely one of these.
+ * Matches errors that almost always indicate a bug, even without a stack frame in user code. Excludes
+ * `KeyError` and `ValueError`, because programs may raise and catch those on purpose.
  */
 const CERTAIN_MISTAKE = /\b((Attribute|Name|Reference|Type|UnboundLocal)Error|NullPointerException): .*/;
 
@@ -117,7 +117,8 @@ function listRepeatedErrors(
   const traced = errors.filter(isProgrammingError);
   const repeated: RepeatedError[] = [];
   for (const error of [...pickRepeated(traced), ...pickRepeated(listUntracedErrors(lines, traced))]) {
-    // Lines are counted, and not stack traces, because concurrent threads may garble each other's traces.
+    // Count message lines instead of whole stack traces, because concurrent threads may garble each other's
+    // traces.
     const pattern = withoutNumbers(findMessageLine(error));
     const occurrences = logs.filter(({ line }) => withoutNumbers(line) === pattern);
     const [first] = occurrences;

@@ -14,7 +14,7 @@ import { nodeValue, phrase } from "../wording/phrase.ts";
 /** Two operations prove a duplicate, and a third shows that it recurs. */
 const MAX_SHOWN_OPERATIONS = 3;
 
-/** If the verdict is unknown, only the reason for that is reported. */
+/** If the verdict is unknown, skips duplicates and reports only incomparable ids. */
 export function explainUniqueIds(run: Run, analysis: UniqueIdsAnalysis, valid: Validity): readonly Finding[] {
   const duplicates = valid === "unknown" ? [] : explainDuplicates(run, analysis);
   const { incomparable } = analysis;
@@ -43,8 +43,8 @@ function findCause(
 ): CauseWithFaults | undefined {
   if (first === undefined || second === undefined) return undefined;
   const [node, otherNode] = listIssuers(run, [first, second]);
-  // Give no cause if two different nodes issued the id. The ids may simply lack the node's name, and would
-  // then collide even without rounding.
+  // Do not guess a cause if two different nodes issued the id. The program may simply omit the node name from
+  // its ids. Such ids collide even without rounding.
   if (node === undefined || otherNode !== undefined) return undefined;
   if (mayBeRounded) return { facts: [phrase("ids-are-large-floats")] };
   return explainRestart(run, node, first.time, second.time);
@@ -71,7 +71,7 @@ function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRou
   return buildCase({
     headline: phrase("duplicate-id", { nodes, value, count: operations.length }),
     facts: cause?.facts ?? [],
-    // The first reply was right, and the second made the duplicate.
+    // The first reply was correct, so mark only the later replies as wrong.
     steps: listWitnessSteps(run, {
       operations: shown.map((operation, index) => ({ operation, reply: { isWrong: index > 0 } })),
       cause,

@@ -18,8 +18,8 @@ export class GuestLog {
   #linesInStep = 0;
 
   /**
-   * @param quota - shared by the logs of all nodes. Exceeding it causes only a warning, because the simulator
-   * trims long logs.
+   * @param quota - the log limit that all nodes share. Exceeding it causes only a warning, because the
+   * simulator trims long logs.
    */
   constructor(quota: OutputQuota, onLine: (line: string) => void, reportFault: (fault: NodeFault) => void) {
     this.#quota = quota;
@@ -36,7 +36,10 @@ export class GuestLog {
     this.#linesInStep = 0;
   }
 
-  /** Returns a description of the flood if the node seems to log in an endless loop, and otherwise null. */
+  /**
+   * Logs the text. Normally returns null, but returns an error description if the node seems to be logging in
+   * an infinite loop.
+   */
   write(text: string, now: Nanoseconds): string | null {
     const { output } = this;
     const reason = output.isThrottled(now) ? output.flood : this.#quota.violation;

@@ -10,8 +10,8 @@ import { type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
 
 /**
- * After a pause, the node is not preempted again for this multiple of the pause's length. A paused thread may
- * hold a lock. Without time to catch up, requests would queue until even a correct node timed out.
+ * The cooldown after a pause, as a multiple of the pause's length. Requests can queue up while a paused
+ * thread holds a lock. Without a cooldown to clear that backlog, even a correct node would time out.
  */
 const REST_PER_PAUSE = 3;
 
@@ -24,9 +24,9 @@ const STEP_BIAS = 4;
 const LOCK_CHOICES = 4;
 
 /**
- * A node starts *spinning* when it is resumed this many times in one instant. It stops spinning when it idles
- * for a millisecond. We never preempt a spinning node, because the network and the message storm limit would
- * mistake the pause for the end of the spin.
+ * A node counts as *spinning* after this many resumes at the same timestamp, until it idles for a
+ * millisecond. We never preempt a spinning node. The network and the message storm check would see the pause
+ * and wrongly conclude that the spin had ended.
  */
 const SPIN_RESUMES = 1_000;
 const SPIN_GAP_NS = 1e6;
@@ -57,12 +57,13 @@ export class PreemptionSchedule {
     this.#random = random;
   }
 
-  /** Plans the next pause when the program resumes. Returns null if the program must not be paused now. */
+  /** Called when the program resumes. Plans the next pause, or returns null if pausing is not allowed now. */
   plan(now: Nanoseconds, siteCount: number): PlannedPause | null {
     this.#noteResume(now);
     if (this.#maxPauseMs === 0 || this.#isSpinning || now <= this.#restsUntil) return null;
     const random = this.#random.split(String(now));
-    // Rejection sampling, because `Math.pow` may round differently in another engine.
+    // Pick `steps` by rejection sampling. A direct formula would need `Math.pow`, and its rounding may vary
+    // between JavaScript engines.
     let steps: number;
     do steps = random.integer(Math.max(siteCount, 1));
     while (random.integer(steps + STEP_BIAS) >= STEP_BIAS);

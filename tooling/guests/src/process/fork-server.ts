@@ -11,8 +11,8 @@ import { readProcessState } from "./process-state.ts";
 import { type Effect, ProtocolError, type Reply, readNumber } from "./protocol.ts";
 
 /**
- * The CPU limit for startup. A program may loop forever if its runner did not load. This limit stops it
- * before the step timeout blames a node.
+ * The CPU limit for startup. If our runner fails to load, the program may loop forever. Without this limit,
+ * that loop would be misreported as a node's step timeout.
  */
 const MAX_START_CPU_MS = 3_000;
 
@@ -37,10 +37,13 @@ export class ServerFailed extends Error {
 
 export class ForkServer {
   readonly #keeper: Keeper;
-  /** The server's output. Held open, because the file is deleted as soon as the server is lost. */
+  /** The server's log file. It is deleted when the server fails, so we keep it open to read the error. */
   readonly #logFd: number;
   readonly #requestFd: number;
-  /** The launcher's PID, and then the server's once it is forked. Undefined if nothing started. */
+  /**
+   * The server's PID. Holds the launcher's PID until the launcher forks the server. Undefined if the launch
+   * failed.
+   */
   #pid: number | undefined;
   #channel: Channel | null = null;
 

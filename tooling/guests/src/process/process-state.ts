@@ -25,7 +25,7 @@ function readThreadStates(pid: number): string[] {
       return stat.charAt(stat.lastIndexOf(") ") + 2);
     });
   } catch {
-    // The process has ended, or one of its threads has just done so.
+    // The process or one of its threads has exited. If the process still exists, report it as running.
     return existsSync(folder) ? ["R"] : [];
   }
 }

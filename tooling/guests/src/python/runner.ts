@@ -1,11 +1,11 @@
 import { fileURLToPath } from "node:url";
 
-/** The build copies the folder `runner` to the same place beside the bundle. */
+/** This relative path also works after bundling, because the build copies `runner/` next to the bundle. */
 const START_PATH = fileURLToPath(new URL("runner/start.py", import.meta.url));
 
 /**
- * Interpreter arguments that start the runner. `-S` defers `.pth` files, which may import `threading` before
- * it is patched. `-B` avoids writing bytecode into our installation.
+ * Interpreter arguments that start the runner. `-S` defers `.pth` files, so that they cannot import
+ * `threading` before we patch it. `-B` avoids writing bytecode into our installation.
  */
 export const RUNNER_ARGS: readonly string[] = ["-S", "-B", START_PATH];
 

@@ -5,7 +5,7 @@
 import type { ExecutedLine } from "@gossip-glomers/history";
 import type { DraftLine } from "./drafts.ts";
 
-/** @param drafts - the same visits as `lines` */
+/** @param drafts - the raw recording for each entry of `lines`, in the same order */
 export function placeInTime(lines: readonly ExecutedLine[], drafts: readonly DraftLine[]): ExecutedLine[] {
   const own = lines.filter(({ role }) => role !== "plumbing");
   const placed = moveHelperWaits(lines).flatMap((line, index) => {
@@ -16,8 +16,8 @@ export function placeInTime(lines: readonly ExecutedLine[], drafts: readonly Dra
 }
 
 /**
- * If a helper waits for a reply, attributes the wait to the calling line that sent the request. If a thread
- * runs only `plumbing` lines, drops its waits, because they duplicate the handler's `await`.
+ * Moves each wait for a reply from helper (`plumbing`) code to the calling line that sent the request. Also
+ * drops the waits of threads that run only helper code, because those waits duplicate the handler's `await`.
  */
 function moveHelperWaits(lines: readonly ExecutedLine[]): ExecutedLine[] {
   const moved = [...lines];
@@ -43,9 +43,9 @@ function moveHelperWaits(lines: readonly ExecutedLine[]): ExecutedLine[] {
 }
 
 /**
- * Splits a line in two if another thread of the same execution ran between the line's start and its write or
- * send. For example, in `all[key] = await read(key)`, the handler may send its reply before the assignment
- * happens.
+ * Splits a line into two entries: its start, and its later write or send. Does so only if another thread of
+ * the same execution ran in between. For example, the handler may reply while `all[key] = await read(key)` is
+ * still waiting.
  */
 function splitIfOvertaken(
   line: ExecutedLine,
@@ -62,7 +62,7 @@ function splitIfOvertaken(
   if (overtaker === undefined) return [line];
 
   const isLate = (order = 0): boolean => order >= (overtaker.order ?? 0);
-  // A reply stays with the request that it answers.
+  // Split the messages only if the send was late. This keeps a reply in the same half as its request.
   const firstLate = isLate(sentAtOrder) ? messageOrders.findIndex(isLate) : line.messages.length;
   const hasLateValues = isLate(storedAtOrder);
   const { waited: _waited, isWaiting: _isWaiting, ...withoutWait } = line;
@@ -78,7 +78,7 @@ function splitIfOvertaken(
     {
       ...line,
       ...takeMessages(line.messages.slice(firstLate)),
-      // The fraction sorts it between two recorded lines.
+      // Adding 0.5 places this half between two recorded lines.
       order: end + 0.5,
       isResumed: true,
       values: hasLateValues ? line.values : [],

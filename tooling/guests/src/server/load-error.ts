@@ -9,7 +9,7 @@ import { toUserPath } from "../files.ts";
 import { createErrorLocator } from "./error-locator.ts";
 import type { ServerProgram } from "./program.ts";
 
-/** The line that threw, and the three before it. */
+/** The listing shows the line that threw and the three lines above it. */
 const LISTED_LINES = 4;
 
 /** Truncates the long lines of minified files. */
@@ -20,7 +20,7 @@ const FRAME_LINE = /^\s+at /;
 /** An error in the program's code, rather than in the command-line option that names it. */
 export class LoadError extends InvalidValue {}
 
-/** @param stack - the stack of `error`, or the text of a value that has none */
+/** @param stack - the error's stack trace, or the thrown value as text if there is no stack trace */
 export function createLoadError(program: ServerProgram, error: unknown, stack: string): LoadError {
   const { modules, root } = program;
   const entry = toUserPath(modules[0]?.path ?? "", root.directory);

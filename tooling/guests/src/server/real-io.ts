@@ -1,7 +1,7 @@
 /**
- * Finds out whether a server waits for something outside the simulation, such as a file, a socket or `crypto.subtle`.
- * A server's built-in modules are real, and the virtual clock does not wait for them. So their results come seconds
- * too late, and a correct node seems to ignore its clients.
+ * Detects when a server uses real I/O, such as a file, a socket or `crypto.subtle`. Servers use Node's real
+ * built-in modules, and the virtual clock does not wait for those. The I/O then completes seconds late in
+ * virtual time, so a correct node seems to ignore its clients.
  */
 import { asyncWrapProviders, createHook } from "node:async_hooks";
 import type { RealTimeNeed } from "@gossip-glomers/engine";

@@ -12,7 +12,7 @@ import {
 import type { FailureSubject, Recorder } from "../record/recorder.ts";
 import type { Wait } from "../record/stalls.ts";
 
-/** Beyond these limits, a code listing is not worth delaying the report. */
+/** Stop recording at these limits, so that the code listing does not delay the report too long. */
 const MAX_RECORDED_LINES = 5_000_000;
 const MAX_RECORDING_MS = 60_000;
 
@@ -22,7 +22,7 @@ const MAX_RECORDING_MS = 60_000;
  */
 const MEMORY_ADDRESS = /\b0x[0-9a-f]{5,16}\b/g;
 
-/** Captured up front, because the global clocks are off limits while a server runs. */
+/** Save the real clock now, because we must not call the global clocks while a server runs. */
 const readClockMs = performance.now.bind(performance);
 
 export interface RecordingRequest {
@@ -35,7 +35,7 @@ export interface RecordingRequest {
   readonly visits: readonly Visit[];
   /** Also record the line at which the node was blocked during this wait. */
   readonly wait?: Wait | undefined;
-  /** The second run ends after this time. */
+  /** The replay stops after this time. */
   readonly until: Nanoseconds;
   /** The result of `digestRun` for the first run. */
   readonly digest: string;

@@ -47,7 +47,7 @@ function exceptionDatum(exception: OperationException): Datum {
   };
 }
 
-/** The parsers complete operations in place, because copying millions of them is expensive. */
+/** Lets the parsers fill in fields in place, because copying millions of operations is expensive. */
 export type MutableOperation = { -readonly [Field in keyof Operation]: Operation[Field] };
 
 /**
@@ -126,10 +126,10 @@ function rejectField(field: string, expected: string, found: Datum | undefined):
 const FOREIGN_NIL = /^(?:null|none|undefined|<nil>)$/i;
 
 /**
- * Rejects the atoms that a checker would misjudge. Comparing with NaN or an infinity decides nothing, and no
- * message can contain them.
+ * Rejects values that would mislead a checker. For example, NaN and the infinities cannot appear in a
+ * message, and comparisons with them are meaningless.
  *
- * @throws {OperationFieldError} if `value` contains such an atom
+ * @throws {OperationFieldError} if such a value appears anywhere in `value`
  */
 export function assertCheckableValue(value: Datum): void {
   if (typeof value === "number" && !Number.isFinite(value)) {

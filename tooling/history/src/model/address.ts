@@ -17,7 +17,7 @@ export function classifyAddress(address: string): AddressKind {
   return isService(address) ? "service" : "node";
 }
 
-/** Maelstrom recognises a client by its first letter alone, so a node named `c1` would be one too. */
+/** Maelstrom treats every address that starts with `c` as a client, even if it belongs to a node. */
 export function isClient(address: string): boolean {
   return address.startsWith("c");
 }
@@ -48,7 +48,7 @@ export function isBetweenNodes({ src, dest }: Route): boolean {
   return isNode(src) && isNode(dest);
 }
 
-/** Like `isBetweenNodes`, but false for a node's message to itself, which can tell it nothing new. */
+/** Like `isBetweenNodes`, but excludes a node's messages to itself, because they carry no new information. */
 export function isFromPeer(route: Route): boolean {
   return isBetweenNodes(route) && route.src !== route.dest;
 }

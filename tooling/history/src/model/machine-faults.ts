@@ -25,8 +25,8 @@ export type CrashPoint = {
   /** The type of the message that is sent. Null stands for any. */
   readonly type: string | null;
   /**
-   * The kill happens at the nth matching event, starting at 1. In a script, counting begins when the fault
-   * starts. In a history, only events at the kill's timestamp count.
+   * Which matching event triggers the kill (1 means the first). A fault script counts events from the start
+   * of the fault. A history counts only events with the same timestamp as the kill.
    */
   readonly occurrence: number;
 };

@@ -2,8 +2,8 @@
  * The model of a run: a history and, if glomers recorded the run, its indexed trace. Checkers, diagnostics,
  * the page and the shrinker all read it, and none of them interprets the trace itself.
  *
- * The other files of this folder derive further parts from it, each on first use: addresses, calls, the
- * journal of requests and replies, faults, the fates of messages and the outcomes of calls.
+ * The other files in this folder lazily derive more data from a `Run`: addresses, calls and their outcomes,
+ * the journal of requests and replies, faults, and what happened to each message.
  *
  * A run of the real Maelstrom may have only a history, so a workload's verdict must follow from `history`
  * alone. The trace adds the names of clients and nodes and the ids of messages, for explanations.
@@ -71,7 +71,7 @@ export interface ExpectedReply {
   readonly shape: { readonly [field: string]: { readonly sketch: string } };
 }
 
-/** The messages of one operation, where the trace has them. */
+/** An operation's request and reply. Each is undefined if it is missing from the trace. */
 export interface Exchange {
   readonly request: SendEvent | undefined;
   readonly reply: SendEvent | undefined;

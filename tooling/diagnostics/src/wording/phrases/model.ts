@@ -12,14 +12,14 @@ interface CallOutcome {
   readonly outcome: DescribedOutcome;
 }
 
-/** Prints a predicate whose subject is a call, such as `returned 3`. */
+/** Formats a call's outcome as a verb phrase, such as `returned 3`. */
 export function printOutcome(outcome: DescribedOutcome): string {
   if (outcome.type === "info") return "has an unknown outcome";
   if (outcome.type === "ok") return outcome.output === null ? "succeeded" : `returned ${outcome.output}`;
   return outcome.error === null ? "failed" : `failed with the error ${outcome.error}`;
 }
 
-/** Prints a list of nouns, such as `3` or `success or the error locked`. */
+/** Formats the outcomes as a list of alternatives, such as `1, 2 or 3`. */
 function printAlternatives(outcomes: readonly DescribedOutcome[]): string {
   const nouns = outcomes.map((outcome) => {
     if (outcome.type === "fail") return `the error ${outcome.error}`;

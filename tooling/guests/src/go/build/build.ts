@@ -1,6 +1,6 @@
 /**
- * Builds a Go program for virtual time: with the user's `go`, for WebAssembly, and without writing to their
- * folder. Our changes to the source reach the compiler through an overlay.
+ * Compiles a Go program to WebAssembly for virtual time, using the user's Go toolchain. We pass our source
+ * changes as an overlay, so the user's folder is never modified.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -34,7 +34,7 @@ const CACHE_VERSION = 1;
 
 /** Rewrites the program's source before it is compiled. */
 export interface Instrumenter {
-  /** Part of the key in the cache, so it must change whenever the rewriting does. */
+  /** Part of the build cache key. It must change whenever the instrumentation changes. */
   readonly version: string;
   /**
    * Called only on a cache miss.
@@ -117,7 +117,7 @@ async function loadOrCompile(build: Build): Promise<{ module: WasmModule; binary
   try {
     if (cached !== null) return { module: compileWasm(cached), binary: cached };
   } catch {
-    // The entry is damaged, and is replaced below.
+    // The cached binary is corrupt. Fall through and rebuild it.
   }
   const { binary: compiled, isFallback } = await compile(build);
   // List the packages again to detect a file saved during the build, which makes the result unsafe to cache.

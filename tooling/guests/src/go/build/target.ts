@@ -27,8 +27,8 @@ export function isGoProgram(path: string): boolean {
 }
 
 /**
- * Resolves a path to the files to build. A file usually means its whole package. If the folder contains
- * several programs, it means that file plus the files without a `main` function.
+ * Resolves a path to the files to build. Given a file, we usually build its whole package. If the folder
+ * contains several programs, we exclude the other files that define `main`.
  */
 export function resolveTarget(path: string): GoTarget {
   const isFolder = statSync(path).isDirectory();

@@ -24,7 +24,7 @@ export class GoMemory {
     this.bytes = new Uint8Array(buffer);
   }
 
-  /** Also reads pointers and lengths, which fit into the lower half of their words. */
+  /** Also works for Go's 64-bit pointers and lengths, because their values fit in the low 32 bits. */
   readUint32(address: number): number {
     return this.view.getUint32(address, true);
   }

@@ -1,7 +1,7 @@
 /**
- * Moves Deno and Bun programs that read local files to real time. A real process starts in the user's folder,
- * but a simulated node has an empty disk. It might silently fall back to defaults for a missing config file,
- * which would make the verdict meaningless.
+ * Falls back to real time if a Deno or Bun program reads local files. A simulated node has an empty disk and
+ * cannot see the user's folder. The program might miss its config file and silently use defaults. The verdict
+ * would then be meaningless.
  */
 import { resolve } from "node:path";
 import { locateOffset } from "../../compile-error.ts";

@@ -17,7 +17,7 @@ export const initialize: InitializeHook<string> = (path) => {
   entry = path;
 };
 
-/** Lets Node resolve packages, and falls back to bundler-style resolution only if that fails. */
+/** For packages, tries Node's resolver first and falls back to bundler-style resolution. */
 export const resolve: ResolveHook = async (specifier, context, nextResolve) => {
   const importer = toPath(context.parentURL ?? "");
   if (importer === null || isBuiltin(specifier)) return nextResolve(specifier, context);
@@ -25,8 +25,8 @@ export const resolve: ResolveHook = async (specifier, context, nextResolve) => {
     const file = importer === null ? null : await searchFile(importer, specifier, "import", entry);
     return file === null ? null : pathToFileURL(file).href;
   }
-  // Leave specifiers with a query to Node. The query requests a separate module instance, and our search
-  // would drop it.
+  // Let Node resolve specifiers such as `./a.js?v=2`. The query string requests a separate module instance,
+  // but `searchFile` would drop the query.
   const isPath = specifier.startsWith(".") && !specifier.includes("?");
   const isOurs = isPath ? !isInstalled(importer) : listAliases(importer, specifier, entry).length > 0;
   if (isOurs) return nextResolve((await search()) ?? specifier, context);
@@ -55,8 +55,8 @@ function toPath(url: string): string | null {
 }
 
 /**
- * Wraps JSON in a module, because TypeScript allows JSON imports without an attribute, including named
- * imports.
+ * Converts a JSON file to an ES module. Unlike Node, TypeScript allows named imports from JSON and does not
+ * require `with { type: "json" }`.
  */
 function renderJsonModule(path: string): string {
   const text = readFileSync(path, "utf8").replace(/^\uFEFF/, "");

@@ -14,7 +14,7 @@ import { REASONS } from "./unsupported.ts";
 type Call = (...args: unknown[]) => unknown;
 type AsyncCall = (...args: unknown[]) => Promise<unknown>;
 
-/** The functions that take a descriptor, by their name in a `FileHandle`. */
+/** Maps each `FileHandle` method to the equivalent `fs` function that takes a file descriptor. */
 const HANDLE_METHODS = {
   close: "close",
   readFile: "readFile",

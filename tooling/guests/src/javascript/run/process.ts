@@ -1,4 +1,7 @@
-/** The `process`, `performance`, `console` and `node:os` of a JavaScript guest. They are the same on every machine. */
+/**
+ * Simulates `process`, `performance`, `console` and `node:os` for a JavaScript guest, so that they behave the
+ * same on every machine.
+ */
 import { Console } from "node:console";
 import { NS_PER_MS, NS_PER_SECOND } from "@gossip-glomers/history";
 import { toUnixMs } from "@gossip-glomers/simulator/host";
@@ -12,14 +15,14 @@ import type { StandardStreams } from "./standard-streams.ts";
 import { SyncFileSystem } from "./sync-file-system.ts";
 import { REASONS, type Unsupported } from "./unsupported.ts";
 
-/** The parts of one process, from which its globals and built-in modules are made. */
+/** The components needed to create a simulated process's globals and built-in modules. */
 export interface ProcessParts {
   readonly system: ProcessSystem;
   readonly loop: EventLoop;
   readonly streams: StandardStreams;
   readonly unsupported: Unsupported;
   readonly packageFolders: JavaScriptProgram["packageFolders"];
-  /** Set only for a server. */
+  /** Access to the real disk. Set only if the program exports a `server` function. */
   readonly machineFiles: MachineFiles | undefined;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The time at which the process started, on the run's clock. */

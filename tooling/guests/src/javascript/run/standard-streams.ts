@@ -1,4 +1,7 @@
-/** The descriptors 0, 1 and 2 of a JavaScript process, as streams and for `fs`. */
+/**
+ * Simulates stdin, stdout and stderr for a JavaScript process. Supports both streams and `fs` calls on
+ * descriptors 0 to 2.
+ */
 
 import { Readable, Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
@@ -18,7 +21,10 @@ export class StandardStreams {
   readonly #locator: SourceLocator | null;
   readonly #calls = new CallHistory();
   readonly #decoders = { 1: new StringDecoder(), 2: new StringDecoder() };
-  /** The senders of the messages that were serialized and not yet written, by their text. */
+  /**
+   * Maps a serialized message to the source line that sent it. The entry is removed when the message is
+   * written.
+   */
   readonly #senders = new Map<string, SourceLocation | undefined>();
   /**
    * Maps a message body to the line that sent it. `noteSender` adds entries before the message is serialized.
@@ -83,15 +89,15 @@ export class StandardStreams {
   }
 
   /**
-   * Records who has just serialized `value`, if it is a message. Many programs queue their lines and write them
-   * in a later turn, when the sender is no longer on the stack.
+   * If `value` is a message, records the source line that is sending it. Waiting for the write would be too
+   * late: many programs queue their output, so the sender has left the stack by then.
    */
   noteSerialized(value: unknown, text: string | undefined): void {
     if (this.#locator === null) return;
     if (typeof value !== "object" || value === null || text === undefined) return;
     if (!("dest" in value && "body" in value)) return;
     if (this.#senders.size >= MAX_SERIALIZED_MESSAGES) this.#senders.clear();
-    // An incoming message is serialized only to be logged.
+    // Skip incoming messages. A program serializes those only to log them.
     if (isReceivedMessage(value, this.#system.node)) return;
     const type: unknown = Object(value.body).type;
     const known = this.#sendersByBody.get(Object(value.body));
@@ -102,8 +108,8 @@ export class StandardStreams {
   }
 
   /**
-   * Records a message's source line early, for cases where the line will be off the stack at serialization.
-   * An example is a `throw` that becomes an error reply.
+   * Records the source line that produced a message. Use this if the line will no longer be on the stack when
+   * the message is serialized, such as a `throw` that becomes an error reply.
    */
   noteSender(body: object, locate: () => SourceLocation | undefined): void {
     if (this.#locator !== null) this.#sendersByBody.set(body, locate());

@@ -25,7 +25,7 @@ const HIDES_PROBE = /\bpython[\d.]*( +-\w+)* +-[a-zA-Z]*[EIS]|\bPYTHONPATH=|\ben
 type Variables = Readonly<Record<string, string>>;
 
 export interface Interpreter {
-  /** Its `sys.executable`. */
+  /** The value of `sys.executable`. */
   readonly executable: string;
   /** Such as `3.12.1`. */
   readonly version: string;

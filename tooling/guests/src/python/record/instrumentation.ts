@@ -1,4 +1,7 @@
-/** Dispatches each effect that an instrumented Python node reports to its handler in the simulator. */
+/**
+ * Receives effects (such as pauses and waits) from an instrumented Python node, and dispatches them within
+ * the simulator.
+ */
 import {
   CONCURRENCY_UNITS,
   type LockCall,
@@ -35,8 +38,8 @@ export class PythonInstrumentation implements ProcessInstrumentation {
   readonly #pauses: Pauses;
   readonly #recorder: PythonRecorder | undefined;
   /**
-   * The start time of each turn. The node reports times as turn indexes, because its clock runs ahead during
-   * a turn.
+   * The simulator's time at the start of each turn. The node reports indexes into this list instead of
+   * timestamps, because its own clock runs ahead during a turn.
    */
   readonly #turnTimes: Nanoseconds[] = [];
   readonly #waiters: Waiter[] = [];

@@ -16,7 +16,7 @@ export function simplifyName(name: string): string {
   let path = "";
   let depth = 0;
   for (const [token] of name.replace(CRATE_HASH, "").matchAll(TOKEN)) {
-    // After anything but a name, `<` begins a qualified path, such as `<T as Trait>`.
+    // After a name, `<` opens generic arguments. Elsewhere it opens a qualified path, such as `<T as Trait>`.
     const opensArguments = token === "::<" || (token === "<" && (depth > 0 || /\w$/.test(path)));
     if (opensArguments) depth += 1;
     else if (depth === 0) path += token;

@@ -9,7 +9,10 @@ import type { Place, Stack } from "./frames.ts";
 import { findStateNames } from "./state-names.ts";
 import { isOneOf, parseTokenTrees, type TokenTree } from "./token-trees.ts";
 
-/** Omits `guard`, `check` and `loop`, because we cannot tell whether a condition held or a loop body ran. */
+/**
+ * Classifies a line by its text. Never assigns the actions `guard`, `check` or `loop`, because we cannot tell
+ * whether a condition held or a loop body ran.
+ */
 const ACTIONS: readonly (readonly [RegExp, LineAction])[] = [
   [/^(return|continue|break)\b/, "jump"],
   [/^('\w+: )?(for|while|loop)\b/, "pass"],
@@ -54,7 +57,7 @@ function createStatement({ file, line, text }: SourceLine): Statement {
 export function isInStatement(trees: readonly TokenTree[], offset: number): boolean {
   const index = trees.findIndex(({ start, end }) => start <= offset && offset < end);
   const tree = trees[index];
-  // There is no token at a closing bracket, or in the indentation before a function.
+  // `tree` is undefined if the offset points at a closing bracket or at a function's indentation.
   if (tree === undefined || isOneOf(tree, ";", ",", "async")) return false;
   if (isInDeclaration(trees, index) || isInPattern(trees, index)) return false;
   if (tree.kind !== "group") return true;

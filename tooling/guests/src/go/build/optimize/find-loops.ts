@@ -1,6 +1,6 @@
 /**
- * Arranges a control flow graph in a weak topological order (Bourdoncle 1993): a nesting of loops in which
- * every edge goes forward, or to the head of a loop that contains its source.
+ * Sorts a control flow graph into nested loops, known as a weak topological order (Bourdoncle 1993). In this
+ * order, every edge either goes forward or jumps back to the head of an enclosing loop.
  */
 
 /** A basic block, or a loop. A loop's first element is its head, and is a basic block. */
@@ -26,8 +26,8 @@ function arrange(blocks: readonly number[], successors: readonly (readonly numbe
 }
 
 /**
- * Tarjan's algorithm, on the subgraph of `blocks`. Returns the strongly connected components in topological
- * order, each with its blocks in the order of their discovery.
+ * Finds the strongly connected components among `blocks` with Tarjan's algorithm. The components are in
+ * topological order. Within a component, blocks are in discovery order.
  */
 function findComponents(blocks: readonly number[], successors: readonly (readonly number[])[]): number[][] {
   const unvisited = new Set(blocks);

@@ -31,8 +31,8 @@ function createStdin(parts: ProcessParts): object {
     read: (target: Uint8Array) => awaitInput(parts, () => streams.read(target)),
     readSync(target: Uint8Array): number {
       const byteCount = streams.read(target);
-      // With no input available, the real `readSync` would block. We can block only at calls that the build
-      // detected, so abort here.
+      // The real `readSync` would block until input arrives. We can simulate that only for calls detected at
+      // build time. This call was missed, so abort.
       if (byteCount === 0 && target.length > 0) unsupported.abort("Deno.stdin.readSync", REASONS.missing);
       return byteCount;
     },
