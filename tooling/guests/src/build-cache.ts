@@ -55,7 +55,7 @@ export class BuildCache {
       renameSync(temporary, join(this.#folder, key));
       this.#evictLeastRecentlyUsed();
     } catch {
-      // The disk is full or read-only. A partial file is evicted like any other.
+      // Ignore a full or read-only disk. Normal eviction will remove any leftover `.partial` file.
     }
   }
 

@@ -54,7 +54,7 @@ const MAX_DEPTH = 500;
 
 /** A reference to one of the first 32 cached values. */
 const PACKED_CACHE_REFERENCE = 0x80;
-/** A struct of one of the first 16 struct types. */
+/** A struct whose type index is 0 to 15. */
 const PACKED_STRUCT = 0xa0;
 const PACKED_STRUCT_COUNT = 16;
 const MAP = 0xc0;
@@ -64,7 +64,10 @@ const SYMBOL = 0xc9;
 const KEYWORD = 0xca;
 const GET_CACHED = 0xcc;
 const PUT_CACHED = 0xcd;
-/** Byte arrays and strings each have ten codes: lengths 0 to 7, then `CHUNK` and `LAST_CHUNK`. */
+/**
+ * Byte arrays and strings each use ten consecutive codes. The first eight encode lengths 0 to 7. The last two
+ * are `CHUNK` and `LAST_CHUNK`.
+ */
 const PACKED_BYTES = 0xd0;
 const PACKED_STRING = 0xda;
 /**

@@ -64,8 +64,8 @@ function explainFate(
   const flow = ValueFlow.of(run);
   const written = flow.writtenValues.find(value, key);
   if (written === undefined) return undefined;
-  // The read may have been forwarded. If the reply to the forwarding node contained the value, replication
-  // worked, and that node dropped the value.
+  // Do not blame replication if the read was forwarded and the handler's reply contained the value. In that
+  // case, the forwarding node dropped the value.
   const handlerReply = reading.forwards.at(-1)?.reply;
   if (handlerReply && flow.mentionedIn(handlerReply).includes(written)) return undefined;
   // Do not blame replication if the handler queried the writer's node directly.

@@ -1,8 +1,9 @@
 /**
- * Explains a data race that the hooks in a Go program have observed: one goroutine was preempted at the `first`
- * access, and another one made the `second` during the pause.
+ * Explains a data race observed in an instrumented Go program. One goroutine was preempted at the `first`
+ * access. During that pause, another goroutine made the `second` access.
  *
- * The preemption is a step of the story, but not its cause. It only exposed that nothing orders the accesses.
+ * We show the preemption as a step, but do not blame it. The real bug is that the accesses are
+ * unsynchronized.
  */
 
 import type { DataRace, MemoryAccess, Nanoseconds, Run } from "@gossip-glomers/history";

@@ -22,13 +22,13 @@ export function explainLostUpdate(run: Run): Cause | undefined {
   const updates = listCounterUpdates(run).filter(({ isOk }) => isOk);
   const uninformedWrites = updates.filter(isUninformedWrite);
   const overOtherNode = uninformedWrites.filter(({ node, previousUpdate }) => previousUpdate?.node !== node);
-  // A node that remembers its sum repairs a loss with its next write, so the last update of a key matters
-  // most.
+  // The last update of each key matters most. If a node keeps its sum in memory, its next write repairs any
+  // earlier loss.
   const lastUpdates = [...new Map(updates.map((update) => [nameEntry(update), update])).values()];
   const lowering = hasDecrements(listAdds(run)) ? [] : overOtherNode.filter(lowersNumber);
   const lasting = listLastingWrites(run, lowering, updates, lastUpdates);
-  // Prefer a write whose number can be traced to a message, which is more informative than a comparison with
-  // a read.
+  // Prefer a write whose number came from a message. Showing that message explains more than comparing the
+  // write with a read.
   const harmful =
     lasting.find((write) => explainRelayedOverwrite(run, write) !== undefined) ??
     lasting[0] ??
@@ -45,9 +45,9 @@ export function explainLostUpdate(run: Run): Cause | undefined {
 }
 
 /**
- * Lists the writes that had a lasting effect: a later add built on the written number, or the number was the
- * key's final value. Other writes may be harmless, because another node may have read the overwritten number
- * and continued from there.
+ * Lists the writes that had a lasting effect: the written number became the key's final value, or the basis
+ * of a later add. Other writes may be harmless. For example, 4 overwrites 6, but another node has already
+ * read 6 and keeps adding to 6.
  */
 function listLastingWrites(
   run: Run,
@@ -55,7 +55,8 @@ function listLastingWrites(
   updates: readonly ServiceCall[],
   lastUpdates: readonly ServiceCall[],
 ): readonly ServiceCall[] {
-  // Several nodes may store the same number in a row. Map each update to the first update of such a series.
+  // Consecutive updates may store the same number, even from different nodes. Map each of them to the update
+  // that first stored the number.
   const origins = new Map<ServiceCall | undefined, ServiceCall>();
   for (const update of updates) {
     const earlier = changesNumber(update) ? undefined : origins.get(update.previousUpdate);
@@ -108,14 +109,14 @@ function explainOvertakenWrite(
   for (const last of lastUpdates) {
     if (last.type !== "write") continue;
     const newer = updates.findLast((update) => wasMeantToReplace(update, last));
-    // Report the newest update as overwritten, even if the service executed other updates in between. Clients
-    // see the loss of the newest update.
+    // The node sent `newer` after `last`, but the service executed `newer` first. Other updates may have run
+    // between the two. Report `newer` as overwritten anyway, because clients notice its loss.
     if (newer !== undefined) return explainOverwrite({ ...last, previousUpdate: newer });
   }
   return undefined;
 }
 
-/** Whether the same node sent `update` after `older`, with another number for the same key. */
+/** Whether one node sent `older` and then `update`, to store different numbers under the same key. */
 function wasMeantToReplace(update: ServiceCall, older: ServiceCall): boolean {
   const isSameTarget = update.node === older.node && nameEntry(update) === nameEntry(older);
   return isSameTarget && update.value !== older.value && update.request.id > older.request.id;
@@ -132,8 +133,8 @@ function losesOwnUpdate(run: Run, write: ServiceCall): boolean {
 }
 
 /**
- * Whether the write is based on an outdated read. The node wrote its last read value plus a pending add's
- * delta, but the key had changed since that read.
+ * Whether the write is based on an outdated read. For example, a node reads 3, adds a client's delta of 1 and
+ * writes 4, but the key has changed since the read.
  */
 function addsToOutdatedRead(run: Run, write: ServiceCall): boolean {
   const { previousUpdate, lastRead } = write;

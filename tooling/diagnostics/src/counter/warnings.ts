@@ -55,8 +55,8 @@ function warnOfDisagreement(run: Run, { finalReads }: CounterAnalysis): readonly
 }
 
 /**
- * Warns if a node's total decreases. Skipped if decrements, or recovery from an impossible total, could
- * explain that.
+ * Warns if a node's total decreases. Skips runs with negative adds. Also skips runs with an impossible total,
+ * because the decrease may just correct that total.
  */
 function warnOfFallingTotals(run: Run, { reads, impossible }: CounterAnalysis): readonly Finding[] {
   const hasDecrements = boundPartialSums(run).min < 0;

@@ -36,7 +36,7 @@ export interface Exchange {
   /** The node that was asked. */
   readonly node: string;
   readonly request: SendEvent;
-  /** Undefined if there was no reply, or an error. The request may have taken effect anyway. */
+  /** The successful reply, if any. A request may take effect even if it gets an error or no reply. */
   reply?: SendEvent;
   /**
    * For a poll or commit, the requested offset. For a send or `list_committed_offsets`, the returned offset.
@@ -54,7 +54,7 @@ export interface AcknowledgedExchange extends Exchange {
 /** A long run has a million exchanges, and most have no pairs, so they share this list. */
 const NO_PAIRS: readonly ExactJson[] = [];
 
-/** Each key's exchanges are in the order of their requests. */
+/** Groups the exchanges by key. Each group is sorted in request order. */
 export const groupExchangesByKey: (run: Run) => ReadonlyMap<string, readonly Exchange[]> = perRun((run) => {
   const byKey = new Map<string, Exchange[]>();
   for (const request of run.messages.values()) {

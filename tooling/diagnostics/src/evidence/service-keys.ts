@@ -39,13 +39,13 @@ const MIN_MATCHING_SHARE = 0.9;
 /** A write or cas that a node sent to a service. */
 interface Update {
   readonly template: string;
-  /** For each number in the service key, whether it equals any client's most recently used key. */
+  /** One flag per number in the service key. A flag is true if some client's latest key equals the number. */
   readonly matches: readonly boolean[];
 }
 
 /**
- * A stricter `mayStoreKey`. A name such as `entry_8_3` contains several numbers. If the run shows which
- * number is the client's key, only that number is compared.
+ * Whether `serviceKey` may hold data for `clientKey`. Stricter than `mayStoreKey`: if we inferred that 8 is
+ * the client's key in `entry_8_3`, then key 3 does not match.
  *
  * @param serviceKey as JSON
  */
@@ -63,7 +63,10 @@ function toTemplate(serviceKey: string): string {
   return serviceKey.replace(/\d+/g, "#");
 }
 
-/** Maps each template to the position of the key among its numbers. Omits ambiguous templates. */
+/**
+ * Infers which number in each template is the client's key. For example, `entry_#_#` may map to index 0.
+ * Omits ambiguous templates.
+ */
 const inferKeyIndexes = perRun((run): ReadonlyMap<string, number> => {
   const keyIndexes = new Map<string, number>();
   for (const [template, updates] of groupBy(listUpdates(run), (update) => update.template)) {

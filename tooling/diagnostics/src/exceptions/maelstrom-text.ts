@@ -1,9 +1,9 @@
 /**
  * Reads the exception messages in a history that the real Maelstrom wrote (MAELSTROM.md 7.1 and 7.2).
  *
- * Such a history does not say which messages carried an operation, so this text is the only record of why
- * it failed. It is part of Maelstrom's file format, and this is the only file that parses it. Our own clients
- * begin their messages with the same words, but the facts about their runs come from the trace.
+ * Such a history does not link operations to network messages, so only the exception text says why an
+ * operation failed. The text is part of Maelstrom's file format, and only this file parses it. Our own
+ * clients' exceptions begin with the same words, but we analyse our runs from the trace.
  */
 import { type ExactRecord, isExactRecord, readPrintedRecord } from "@gossip-glomers/history";
 import type { MaelstromViolation } from "../wording/phrases/triage.ts";

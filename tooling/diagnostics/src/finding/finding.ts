@@ -16,14 +16,14 @@ import type { OwnTraits } from "./traits.ts";
 export interface Finding {
   /** A stable name, such as `duplicate-id` or `late-reply`. */
   readonly kind: FindingKind;
-  /** An `error` is why a run is invalid or unknown. A `warning` does not affect the verdict. */
+  /** An `error` explains an invalid or unknown verdict. A `warning` does not affect the verdict. */
   readonly severity: "error" | "warning";
   /** The headline, the cause and the advice as one text. */
   readonly summary: string;
   readonly story: Story;
   /**
-   * The longest order of operations that the model accepts, for the first case. Present only if a model
-   * rejects the history.
+   * The longest sequence of operations that the model accepts in the finding's first case. Present only if
+   * the model rejects the full history.
    */
   readonly linearization?: Linearization;
   /**
@@ -38,7 +38,7 @@ export interface Finding {
   readonly operations: readonly number[];
   /** The ids of the messages involved. */
   readonly messages: readonly number[];
-  /** Overrides of the kind's default traits, from the first case. Read them with `getTraits`. */
+  /** The first case may override the default traits for `kind`. Use `getTraits` to get the merged traits. */
   readonly traits?: OwnTraits;
   /**
    * Identifies the cause of the first case, so that causes can be compared across runs. Absent if the cause
@@ -59,7 +59,10 @@ export interface PlainContent extends Partial<Pick<Finding, "node" | "messages">
   readonly details?: readonly Phrase[];
 }
 
-/** Builds a finding without steps, about the run as a whole or about how it was stored. */
+/**
+ * Builds a finding that has no diagram steps. Use it for problems with the whole run, or with the run's
+ * stored files.
+ */
 export function plainFinding(
   kind: FindingKind,
   severity: Finding["severity"],

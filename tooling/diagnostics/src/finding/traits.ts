@@ -23,16 +23,17 @@ export interface FindingTraits {
   /** Which of the `QUESTIONS` this finding reports, if any. */
   readonly question: Question | null;
   /**
-   * The findings that this one may have caused:
+   * Which other failures this finding may have caused. Each level includes the previous levels.
    *
-   *     requests   that the requests which it cites were late or failed
-   *     delays     also that anything later was late or missing, because a node stopped or was swamped
-   *     anything   also any later wrong answer
+   * - `requests`: the cited requests were late or failed.
+   * - `delays`: later results were late or missing, because a node stopped or was overloaded.
+   * - `anything`: later answers were wrong.
    */
   readonly reach: "requests" | "delays" | "anything" | null;
   /**
-   * Set if the finding reports only that something is missing: an acknowledged update, a reply, enough
-   * successful operations, or any successful read for the checker to judge.
+   * Set if the finding only reports something missing. An acknowledged "update" or a "reply" may be missing.
+   * "success" means that too few operations succeeded, and "read" means that the checker had no successful
+   * read to judge.
    */
   readonly absence: "update" | "reply" | "success" | "read" | null;
   /**
@@ -53,7 +54,7 @@ export interface FindingTraits {
   readonly unavailability: "failures" | "consequence" | null;
   /** Whether sweeps omit this warning, because correct nodes often get it under faults. */
   readonly isRoutineWarning: boolean;
-  /** Whether an injected fault accounts for it, as a partition does for the timeout of an RPC. */
+  /** Whether an injected fault explains the finding. For example, a partition explains an RPC timeout. */
   readonly isDueToFault: boolean;
   /** Whether the finding describes how we checked the run, rather than what the nodes did. */
   readonly isAboutCheck: boolean;
@@ -124,10 +125,10 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "trailing-text": BAD_OUTPUT,
   "unterminated-reply": { ...BAD_OUTPUT, reach: "delays" },
   "malformed-reply": BAD_OUTPUT,
-  // The service misunderstood the request, but the node relies on it. This can cause any kind of later
-  // failure.
+  // Any later failure is possible, because the service misunderstood the request and the node relies on the
+  // result.
   "malformed-request": { ...BAD_OUTPUT, reach: "anything" },
-  // The client has used the first reply, so nothing is missing.
+  // A duplicate causes no other failure, because the client has already accepted the first reply.
   "duplicate-reply": { ...BAD_OUTPUT, reach: null, explainsWait: false },
   "unheard-answer": BAD_OUTPUT,
   "unreadable-error": BAD_OUTPUT,

@@ -58,7 +58,7 @@ interface Evidence {
   readonly record: LogRecord;
 }
 
-/** Failed polls may be the reason why no client saw a record, so a story shows the first few. */
+/** How many failed polls to show. Failed polls may explain why no client saw a record. */
 const MAX_SHOWN_FAILED_POLLS = 4;
 
 /**
@@ -207,8 +207,8 @@ function describeUnpolled(run: Run, record: DueRecord): HeadlinePhrase {
 }
 
 /**
- * Returns the time at which the run ended. We date a record's loss to this time if we cannot find a poll that
- * omitted the record.
+ * Returns the run's end time. If no poll is known to have omitted the record, we report the record as lost at
+ * this time.
  */
 function findEndTime({ run }: LogAnalysis, { send }: DueRecord): Nanoseconds {
   return run.history.at(-1)?.time ?? send.time;

@@ -128,9 +128,9 @@ function presentConflict(
 }
 
 /**
- * Shows the user where a wrong read's value came from. Returns the latest update that may have written the
- * value, unless the diagram already shows such an update. The witness omits this update if the read is wrong
- * with or without it.
+ * Returns the latest update that may have written a wrong read's value, so that the user sees the value's
+ * origin. Returns nothing if the diagram already shows such an update. The checker's witness includes the
+ * update only if the proof needs it.
  */
 function listUndrawnWriter(
   run: Run,
@@ -146,8 +146,9 @@ function listUndrawnWriter(
 }
 
 /**
- * Finds the update that `unlinearizable` should have seen. First finds the last witness operation that
- * completed before `unlinearizable` began. Then returns the update that wrote that operation's value.
+ * Finds the update that `unlinearizable` should have seen. Takes the last operation in the witness that
+ * completed before `unlinearizable` began. If that operation only read a value, returns the update that wrote
+ * the value.
  */
 function findLastUpdate({ history, partners, unlinearizable }: Conflict): RegisterCall | undefined {
   const precedes = ({ completedAt }: RegisterCall) => completedAt < unlinearizable.invokedAt;
@@ -172,12 +173,12 @@ function findCause(
     stale.f === "read" ? explainReadOfService(run, stale.end, formatValue(stale.key)) : undefined;
   const known = atService ?? restart;
   if (known !== undefined) return known;
-  // If this node executed the update itself, blame it only if it certainly missed the update. Otherwise a
-  // later update may have written the returned value.
+  // If one node executed both `update` and `stale`, require proof that `stale` missed the update. Without
+  // proof, the returned value may have come from a later update.
   const isSurelyMissed = partners.includes(update) && followsAllSuppliers(history, stale, update);
   if (!isSurelyMissed && nameHandler(run, update.end) === node) return undefined;
-  // Do not blame an old message for a successful cas. Unrelated messages may arrive while the cas waits for
-  // replication.
+  // Look for an old message as the cause, unless `stale` is a successful cas. A cas may wait for replication,
+  // and unrelated messages can arrive meanwhile.
   const oldMessage = stale.written === undefined ? explainOldMessage(run, stale.end) : undefined;
   return oldMessage ?? explainLocalAnswer(run, stale, update);
 }

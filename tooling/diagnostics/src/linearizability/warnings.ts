@@ -38,8 +38,8 @@ export function warnOfNullReads(run: Run): readonly Finding[] {
   const nullReads = reads.filter(({ value }) => isVector(value) && value[1] === null);
   const [first] = nullReads;
   if (first === undefined) return [];
-  // Omit the advice without a trace: the history may come from a database that does not use Maelstrom's error
-  // codes.
+  // Give the advice only if the run has a trace. A bare history may come from a database that does not use
+  // Maelstrom's error codes.
   const advice = run.events.length === 0 ? [] : [phrase("advice-answer-with-error-20")];
   const explained = buildCase({
     headline: phrase("register-null-reads", {
@@ -57,8 +57,8 @@ export function warnOfNullReads(run: Run): readonly Finding[] {
 }
 
 /**
- * Warns about error 20 after a write, which is wrong because keys are never deleted. Knossos ignores failed
- * reads.
+ * Warns if a read gets error 20 (key does not exist) after a write. Keys are never deleted, so the error is
+ * wrong. Knossos misses this because it ignores failed reads.
  */
 export function warnOfMissingKeys(run: Run): readonly Finding[] {
   const lastUpdates = new Map<Identity, RegisterCall>();
@@ -121,8 +121,8 @@ function isFailedRead({ f, outcome, end }: RegisterCall, errorName: string): boo
 }
 
 /**
- * Names the node that produced the read's error. Normally, this is the node that executed the read. If a
- * forwarder changed the error code, it is the node that replied to the client.
+ * Names the node that produced the read's error, normally the node that executed the read. If the error code
+ * changed during forwarding, names the node that replied to the client instead.
  */
 function nameErrorSource(run: Run, read: RegisterCall): string {
   const readCode = (reply: SendEvent | undefined) => Number(reply && bodyField(reply, "code"));
@@ -153,8 +153,8 @@ export function warnOfMissingCas(run: Run): readonly Finding[] {
 export function warnOfAppliedFailures(run: Run): readonly Finding[] {
   const cases: (() => FindingCase)[] = [];
   for (const call of listRegisterCalls(run)) {
-    // Skip errors 20 to 22, such as "precondition failed". They make up most failures. They describe the
-    // register's state, so only a read could disprove them.
+    // Skip errors 20 to 22, which are the most common failures. These errors make a claim about the
+    // register's state, such as "precondition failed". Only a read could disprove that claim.
     if (call.outcome !== "fail" || reportsState(call)) continue;
     const failure = findAppliedFailure(run, call);
     if (failure?.isConfirmed && appliesWhatItAccepts(run, failure.answered.request.dest)) {
@@ -165,8 +165,8 @@ export function warnOfAppliedFailures(run: Run): readonly Finding[] {
 }
 
 /**
- * Whether an update that `receiver` accepted was certainly applied. True for a service, or a node that
- * executes forwarded requests. A consensus acceptor, by contrast, may never apply a proposal.
+ * Whether `receiver` always applies the updates that it accepts. This holds for services, and for nodes that
+ * execute forwarded requests. A consensus acceptor, however, may accept a proposal and never apply it.
  */
 function appliesWhatItAccepts(run: Run, receiver: string): boolean {
   if (isKvService(receiver)) return true;

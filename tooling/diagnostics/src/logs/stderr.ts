@@ -26,7 +26,9 @@ export function quoteLogs(logs: readonly LogEvent[]): readonly Phrase[] {
   return logs.map(({ node, at, line }) => phrase("detail-stderr", { node, at, line: truncateLine(line) }));
 }
 
-/** Quotes a node's last lines up to a time, except stack traces, printed messages and lines such as `}`. */
+/**
+ * Quotes a node's last stderr lines as of `until`. Omits stack traces, logged messages and noise such as `}`.
+ */
 export function quoteLastStderrLines(run: Run, node: string, until: Nanoseconds): readonly Phrase[] {
   const logs = listEntries(run, node).filter(({ at, exception }) => at <= until && exception === undefined);
   return quoteLogs(logs.slice(-MAX_QUOTED_LINES).filter(saysSomething));

@@ -41,8 +41,8 @@ export function explainNodeFaults(
     const kind = events[0]?.fault.fault;
     if (kind === undefined || kind === "repeated") continue;
     const severity = events.some((event) => errors.has(event)) ? "error" : "warning";
-    // A muting fault is a warning only in Maelstrom compatibility mode. That mode ignores the node's later
-    // output.
+    // If one of the `MUTING_FAULTS` is just a warning, we must be in Maelstrom compatibility mode. That mode
+    // ignores all later output from the node.
     const isMuted = severity === "warning" && MUTING_FAULTS.has(kind);
     const cases = events.map((event) => () => buildFaultCase(run, event, isMuted));
     findings.push(

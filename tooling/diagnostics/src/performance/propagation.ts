@@ -25,8 +25,9 @@ export interface SampleValue {
 const TYPICAL_QUANTILES = { from: 0.45, to: 0.55 };
 
 /**
- * Among values with near-median latency, prefer the one written closest to this time. Other traffic is
- * flowing by then, and rerunning up to that point to record source lines is still quick.
+ * The preferred write time of the typical value, to choose among values with near-median latency. This time
+ * is late enough for other traffic to be flowing. It is also early enough for a quick rerun to record source
+ * lines.
  */
 const TYPICAL_START_NS: Nanoseconds = 1e9;
 
@@ -68,11 +69,11 @@ export interface Propagation {
   readonly from: Nanoseconds;
   /** When the last node received it. */
   readonly to: Nanoseconds;
-  /** How each node first received it. */
+  /** The value's first arrival at each node. */
   readonly arrivals: readonly Arrival[];
-  /** The messages with the value that were dropped between `from` and `to`. */
+  /** The dropped messages that carried the value, between the times `from` and `to`. */
   readonly dropped: readonly SendEvent[];
-  /** Clauses that say what delayed it. */
+  /** Phrases that explain what delayed the value. */
   readonly delays: readonly Phrase[];
 }
 
@@ -105,7 +106,7 @@ export function describePropagation({ value, from, to, delays }: Propagation): P
 /**
  * Explains why the sample value took so long to reach all nodes. Empty if no delay stands out.
  *
- * @param maxLatency the limit on the slowest value, if the run has missed it
+ * @param maxLatency the latency limit for the slowest value. Pass it only if the run exceeded the limit.
  */
 export function explainLatency(
   run: Run,
@@ -140,7 +141,7 @@ function explainDrops(dropped: readonly SendEvent[]): Phrase | null {
   return worstLink === undefined ? null : phrase("delay-drops", worstLink);
 }
 
-/** Names the node that held the value longest before it first forwarded it. */
+/** Names the node with the longest wait between receiving the value and first forwarding it. */
 function explainLongestWait(arrivals: readonly Arrival[], latency: Nanoseconds): Phrase | null {
   const waits: { node: string; duration: Nanoseconds; receivers: readonly string[] }[] = [];
   for (const { node, at } of arrivals) {

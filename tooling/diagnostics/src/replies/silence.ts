@@ -36,8 +36,8 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import { describeUnansweredCall } from "./failed-operation.ts";
 
 /**
- * Explains why the request got no reply. The caller should mark the last cited message. Nothing is cited if
- * no related message followed the request.
+ * Explains why the request got no reply. The caller should highlight the last message in the returned `cited`
+ * list. There are no cited messages if the request led to no further traffic.
  */
 export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const journal = Journal.of(run);
@@ -46,7 +46,7 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const calls = traceCalls(run, request, until);
   const repeated = findRepeatedCall(run, request, calls, until);
   if (repeated !== undefined) return explainLoop(run, request, calls, repeated);
-  // The node did not go silent if it was still making calls in the second half of the client's wait.
+  // Treat the node as still active if it made a call in the second half of the client's wait.
   if (calls.some(({ at }) => at > (request.at + until) / 2))
     return { facts: [], cited: listLastExchanges(run, calls) };
 
@@ -68,8 +68,8 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   // If the call had a wrong `src`, its reply went to another node. Do not blame the caller for ignoring that
   // reply.
   if (last.dest !== senderOf(call)) return { facts: [], cited };
-  // Do not claim that the node sent nothing if it sent any message before its next input. `traceCalls` misses
-  // late requests, and messages other than requests.
+  // Before calling the node silent, check whether it sent anything between `last` and its next input. `calls`
+  // is incomplete, because `traceCalls` finds only requests, and misses late ones.
   if (listSentBeforeNextInput(run, last).length > 0) return { facts: [], cited, endsInSilence: true };
   const fact = phrase("silent-after-reply", {
     ...describeCall(call),
@@ -88,8 +88,9 @@ function describeCall(call: SendEvent) {
 }
 
 /**
- * Whether the node seems to have stopped working on the request after `input`. We assume so if newer inputs
- * can explain everything that the node sent afterwards. Each newer input can explain only one sent message.
+ * Whether the node seems to have stopped working on the request after `input`. We try to pair each later
+ * outgoing message with a separate, newer input. If all can be paired, we assume that none was for the
+ * request.
  */
 function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boolean {
   const journal = Journal.of(run);
@@ -102,8 +103,8 @@ function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boole
 }
 
 /**
- * Adds a note if the nodes ignored every reply from the callee. That suggests that the program never reads
- * replies at all, and not that it mishandles one kind of reply.
+ * Adds a note if the nodes ignored every reply from the callee. In that case, the program probably never
+ * reads replies at all, whatever their type.
  */
 function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
   const journal = Journal.of(run);
@@ -130,8 +131,8 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
     .filter((call) => call.id >= first.id && isSame(call) && (owners.get(call) ?? request) === request);
   const cited = listLastExchanges(run, round);
   if (copies.length < 2) return { facts: [], cited };
-  // If a node sleeps before making a call, we cannot tell which client request caused the call. Any
-  // unanswered request may have caused it.
+  // The count may include calls made for other unanswered requests. If a node sleeps before a call, we cannot
+  // tell which client request caused the call.
   const untraced = copies.findLast((call) => !owners.has(call));
   const mayIncludeOthers =
     untraced !== undefined &&
@@ -159,9 +160,8 @@ function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], 
 }
 
 /**
- * Explains a node that did nothing for `request` and answered nothing afterwards. Finds the last message that
- * the node received before it stopped answering. If that message's handler made an RPC that never returned,
- * blames the RPC.
+ * Explains why a node ignored `request` and never replied again. Looks at the last message that the node
+ * received before going silent. If the handler for that message is stuck in an RPC, we blame the RPC.
  */
 export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const journal = Journal.of(run);

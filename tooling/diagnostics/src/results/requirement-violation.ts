@@ -7,7 +7,10 @@ import { explainSkip } from "../triage/no-reply.ts";
 import { explainFirstException } from "../triage/uncaught-error.ts";
 import { phrase } from "../wording/phrase.ts";
 
-/** A violated requirement, in the challenge's own wording, with the messages that show one example. */
+/**
+ * Describes a violated requirement in the challenge's own words. The message ids point to one example of the
+ * violation.
+ */
 export interface RequirementViolation {
   readonly headline: string;
   readonly because: string;
@@ -41,8 +44,8 @@ export function explainRequirementViolation(
 }
 
 /**
- * Whether the finding points to a specific execution, so that recording source lines is worthwhile. A missed
- * limit qualifies only if a node raised an error.
+ * Whether the finding points to a specific code execution. Only then is it worth recording source lines. For
+ * a `missed-limit` finding, this requires that a node raised an error.
  */
 export function hasExecution({ kind, story }: Finding): boolean {
   return kind === "disqualified" || (kind === "missed-limit" && story.failedAt !== undefined);

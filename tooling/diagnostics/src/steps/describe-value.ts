@@ -43,7 +43,7 @@ function classifyPresence(
   return isNested ? "nested" : "missing";
 }
 
-/** Says that a message carries the value, or that it does not. Returns undefined unless the trace shows which. */
+/** Describes whether a message carries the value. Returns undefined if the trace is inconclusive. */
 export function describeSpread(run: Run, message: SendEvent, spread: Spread): Phrase | undefined {
   const flow = ValueFlow.of(run);
   const { id, dest: to } = message;

@@ -5,8 +5,8 @@
  * run needs no selection.
  *
  * Invariant: every message between the setup and the failure is drawn or counted by exactly one step. A
- * request to a service shares its reply's step if that step restates the request. The invariant's only
- * exception is that some client reads are omitted (see `isIdleRead`).
+ * service request and its reply share one step if the reply's wording already describes the request. The only
+ * omitted messages are some client reads (see `isIdleRead`).
  */
 
 import {
@@ -113,9 +113,9 @@ export function isUnexplained(finding: Finding): boolean {
 }
 
 /**
- * Returns the original steps that show the symptom. They keep their wording and marks in the expanded
- * diagram. Only the `gives` and `takes` fields are removed, because the expanded diagram does not track which
- * node has the value.
+ * Returns the finding's steps that show the symptom, for reuse in the whole-run diagram. The steps keep their
+ * wording and highlights. We remove `gives` and `takes`, because that diagram does not track which node holds
+ * the value.
  */
 function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[] {
   const steps: Step[] = [];
@@ -200,9 +200,9 @@ function listOperations(
 }
 
 /**
- * Whether this read goes to a node other than `end.node`, and that node sends nothing before the failure. The
- * diagram omits such reads. Final reads go to all nodes at once, and an unanswered request tells the user
- * nothing.
+ * Whether the diagram should omit this read. Final reads go to all nodes at once, and reads still pending at
+ * the failure tell the user nothing. We omit a read if its node sends nothing before the failure, but always
+ * keep reads to `end.node`.
  */
 function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean {
   const { request, reply } = exchangeOf(run, op.index);
@@ -218,8 +218,8 @@ function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean 
 }
 
 /**
- * Makes an operation's step foldable if it is a read. If a write were folded into an earlier one, the
- * messages that it causes would seem to belong to that earlier write.
+ * Allows repeated reads to be folded into one step. Writes stay separate. If two writes shared a step, the
+ * second write's messages would seem to come from the first write.
  */
 function toOperationFoldable(run: Run, { op, node, client }: OperationEvent, step: Step): Foldable {
   const { request, reply } = exchangeOf(run, op.index);

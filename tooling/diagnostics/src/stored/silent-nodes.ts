@@ -1,9 +1,9 @@
 /**
  * Finds the nodes of a Maelstrom run that stopped sending, although client requests still reached them.
  *
- * Such a node was muted by Maelstrom (MAELSTROM.md 4.2), has exited, or hangs. The journal does not show
- * which, and in Maelstrom's results it looks like slow operations. If `jepsen.log` names the cause, the node
- * already has a finding, and is skipped here.
+ * Such a node has exited, hangs, or was muted by Maelstrom (MAELSTROM.md 4.2). The journal cannot tell these
+ * cases apart, and Maelstrom's results only show slow operations. We skip a node if `jepsen.log` names the
+ * cause, because that node already has a finding.
  */
 import {
   isClient,
@@ -73,7 +73,8 @@ function findFinalSilences(
 }
 
 function explainSilence(node: string, { since, unanswered }: Silence, log: readonly string[]): Finding {
-  // Look for errors in the node's log, because Maelstrom names only one of the nodes that exited.
+  // Look for errors in the node's log, in case the node exited. When several nodes exit, Maelstrom reports
+  // only one.
   const errors = [
     ...describeErrorsInLogs(new Map([[node, log]])).slice(0, 1),
     ...describeLastError(node, log),

@@ -74,7 +74,8 @@ export function explainTransactions(
 }
 
 /**
- * Returns which earlier writes a read must see under the requested models: all, its own process's, or none.
+ * Returns which earlier writes a read must see under the requested models. "realtime" means all of them, and
+ * "process" means only writes by the same process.
  */
 function inferOrder(prohibited: ReadonlySet<string>): ClientOrder {
   if (prohibited.has("G-single-item-realtime")) return "realtime";
@@ -140,8 +141,8 @@ function listWitnessGroups({ found, reported, prohibited }: TransactionAnalysis)
 }
 
 /**
- * Counts each reply once, even if it shows several anomalies. A group may have more cases than witnesses, and
- * the extra cases count too.
+ * Counts the distinct wrong replies. A reply with several anomalies counts once. Each case without a witness
+ * counts as one more reply.
  */
 function countWrongReplies(groups: readonly WitnessGroup[]): number {
   const readers = new Set<Transaction>();

@@ -71,7 +71,7 @@ function checkRequest(run: Run, request: SendEvent): MalformedRequest | null {
   const rpcs = RPCS_BY_SERVICE.get(request.dest);
   if (rpcs === undefined) return null;
   const type = typeOf(request);
-  // Ignore replies: a dispatcher may answer a service's reply, which is harmless.
+  // Ignore replies sent to a service. Some nodes reply to the service's own replies, and that is harmless.
   if (type === "error" || type.endsWith("_ok")) return null;
   const body = readBody(request);
   const rpc = rpcs.find((known) => known.type === type) ?? findClosestRpc(rpcs, body);
@@ -82,8 +82,8 @@ function checkRequest(run: Run, request: SendEvent): MalformedRequest | null {
   // A cas may omit `from` if it only creates the key, because there is no old value to compare.
   const isCreation = body[CREATE_FIELD] === true && unknownFields.length === 0;
   const missingFields = absent.filter((name) => !(isCreation && name === "from"));
-  // Assume that `create_if_not_exists` is misspelt if the cas has an unknown flag instead, and failed on a
-  // missing key.
+  // Detect a misspelt `create_if_not_exists`: the cas sets an unknown flag instead, and failed because the
+  // key did not exist.
   const hasUnknownFlag = unknownFields.some((name) => body[name] === true);
   if (
     rpc.type === "cas" &&
@@ -114,9 +114,9 @@ function wasKeyMissing(run: Run, request: SendEvent): boolean {
 }
 
 /**
- * Guesses which RPC the node meant. An RPC scores a point for each required field in the body. It loses
- * points if the numbers of missing and unknown fields differ, because an unknown field is probably a misspelt
- * required field.
+ * Guesses which RPC the node meant. Each candidate scores a point per required field found in the body. We
+ * assume that each unknown field is a misspelling of one missing field. Any unknown or missing fields left
+ * over cost points.
  */
 function findClosestRpc(rpcs: readonly RpcReference[], body: ExactRecord): RpcReference | undefined {
   const score = (rpc: RpcReference): number => {

@@ -9,8 +9,8 @@ const MAX_TAIL_LINES = 32;
 export const MAX_LINE_LENGTH: number = 2 ** 25;
 
 /**
- * Limits for all nodes combined. Exceeding them on stdout ends the run, because the trace is kept in memory.
- * On stderr it only warns.
+ * Output limits for all nodes combined. Too much stdout ends the run, because the trace is kept in memory.
+ * Too much stderr only causes a warning.
  */
 const MAX_LINES_PER_RUN = 1_500_000;
 const MAX_MEGABYTES_PER_RUN = 256;
@@ -57,7 +57,7 @@ export class GuestOutput {
     return this.#splitter.unfinished;
   }
 
-  /** The last lines, truncated for inclusion in a fault. */
+  /** The last lines of output, truncated for use in a fault report. */
   get tail(): readonly string[] {
     return this.#tail.slice(-MAX_TAIL_LINES).map(quoteLine);
   }
@@ -67,7 +67,7 @@ export class GuestOutput {
     return this.#limiter.violation;
   }
 
-  /** Whether the rate limit would now block a real process that had written this output. */
+  /** Whether the output is currently over the rate limit. A real process would be blocked at this point. */
   isThrottled(now: Nanoseconds): boolean {
     return now < this.#throttledUntil;
   }

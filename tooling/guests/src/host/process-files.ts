@@ -1,5 +1,6 @@
 /**
- * The file system calls of one process on a `MemoryDisk`: its descriptors and its working directory.
+ * Implements one process's file system calls on top of a `MemoryDisk`. Tracks the process's file descriptors
+ * and working directory.
  *
  * The methods are named after POSIX's calls, and throw a `DiskError`. There are no symbolic links or
  * permissions.
@@ -13,8 +14,8 @@ import { DATA_DIRECTORY, DiskError, type MemoryDisk, type Place } from "./memory
 const FIRST_DESCRIPTOR = 3;
 
 /**
- * Paths of the standard streams. A guest must not create regular files at these paths, which would swallow
- * its output.
+ * Paths of the standard streams. A regular file at one of these paths would swallow the program's output, so
+ * guests must never create such a file.
  */
 export const STANDARD_STREAMS: ReadonlyMap<string, number> = new Map([
   ["/dev/stdin", 0],
@@ -133,9 +134,9 @@ export class ProcessFiles {
   }
 
   /**
-   * Fills `target` as far as the file goes, and returns the number of bytes.
+   * Reads until `target` is full or the file ends. Returns the number of bytes read.
    *
-   * @param position - null reads at the descriptor's offset, and advances it
+   * @param position - where to start. If null, uses and advances the descriptor's offset.
    */
   read(descriptor: number, target: Uint8Array, position: number | null): number {
     const openFile = this.#getOpenFile(descriptor);
@@ -290,8 +291,8 @@ export class ProcessFiles {
   }
 
   /**
-   * Resolves a path. Every directory on it must exist, even one followed by `..`. The last component need not
-   * exist, but cannot be a file if it has a trailing slash.
+   * Resolves a path. Only the last component may be missing, so even `missing/../a` fails. A trailing slash
+   * after a regular file's name also fails.
    */
   #findEntry(path: string): Entry {
     const { root } = this.#disk;

@@ -15,12 +15,15 @@ import {
 import { Waits } from "./waits.ts";
 
 /**
- * How many times an execution records the same line. Beyond this limit, it keeps the last visit and any visit
- * that sends a message.
+ * The limit on recorded visits to one line in one execution. Past the limit, we keep only the latest visit
+ * and visits that send a message.
  */
 const MAX_VISITS_PER_LINE = 30;
 
-/** The goroutines and timers that these messages start usually live as long as the node. */
+/**
+ * Messages that set up a node. Their handlers usually start goroutines and timers that run for the node's
+ * lifetime.
+ */
 const SETUP_TYPES: readonly string[] = ["init", "topology"];
 
 export class ProcessLog {
@@ -96,9 +99,9 @@ export class ProcessLog {
   }
 
   /**
-   * Whether the line only dispatches messages. Any line that also ran for `init` counts. If the stdin reader
-   * blocks on such a line, the cause lies elsewhere. For example, a full channel is the fault of its
-   * receiver.
+   * Whether the line only dispatches messages. We assume so if the line also ran for `init`. Such a line is
+   * not to blame when the stdin reader blocks there. For example, if a channel is full, the channel's
+   * receiver is to blame.
    */
   isDispatch({ statement }: DraftLine): boolean {
     return this.#drafts.find(({ type }) => type === "init")?.counts.has(statement) === true;

@@ -32,7 +32,8 @@ export async function buildIsolatedServer(
     if (!isDependency) assertExports(graph.files[index] ?? "", imports, graph);
   }
   const realFolders = [...program.packageFolders.values()];
-  // Ignore the launcher's own computed imports, or every server would have to load the compilers.
+  // Look for computed imports only in the server's modules. The launcher has some too, and counting those
+  // would load the compilers for every server.
   const serverModules = listReachable(program.modules, graph.files.indexOf(path));
   const mayLackModules = serverModules.some(({ mayComputeSpecifier }) => mayComputeSpecifier);
   return {

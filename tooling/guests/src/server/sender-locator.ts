@@ -28,7 +28,7 @@ export interface SourceRoot {
   readonly folder: string;
   /** The working directory. Paths in reports are relative to it. */
   readonly directory: string;
-  /** Files that count as user code wherever they are, such as a build's original sources. */
+  /** Extra files that count as user code regardless of their location, such as a build's original sources. */
   readonly otherFiles?: readonly string[];
 }
 
@@ -90,7 +90,7 @@ function observeCalls(
   const original = node[method];
   const observed = (argument: never, ...rest: readonly unknown[]): void => {
     Reflect.apply(original, node, [argument, ...rest]);
-    // Drop async frames, because during setup they include the test that awaits `simulate`.
+    // Drop async frames. During setup, they lead back to the test that awaits `simulate`.
     const [synchronousStack = ""] = captureStack(observed).split("    at async ");
     const call = findAuthorsFrame(synchronousStack, root);
     if (call !== undefined) observe(call, argument);

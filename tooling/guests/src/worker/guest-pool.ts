@@ -38,7 +38,10 @@ class IdleWorkers {
   }
 }
 
-/** Shared across servers, so that `challenges` warms up the simulator once rather than for every part. */
+/**
+ * All servers share these workers, so that the `challenges` command warms up the simulator only once for all
+ * parts.
+ */
 const serverWorkers = new Map<string, IdleWorkers>();
 
 /**

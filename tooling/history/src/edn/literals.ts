@@ -37,7 +37,10 @@ export function parseAtom(token: string, isJson: boolean): Datum {
 }
 
 const INTEGER = /^[-+]?\d+N?$/;
-/** Not EDN, but Clojure prints it in Java objects: `#object[java.lang.Object 0x1f "…"]`. */
+/**
+ * EDN has no hexadecimal numbers, but Clojure prints them in Java objects:
+ * `#object[java.lang.Object 0x1f "…"]`.
+ */
 const HEXADECIMAL = /^0[xX][0-9a-fA-F]+$/;
 const FLOAT = /^[-+]?\d+(\.\d*)?([eE][-+]?\d+)?M?$/;
 const RATIO = /^([-+]?\d+)\/(\d+)$/;
@@ -83,7 +86,10 @@ export function parseCharacter(name: string): string {
   return name;
 }
 
-/** Resolves the escapes between a string's quotes. JSON has all of EDN's, and `\/`. */
+/**
+ * Decodes the escape sequences in a string literal. Accepts JSON's escapes, which are EDN's escapes plus
+ * `\/`.
+ */
 export function unescapeString(text: string): string {
   return text.replace(/\\(?:u[0-9a-fA-F]{4}|.)/gs, (sequence) => {
     if (/^\\(?:u.|["\\/bfnrt])/.test(sequence)) return JSON.parse(`"${sequence}"`);

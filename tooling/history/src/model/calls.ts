@@ -4,7 +4,7 @@
  */
 import type { Operation } from "../operation.ts";
 
-/** One client operation. The completion is null if the history ends before it. */
+/** One client operation. `completion` is null if the operation is still pending when the history ends. */
 export interface Call {
   readonly invocation: Operation;
   readonly completion: Operation | null;
@@ -42,7 +42,7 @@ export function followCalls<State>(
   }
 }
 
-/** Returns the client operations in the order of their invocations. Completions without one are ignored. */
+/** Returns the client operations in invocation order. Ignores completions that have no invocation. */
 export function pairCalls(history: readonly Operation[]): readonly Call[] {
   const calls: Call[] = [];
   followCalls<MutableCall>(
@@ -60,8 +60,9 @@ export function pairCalls(history: readonly Operation[]): readonly Call[] {
 }
 
 /**
- * Completes each open invocation with `:info`: an operation without a completion may have taken effect. The
- * added entry has the index of its invocation, which is the only entry that a report can point to.
+ * Adds an `:info` completion to each open invocation, because the operation may have taken effect. The
+ * completion reuses the invocation's index, because a report can only point to entries in the original
+ * history.
  *
  * @returns the same array if no invocation is open
  */

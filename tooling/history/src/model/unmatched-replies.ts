@@ -29,7 +29,7 @@ interface ClientRequest {
  * another node on its behalf.
  */
 export interface UnmatchedReply extends ClientRequest {
-  /** The first message that was meant as the reply. */
+  /** The first message that looks like an attempt to reply. */
   readonly reply: SendEvent;
 }
 
@@ -49,7 +49,7 @@ class ReplyIndex {
     return this.#getGroup(request.src, msgId).some(({ id, src }) => id > request.id && src !== request.src);
   }
 
-  /** Whether a reply is the first with its receiver and `in_reply_to`. */
+  /** Whether this is the first reply to its request. `dest` and `in_reply_to` identify the request. */
   isFirst(reply: SendEvent): boolean {
     return this.#getGroup(reply.dest, bodyField(reply, "in_reply_to") ?? null)[0] === reply;
   }
@@ -77,13 +77,14 @@ export const findUnmatchedReplies: (run: Run) => readonly UnmatchedReply[] = per
     const sentRequests = requestsByClient.get(client) ?? [];
     const next = sentRequests[countBefore(sentRequests, ({ request }) => request.id, id + 1)];
     const endId = next?.request.id ?? Number.POSITIVE_INFINITY;
-    // Consider only messages with the right receiver or the right id. Nothing would link any other message to
-    // this request.
+    // A candidate needs the right `dest` or the right `in_reply_to`. If both are wrong, nothing links the
+    // message to this request.
     const candidates = [byReceiver.get(client), byInReplyTo.get(pending.msgId)]
       .flatMap((group = []) => sliceByIds(group, id + 1, endId))
       .sort((a, b) => a.id - b.id);
     const reply = candidates.find((message) => {
-      // Several clients may wait with the same msg_id, but a misaddressed reply was meant for only one.
+      // Attribute a misaddressed reply to only one request, even if several waiting clients used the same
+      // msg_id.
       if (message.dest !== client && attributed.has(message)) return false;
       return isMeantAsReply(run, index, message, pending);
     });
@@ -121,8 +122,8 @@ function isMeantAsReply(run: Run, index: ReplyIndex, message: SendEvent, pending
 }
 
 /**
- * Whether an unmatched message to the right client, from any node, is a reply with a missing or wrong
- * `in_reply_to`.
+ * Whether the message is a reply with a missing or wrong `in_reply_to`. Expects an unmatched message
+ * addressed to the right client. Any node may be the sender.
  */
 function hasWrongInReplyTo(
   index: ReplyIndex,
@@ -134,15 +135,15 @@ function hasWrongInReplyTo(
   // A client's msg_ids count up from 1, so a lower id refers to an earlier request. The first reply to that
   // request is valid, and merely late.
   const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
-  // A duplicate reply also counts as late if it comes from a node other than `request.dest`. A leader replies
-  // twice if a follower forwards a request twice.
+  // Also excuse a duplicate reply from a node other than `request.dest`. That node may be a leader, replying
+  // twice because a follower forwarded the request twice.
   const isMerelyLate = isForEarlierRequest && (index.isFirst(message) || message.src !== request.dest);
   return !isMerelyLate;
 }
 
 /**
- * Whether a message from the right node is a misaddressed reply: it matches the request, and its actual
- * receiver was not expecting it.
+ * Whether the right node replied, but to the wrong address. The message must match the request, and be
+ * unexpected at its actual receiver.
  */
 function hasWrongReceiver(
   run: Run,
@@ -154,8 +155,8 @@ function hasWrongReceiver(
   if (echoesAnotherRequest(message, request)) return false;
   // Run this search only after the cheap checks above. Otherwise it would take minutes in a message storm.
   const askedNodes = listAskedNodes(run, message, msgId);
-  // A node may reply on behalf of another. For example, a leader replies directly to a follower's client each
-  // time the follower forwards the request.
+  // The address may be right even if the receiver asked a different node. For example, a client asks a
+  // follower, and the leader replies directly each time the follower forwards the request.
   const isForOtherNode = askedNodes.some((node) => node !== message.src);
   const isExpectedByReceiver = askedNodes.length > 0 && index.isFirst(message);
   return !isForOtherNode && !isExpectedByReceiver;
@@ -166,8 +167,8 @@ function hasReplyType(message: SendEvent, request: SendEvent): boolean {
 }
 
 /**
- * Whether the reply's `echo` differs from the request's. Nothing else distinguishes clients that are waiting
- * with the same msg_id.
+ * Whether the reply's `echo` field differs from the request's. When several waiting clients use the same
+ * msg_id, only this field shows whose reply it is.
  */
 function echoesAnotherRequest(reply: SendEvent, request: SendEvent): boolean {
   const echo = bodyField(reply, "echo") ?? null;
@@ -176,7 +177,7 @@ function echoesAnotherRequest(reply: SendEvent, request: SendEvent): boolean {
 
 /** Finds the earlier requests from `reply.dest` with this `msgId`, and returns their destinations. */
 function listAskedNodes(run: Run, reply: SendEvent, msgId: number): readonly string[] {
-  // Compare types to exclude replies, which may also have a msg_id.
+  // Replies may have a msg_id too, so exclude messages of the same type as `reply`.
   const isRequest = (message: SendEvent) =>
     bodyField(message, "msg_id") === msgId && typeOf(message) !== typeOf(reply);
   return Journal.of(run)

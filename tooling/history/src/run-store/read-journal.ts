@@ -26,7 +26,7 @@ export interface JournalEvent {
 }
 
 interface StripeEvent extends JournalEvent {
-  /** The event's position among the events of all stripes. */
+  /** The event's position in the merged journal. */
   readonly sequence: number;
 }
 

@@ -1,11 +1,12 @@
 /**
- * What the hooks in a program observe about its threads: data races, deadlocks and long waits. Here a "thread" is a
- * goroutine, unless its `unit` says that it is a thread of Python or Rust, or a task of asyncio.
+ * Types for the data races, deadlocks and long waits observed in an instrumented program. "Thread" means a
+ * goroutine by default. A `unit` field marks a Python or Rust thread, or an asyncio task.
  *
- * A `message` field holds the id of the message that the thread was started to handle, or null if there is
- * none. An `age` field says how long before the reporting event the wait, lock hold or preemption began.
+ * A `message` field holds the id of the message that the thread was started to handle, or null. An `age`
+ * field holds the time from the start of a wait, lock hold or preemption until it was reported.
  *
- * These are declared with `type`, because they are printed as JSON, and TypeScript rejects an `interface` there.
+ * We use `type` aliases because these values are printed as JSON, and TypeScript does not accept an
+ * `interface` as a JSON value.
  */
 import type { Nanoseconds } from "../operation.ts";
 
@@ -31,16 +32,18 @@ export type MemoryAccess = {
   readonly reader?: string;
 };
 
-/** One thread was preempted at the `first` access, and another one made the `second` meanwhile. */
+/**
+ * One thread was preempted at the `first` access. During that pause, another thread made the `second` access.
+ */
 export type DataRace = {
   readonly fault: "data-race";
-  /** Whether they accessed the contents of a map, possibly with different keys. */
+  /** Whether both threads accessed a map's contents, possibly under different keys. */
   readonly isMap: boolean;
   readonly first: MemoryAccess;
   readonly second: MemoryAccess;
 };
 
-/** A call of `Lock` or `RLock`, which waits or has succeeded. */
+/** A `Lock` or `RLock` call that is still waiting or has acquired the mutex. */
 export type LockCall = {
   /** The thread id. Stored traces use this field name for every language. */
   readonly goroutine: number;
@@ -102,9 +105,9 @@ export type ThreadWait = {
 };
 
 /**
- * Threads that had been waiting at the same line for at least 5 s when the run ended. A handler is listed
- * even if it has replied. Other threads may just be idle, so they are listed only if they are blocked in a
- * send, a lock or a call.
+ * Threads that had been waiting at the same line for at least 5 s when the run ended. Message handlers always
+ * count, even if they have replied. Other threads count only if blocked in a send, a lock or a call, because
+ * other waits may just be idling.
  */
 export type BlockedHandler = {
   readonly fault: "blocked-handler";
@@ -155,6 +158,9 @@ export type Preemption = {
   readonly overtakenBy: readonly number[];
   /** Set if the preemption occurred within a `LockGap`. */
   readonly gap: LockGap | null;
-  /** Set if the hooks cannot tell one mutex from another, as in Rust. `gap` is then null. */
+  /**
+   * Set if we cannot detect a `LockGap`, because the hooks cannot tell mutexes apart (as in Rust). `gap` is
+   * then null.
+   */
   readonly mayBeInGap?: boolean;
 };

@@ -5,16 +5,19 @@ import type { TracedRead } from "../missing-value.ts";
 
 /** Why a value is missing. */
 export interface MissingValueCause extends CauseWithFaults {
-  /** The node at which the value's route ends: it dropped the value, or failed to pass it on. */
+  /** The node that dropped the value, or failed to forward it. */
   readonly node: string;
   /** The first read on `node` that lacks the value. Set only if the node dropped the value. */
   readonly read?: TracedRead | undefined;
-  /** Further messages to show. Those that are cited are shown anyway. */
+  /** Messages to show in addition to those in `cited`. */
   readonly messages?: readonly SendEvent[];
-  /** The messages that the node received between its last read with the value and its first without. */
+  /**
+   * The messages that the node received as the value disappeared: after the last read that returned the
+   * value, and before `read`.
+   */
   readonly suspects?: readonly SendEvent[];
   /** A message that omitted the value, although its receiver still needed the value. */
   readonly omission?: SendEvent | undefined;
-  /** The default is the last cited message. */
+  /** The message to blame. Defaults to the last message in `cited`. */
   readonly rootCause?: SendEvent | undefined;
 }

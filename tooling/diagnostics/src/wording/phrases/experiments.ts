@@ -2,7 +2,10 @@
 import type { ImpairmentEffect, InjectedKind } from "@gossip-glomers/history";
 import { joinWithAnd } from "../english.ts";
 
-/** A kind of fault that a run's options can turn on. `delay` is a script's delay of single messages. */
+/**
+ * A kind of fault that a run's options can enable. `delay` means that a fault script delays individual
+ * messages.
+ */
 export type FaultName = Exclude<InjectedKind, "links" | "impairment"> | ImpairmentEffect | "delay";
 
 const FAULT_NOUNS: { readonly [name in FaultName]: string } = {
@@ -29,7 +32,10 @@ export function isFaultName(name: unknown): name is FaultName {
 }
 
 export const EXPERIMENT_WORDING = {
-  /** `faults` is empty if several kinds of fault can each cause the failure alone. */
+  /**
+   * `faults` is empty if no single kind of fault is necessary, because several kinds each trigger the
+   * failure.
+   */
   "passes-without-faults": ({ faults }: Faults): string => {
     const variants = faults.map((fault) => `without ${FAULT_NOUNS[fault]}`);
     return `The same run passes ${variants.length === 0 ? "in a healthy cluster" : joinWithAnd(variants)}.`;

@@ -89,8 +89,8 @@ export const FAULT_WORDING = {
 
   // A call that only a real process can make
   /**
-   * `action` describes a call that fails ("uses fetch at main.js:3"), or behaviour that we only slow down
-   * ("polls at full speed").
+   * `action` describes what the node did. It is either a rejected call ("uses fetch at main.js:3"), or
+   * behaviour that we allow but throttle ("polls at full speed").
    */
   "call-unsupported": (p: { node: string; action: string }): string =>
     `${p.node} ${p.action}, which virtual time does not support.`,

@@ -46,7 +46,7 @@ interface RepeatedStep extends InnerStep {
   /** Whether the repeats have the same displayed time as the step. */
   readonly isAtOnce?: boolean;
   readonly hasOtherValues: boolean;
-  /** The repeats by other clients. They are included in `count`. */
+  /** How often each other client repeated the step. `count` includes these repeats. */
   readonly otherClients: readonly ClientCount[];
 }
 
@@ -105,7 +105,7 @@ interface ServiceRead extends ServiceValue {
 }
 
 interface ServiceUpdate extends ServiceAccess {
-  /** Null unless a cas expected an existing value. */
+  /** The existing value that a cas expected, if any. */
   readonly from: BodyValue | null;
   readonly to: BodyValue;
 }
@@ -115,7 +115,7 @@ interface Conjugation {
   readonly isThirdPerson: boolean;
 }
 
-/** With more receivers, the list of cut links would not fit on a line. */
+/** List cut links for at most this many receivers, so that the list fits on one line. */
 const MAX_LISTED_RECEIVERS = 3;
 
 /** These limits keep the summary of fault-affected messages on one line. */
@@ -305,7 +305,7 @@ export const STEP_WORDING = {
 /** Conjugates the first word of an operation's name, such as `commit-offsets`. */
 function conjugate(name: string, { isThirdPerson }: Conjugation): string {
   if (!isThirdPerson) return name;
-  // The node echoes, not the client.
+  // Write "c1 sends echo" rather than "c1 echoes", because the node does the echoing.
   return name === "echo" ? "sends echo" : name.replace(/^\w+/, "$&s");
 }
 
@@ -313,7 +313,7 @@ function formatValue(value: Operand, renderer: Renderer): string {
   return formatOperand(value, renderer, MAX_STEP_VALUE_CHARS);
 }
 
-/** Formats the count of other clients' repeats, such as `, 53 with c5`. */
+/** Says how many of a step's repeats came from other clients, such as `, 53 with c5`. */
 function formatOtherClients(others: readonly ClientCount[]): string {
   const [first] = others;
   if (first === undefined) return "";
@@ -364,7 +364,7 @@ function formatNonDelivery(reason: DropReason | null, receiver: string): string 
   }
 }
 
-/** A bare number would read like a value, so it becomes `key 3`. */
+/** Formats a numeric key as `key 3`, because a bare `3` would look like a value. */
 function formatServiceKey({ serviceKey }: Pick<ServiceAccess, "serviceKey">): string {
   const isNumber = typeof readExactJson(serviceKey.json) === "number";
   return isNumber ? `key ${serviceKey.json}` : formatBodyValue(serviceKey);

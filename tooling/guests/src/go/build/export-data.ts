@@ -15,8 +15,8 @@ export type ExportData = Readonly<Record<string, string>>;
 let latest: { readonly key: string; readonly exports: ExportData } | null = null;
 
 /**
- * Returns the export data, from the cache if possible. No package imports `main`, so editing `main`
- * invalidates the cache only if its imports change.
+ * Returns the export data, from the cache if possible. The cache key covers only the imports of package
+ * `main`, not its code, because no package imports `main`.
  */
 export async function findExportData(
   project: GoProject,
@@ -27,7 +27,8 @@ export async function findExportData(
   const imports = packages.map(({ Imports }) => Imports);
   const computeKey = (): string => hashPackages(project, imported, [imports, [...overlay.values()]]);
   const key = computeKey();
-  // `go clean -cache` deletes the files. The package `unsafe` has none.
+  // Check that the cached files still exist, because `go clean -cache` deletes them. The path is empty for
+  // package `unsafe`.
   const isPresent = (file: string): boolean => file === "" || existsSync(file);
   if (latest?.key === key && Object.values(latest.exports).every(isPresent)) return latest.exports;
   const exports = await listExportData(project, overlay);

@@ -60,7 +60,7 @@ function createMissingGoError(): InvalidValue {
   );
 }
 
-/** The toolchain that `go` selects in a folder, and its settings there. */
+/** The Go version and settings that apply when `go` runs in a given folder. */
 export interface GoToolchain {
   /** Such as `go1.22.3`. */
   readonly version: string;

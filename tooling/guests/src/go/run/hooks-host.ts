@@ -38,7 +38,10 @@ const NO_MESSAGE = -1;
 const decoder = new TextDecoder();
 const encoder = new TextEncoder();
 
-/** @param maxPauseMs - the longest preemption; with 0 there is none, and only waits are checked */
+/**
+ * @param maxPauseMs - the longest preemption. Pass 0 to disable preemption and check only for blocked
+ * goroutines.
+ */
 export function checkRacesAndLocks(maxPauseMs: number, recorder?: Recorder): CreateInstrumentation {
   return (process) =>
     new HooksHost(
@@ -135,8 +138,8 @@ class HooksHost implements Instrumentation {
   }
 
   /**
-   * Decodes a report and rewrites its paths. Doing that here keeps the binary, and so the run, independent of
-   * the user's directory.
+   * Decodes a report, and converts its file paths to the user's paths. If the Go binary did this, the binary
+   * and the run would depend on the user's directory.
    */
   #readReport(buffer: Uint8Array): string {
     const report: unknown = JSON.parse(decoder.decode(buffer), (key, value) =>

@@ -10,7 +10,10 @@ import { type GoMemory, WORD_BYTES } from "./go-memory.ts";
 /** The table begins with one of these: the first in Go 1.18 and 1.19, the second since 1.20. */
 const MAGIC_NUMBERS = [0xffff_fff0, 0xffff_fff1];
 
-/** The word after the magic number: two bytes of padding, instructions of 1 byte, and pointers of 8. */
+/**
+ * The four bytes after the magic number: two padding bytes, the instruction size (1) and the pointer size
+ * (8).
+ */
 const WASM_ARCHITECTURE = 0x0801_0000;
 
 /** The first bytes of a table, in each format that we can read. */
@@ -89,7 +92,7 @@ export class SymbolTable {
   /**
    * Like `walkStack`, for a blocked goroutine.
    *
-   * @param context - the address of its saved stack pointer. The next word is its program counter.
+   * @param context - the address of two saved words: the goroutine's stack pointer, then its program counter
    */
   walkParkedStack(memory: GoMemory, context: number): StackFrame[] {
     const frame = this.findFrame(memory, memory.readInt64(context + WORD_BYTES));
@@ -161,8 +164,9 @@ interface ValueRange {
 }
 
 /**
- * Decodes the values of a function's blocks. The table is a list of pairs of varints: the change of the value
- * in zigzag encoding, starting from -1, and the number of blocks for which the new value holds.
+ * Decodes a table that maps a function's blocks to values, such as line numbers. Each entry is two varints.
+ * The first is a zigzag-encoded delta from the previous value (initially -1). The second is how many blocks
+ * have the new value.
  */
 function readValueTable(bytes: Uint8Array, start: number): ValueRange[] {
   let position = start;

@@ -1,5 +1,6 @@
 /**
- * Finds missing modules that a CommonJS program always requires, and reports them like a missing `import`.
+ * Checks the unconditional `require` calls of a CommonJS program. A missing module gets the same error as for
+ * `import`.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";

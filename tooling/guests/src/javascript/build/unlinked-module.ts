@@ -69,7 +69,8 @@ function chooseFormat(
   isForeign: boolean,
 ): CompiledModule["format"] {
   if (isDeclaredEsModule(file)) return "module";
-  // Deno and Bun allow a top-level `await` also in a file without imports.
+  // Default to an ES module for Deno and Bun, because they allow top-level `await` even in a file without
+  // imports.
   if (!hasEsSyntax && isForeign && !COMMONJS_NAMES.test(code)) return "module";
   if (!hasEsSyntax) return "commonjs";
   return isTypeScript(file) ? "transpiled" : "module";

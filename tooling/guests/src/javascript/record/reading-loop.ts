@@ -1,7 +1,7 @@
 /**
- * Records the `await` that keeps a stdin loop from reading pending input, such as `await handle(message)`
- * inside `for await`. If the same `async` call decoded the last two messages, we treat it as such a loop.
- * Per-line listeners are ignored, because they never block input.
+ * Records where a stdin loop is stuck while input is pending, such as at `await handle(message)` inside
+ * `for await`. An `async` call counts as a stdin loop if it decoded both of the last two messages. We ignore
+ * per-line listeners, because they never block input.
  */
 import type { Draft, DraftLine } from "../../record/drafts.ts";
 import type { ProcessLog } from "../../record/process-log.ts";
@@ -38,7 +38,8 @@ export class ReadingLoop {
   /** @param line - undefined when the thread resumes */
   noteAwait(thread: number, line: DraftLine | undefined): void {
     if (thread !== this.#thread) return;
-    // Ignore awaits in other executions, because a listener may share its thread with a timer loop.
+    // Count the `await` only if it belongs to handling the last decoded message. A timer loop may run on the
+    // same thread as a stdin listener.
     this.#awaitingLine = line?.draft === this.#draft ? line : undefined;
     this.#updateStall();
   }

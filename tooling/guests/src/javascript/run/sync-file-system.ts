@@ -1,4 +1,6 @@
-/** The synchronous functions of `node:fs`, on the node's disk in memory and its standard streams. */
+/**
+ * Implements the synchronous `node:fs` functions on top of the node's in-memory disk and standard streams.
+ */
 import { constants } from "node:fs";
 import { posix } from "node:path";
 import { DiskError } from "../../host/memory-disk.ts";
@@ -277,7 +279,7 @@ function parseFlags(flags: string | number): OpenFlags {
 
 interface Transfer {
   readonly bytes: Uint8Array;
-  /** Null stands for the descriptor's offset. */
+  /** The file position, or null to use the descriptor's current offset. */
   readonly position: number | null;
 }
 

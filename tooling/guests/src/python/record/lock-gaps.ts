@@ -3,9 +3,9 @@ import type { LockGap, SourceLine } from "@gossip-glomers/history";
 import type { Frame } from "./source-files.ts";
 
 /**
- * Describes the gap between an unlock and the next lock. In `if not has(v): add(v)`, those happen in two
- * functions, and neither is at fault. So the result also includes the call sites in their innermost common
- * caller.
+ * Describes the gap between an unlock and the next lock. Also includes the call sites in their innermost
+ * common caller. For example, in `if not has(v): add(v)`, `has` unlocks and `add` locks again, but the bug is
+ * in the caller.
  */
 export function describeGap(
   mutex: string,

@@ -1,4 +1,7 @@
-/** Checks that the shim can control an executable, and whether it has the hooks. */
+/**
+ * Checks whether our shim can run a Rust executable in virtual time, and whether the executable contains our
+ * hooks.
+ */
 import { basename } from "node:path";
 import { createUnsupportedError } from "../../unsupported.ts";
 import { Elf, isElfForX86 } from "./elf.ts";
@@ -25,12 +28,15 @@ export function assertControllable(file: Buffer): void {
     throw createUnsupportedError(`The program uses the crate ${crate}, whose clock bypasses virtual time.`);
 }
 
-/** Searches for the name of a shim function that the hooks look up. That string survives stripping. */
+/**
+ * The hooks look up a shim function by name, so we search for that name. Even a stripped executable contains
+ * the string.
+ */
 export function hasHooks(file: Buffer): boolean {
   return file.includes("glomers_attach_hooks");
 }
 
-/** The linker keeps the hook only if some code calls it. */
+/** Checking for the symbol is enough, because the linker removes the hook if nothing calls it. */
 export function callsBlockHook(file: Buffer): boolean {
   return new Elf(file).hasSymbol("__sanitizer_cov_trace_pc");
 }

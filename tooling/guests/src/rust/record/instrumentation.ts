@@ -32,8 +32,8 @@ import { Threads } from "./threads.ts";
 import { findBlockedThreads, type Waiter } from "./waits.ts";
 
 /**
- * A rough upper bound on the preemption sites in one turn. A turn makes a hundred or more allocations, and
- * tokio adds a similar number of atomic operations.
+ * A rough upper bound on how many points in one turn allow preemption. These points are allocations (a
+ * hundred or more per turn) and tokio's atomic operations (about as many).
  */
 const SITE_COUNT = 300;
 
@@ -154,7 +154,9 @@ export class RustInstrumentation implements ProcessInstrumentation {
     }
   }
 
-  /** Reports a pause, unless it was inside the async runtime and so has no user line. */
+  /**
+   * Reports a pause. Skips pauses inside the async runtime, because they have no line of user code to show.
+   */
   #reportPause(stack: Stack): void {
     const source = findCall(stack)?.source;
     const pause = this.#threads.endPause();

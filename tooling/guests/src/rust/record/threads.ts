@@ -1,6 +1,6 @@
 /**
- * Tracks which message each thread is handling. A turn lasts until all threads block, so any thread that runs
- * after a read in the same turn was spawned or woken for that message.
+ * Tracks which message each thread is handling. A turn lasts until all threads block. So once the node reads
+ * a message, any thread that runs later in the turn was spawned or woken to handle that message.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Chunk } from "../../host/guest.ts";
@@ -14,17 +14,16 @@ interface Thread {
    * read together.
    */
   message: number | null;
-  /** Whether the thread was spawned for that message, rather than being a worker woken for it. */
+  /** True if the thread was spawned to handle `message`. False for an existing worker that was woken. */
   isHandler: boolean;
   ranAt: Nanoseconds;
   /**
-   * Whether the thread wrote to stdout when it last ran. If it was resuming from a pause, a write just before
-   * the pause also counts.
+   * Whether the thread wrote to stdout when it last ran. Resuming from a preemption does not reset this flag.
    */
   hasSent: boolean;
   /**
-   * `servedCount` counts the inputs that this thread ran for. `servedUpTo` is the node's total input count as
-   * of the latest of them.
+   * `servedCount` is how many inputs this thread has handled. `servedUpTo` is how many inputs the whole node
+   * had read when this thread last handled an input.
    */
   servedCount: number;
   servedUpTo: number;
@@ -34,9 +33,12 @@ interface Thread {
 export interface ThreadSummary {
   readonly message: number | null;
   readonly since: Nanoseconds;
-  /** Whether the thread was spawned for its message, and sent a message just before blocking. */
+  /**
+   * Whether the thread seems to await an RPC reply: it was spawned as a handler, and sent a message just
+   * before blocking.
+   */
   readonly isInCall: boolean;
-  /** Whether it is the last to have read stdin. */
+  /** Whether this thread made the latest read from stdin. */
   readonly isReader: boolean;
   /** The first few messages waiting for this thread. Empty unless the thread is the node's main loop. */
   readonly queued: readonly number[];
@@ -87,8 +89,8 @@ export class Threads {
     thread.ranAt = this.#now;
     if (thread === this.#pause?.thread) this.#resumed = thread;
     else if (this.#read !== null) this.#serve(thread, this.#read);
-    // Clear the thread's message, unless a pause just ended. After a pause, a thread may wake because it got
-    // a lock, and is then still handling the same message.
+    // Clear the thread's message, unless a paused thread resumed in this turn. The resumed thread may have
+    // woken this thread by releasing a lock. This thread is then still handling its old message.
     else if (this.#resumed === null) thread.message = null;
     else if (known === undefined) thread.message = this.#resumed.message;
     if (known === undefined) thread.isHandler = thread.message !== null;
@@ -139,8 +141,8 @@ export class Threads {
     if (thread.servedUpTo === end) return;
     const messages = this.#inputs.slice(start, end);
     const pause = this.#pause;
-    // Record the messages that overtake the paused thread. If the main loop is paused, the stdin reader only
-    // queues messages for it, so those do not count.
+    // Record the messages that overtake the paused thread. Ignore the stdin reader while the main loop is
+    // paused, because the reader only queues messages for the main loop.
     if (pause !== null && start >= pause.start && !(thread === this.#reader && isMainLoop(pause.thread))) {
       for (const message of messages) pause.overtakers.add(message);
     }

@@ -100,8 +100,9 @@ class FunctionWriter {
   }
 
   /**
-   * Emits a branch to the element that contains the current program counter. A loop then dispatches again
-   * among its own elements. Checks `entry` first, because it is the common case.
+   * Emits a branch to the element that contains the current program counter. If that element is a loop, a
+   * nested dispatch continues inside the loop. The emitted code tests for `entry` first, because that is the
+   * usual target.
    */
   #writeDispatch(elements: readonly Element[], entry: number): void {
     const writer = this.#writer;

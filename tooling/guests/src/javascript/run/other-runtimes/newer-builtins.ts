@@ -4,7 +4,7 @@
  */
 import { REASONS, type Unsupported } from "../unsupported.ts";
 
-/** The methods that the language has gained since Node 20, by their owner. */
+/** The methods added to JavaScript since Node 20, grouped by the object that defines them. */
 const NEWER_METHODS: Readonly<Record<string, readonly string[]>> = {
   Array: ["fromAsync"],
   Error: ["isError"],
@@ -41,7 +41,8 @@ const NEWER_METHODS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Guards only the methods that user code calls. Libraries test for them first, and have fallbacks.
+ * Installs stubs that abort the run, but only for missing methods that user code calls. Libraries need no
+ * stubs, because they detect missing methods and use fallbacks.
  *
  * @param calledMethods - the result of `listCalledMethods`
  */
