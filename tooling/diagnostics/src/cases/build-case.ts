@@ -5,7 +5,7 @@ import { selectSteps } from "../steps/arrange.ts";
 import { type Advice, joinPhrases, type Phrase } from "../wording/phrase.ts";
 import type { FindingCase } from "./build-findings.ts";
 
-/** The input of `buildCase`. Any `FindingCase` field that is set here overrides the computed default. */
+/** The input of `buildCase`. Inherited fields are copied unchanged, and override the computed defaults. */
 export interface CaseDraft extends Omit<FindingCase, "because" | "steps"> {
   /** The sentences that explain the cause, in display order. */
   readonly facts?: readonly Phrase[];

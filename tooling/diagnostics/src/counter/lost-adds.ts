@@ -31,8 +31,8 @@ interface SentDelta {
 }
 
 /**
- * Blames lost messages for a wrong read, if their deltas add up to exactly the amount that the read is
- * missing.
+ * Blames a wrong read on lost messages to the reading node, if their deltas add up to exactly the amount that
+ * the read is missing.
  */
 export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined {
   const shortfall = measureShortfall(run, read);

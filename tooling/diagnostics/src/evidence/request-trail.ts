@@ -39,7 +39,7 @@ export function findPrecedingInput(run: Run, node: string, position: TracePositi
   return journal.deliveriesBetween(node, since, position).at(-1)?.message;
 }
 
-/** Lists the calls that a node made to peers and services to serve `request`, in send order. */
+/** Lists the node's calls to peers and services that we can trace to `request`, in send order. */
 export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): readonly SendEvent[] {
   const journal = Journal.of(run);
   const node = request.dest;
