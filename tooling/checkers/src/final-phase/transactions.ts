@@ -1,7 +1,7 @@
 /**
- * In the final phase of a transactional workload, a write to the idle cluster must become visible on every
- * node. Replicas may disagree on keys from the main phase, because no weak model specifies how concurrent
- * writes are resolved.
+ * Checks the final phase of a transactional workload. The cluster is idle by then, so each new write must
+ * become visible on every node. Replicas may still disagree on keys from the main phase, because weak
+ * consistency models do not specify how to resolve concurrent writes.
  */
 import { type Datum, itemsOf, Keyword, type Operation, pairCalls } from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
@@ -14,7 +14,10 @@ interface Step {
   readonly value: Datum;
 }
 
-/** Returns a function that detects a read that misses the latest acknowledged final write. */
+/**
+ * Returns a check for stale reads. A read is stale if it misses the latest acknowledged write of the final
+ * phase.
+ */
 export function inspectFinalReads(
   finalCalls: readonly CompletedCall[],
 ): (call: CompletedCall) => Omission | undefined {

@@ -1,5 +1,6 @@
 /**
- * `unseen-at-end`: an acknowledged message that the final polls of some consumer lack.
+ * Finds `unseen-at-end` anomalies: a message was acknowledged, but is missing from one consumer's final
+ * polls.
  *
  * At the end of a run, one consumer per node reads all logs from the beginning. Jepsen's `unseen` check only
  * requires that some poll returned each message. That check still passes if one node never receives the
@@ -108,7 +109,7 @@ function findPollPast(polls: readonly LogOperation[], key: Identity, offset: num
   return polls.find((poll) => messagesOf(poll.polls, key)?.some(isPast))?.operation;
 }
 
-/** Returns the consumer's last poll if it has stalled. */
+/** If the consumer has stalled, returns its last poll. */
 function findStalledPoll(polls: readonly LogOperation[]): Operation | undefined {
   const lastWithMessages = polls.findLastIndex((poll) =>
     poll.polls.some(({ messages }) => messages.length > 0),

@@ -17,7 +17,7 @@ const MAX_LISTED_MESSAGES_PER_KEY = 32;
 export interface Unseen {
   /** When the last send or poll was acknowledged. */
   readonly time: Nanoseconds;
-  /** The unseen values of each key that has any, in ascending order of the keys. */
+  /** The unseen values by key, in ascending key order. Omits keys with no unseen values. */
   readonly messages: ReadonlyMap<Identity, readonly Identity[]>;
 }
 

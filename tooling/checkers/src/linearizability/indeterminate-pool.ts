@@ -15,7 +15,7 @@ interface Group<Op> {
 export class IndeterminatePool<Op> extends UsageCounts {
   readonly #groups: readonly Group<Op>[];
   readonly #groupOf = new Map<Entry<Op>, number>();
-  /** Groups by the value that they expect. Writes are under `NONE`. */
+  /** Maps each expected value to its groups. Writes expect no value, so their key is `NONE`. */
   readonly #byExpected: ReadonlyMap<number | undefined, readonly Group<Op>[]>;
 
   /** @param entries in the order of their invocations */

@@ -5,8 +5,9 @@
 import { type Datum, type DatumRecord, Float, isRecord } from "@gossip-glomers/history";
 
 /**
- * Keeps only `valid?`, `op` and `previous-ok`. Knossos races two algorithms and takes the first answer. Only
- * one of them reports configurations, and it picks an arbitrary ten if there are more.
+ * Keeps only `valid?`, `op` and `previous-ok`, because the reported configurations vary. Knossos races two
+ * algorithms and takes the first answer. Only one algorithm reports configurations, and it lists at most ten,
+ * chosen arbitrarily.
  */
 export function comparableLinKvResult(result: DatumRecord): DatumRecord {
   const results = new Map<Datum, Datum>();
@@ -24,8 +25,8 @@ function comparableKeyResult(result: DatumRecord): DatumRecord {
 }
 
 /**
- * Ordering anomalies. They are not compared if offsets are inconsistent, because they then depend on which
- * message Jepsen picks for an offset.
+ * Matches ordering anomalies. We do not compare these if offsets are inconsistent. One offset then holds
+ * several messages, and the anomalies depend on which message Jepsen picks.
  */
 const ORDER_ANOMALY = /-(skip|poll|send)$/;
 

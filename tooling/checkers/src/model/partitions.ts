@@ -32,7 +32,7 @@ export interface ModelEntry {
 }
 
 export interface Partition {
-  /** The printed key, or null if the model has no keys. */
+  /** The key as a canonical string, or null if the model has no keys. */
   readonly key: string | null;
   /** In the order of their invocations. */
   readonly entries: readonly ModelEntry[];

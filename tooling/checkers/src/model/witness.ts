@@ -1,9 +1,9 @@
 /**
  * Finds the few operations that make a history unlinearizable.
  *
- * Simply deleting operations is unsound for an arbitrary model: without its write, a correct read looks
- * wrong. So operations outside the witness become optional instead: the search may linearize or omit each
- * one. If it still finds no valid order, the witness is contradictory regardless of which other operations
+ * These operations form the witness. We cannot simply delete the others for an arbitrary model: deleting a
+ * write makes a correct read look wrong. Instead we make them optional, so the search may linearize or omit
+ * each one. If the search still finds no valid order, the witness is contradictory whichever other operations
  * took effect.
  */
 import { SearchRunner } from "../linearizability/search-runner.ts";
@@ -15,7 +15,7 @@ import { StateMachine } from "./state-machine.ts";
 /** One search gets this many steps, plus `TRIAL_STEPS_PER_OP` for each operation. */
 const TRIAL_STEPS = 20_000;
 const TRIAL_STEPS_PER_OP = 20;
-/** All searches of one attempt get this many steps together. */
+/** The total step budget for all searches in one attempt to find a witness. */
 const ATTEMPT_STEPS = 500_000;
 
 /**
@@ -31,14 +31,14 @@ export interface ModelWitness {
    */
   readonly entries: readonly ModelEntry[];
   /**
-   * How many earlier operations the witness assumes to have happened as recorded. Normally 0, because they
-   * are all optional. For a model such as a queue or a log, making them all optional can create too many
-   * states.
+   * The number of earlier operations that must have happened as recorded for the witness to hold. Normally 0,
+   * because we make all earlier operations optional. For a queue or a log, that can create too many states,
+   * so some stay required.
    */
   readonly assumedCount: number;
 }
 
-/** @param blocked the history is linearizable until this operation completes */
+/** @param blocked the first operation whose completion makes the history unlinearizable */
 export function findWitness(
   model: AnyModel,
   entries: readonly ModelEntry[],
@@ -65,8 +65,8 @@ export function findWitness(
 }
 
 /**
- * Ranks an operation as a witness for `blocked`; lower is better. Prefers operations that completed before
- * `blocked` began, and then updates, which explain a state better than reads do.
+ * Ranks a candidate for the witness; lower is better. Operations that completed before `blocked` began come
+ * first. In a tie, updates win, because they explain a state better than reads do.
  */
 function rankPartner({ completedAt, isReadOnly }: ModelEntry, blocked: ModelEntry): number {
   const overlapPenalty = completedAt > blocked.invokedAt ? 2 : 0;
@@ -82,7 +82,10 @@ export function isContradictory(
   return createTrial(model, entries, blocked, entries)([]) === true;
 }
 
-/** Whether the history is unlinearizable if only these candidates are required. Null if undecided. */
+/**
+ * Runs a search in which all other candidates are optional. Returns true if the history is still
+ * unlinearizable, or null if undecided.
+ */
 type Trial = (required: readonly ModelEntry[]) => boolean | null;
 
 function createTrial(

@@ -1,4 +1,4 @@
-/** Reads the message that a node's fault quotes. */
+/** Parses the offending output line that a node fault records. */
 import { type ExactJson, readExactJson } from "@gossip-glomers/history";
 
 /** Returns null if the line is not valid JSON, as happens when a long one was truncated for the trace. */

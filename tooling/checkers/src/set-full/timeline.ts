@@ -23,8 +23,8 @@ export interface ElementTimeline {
   /** The completion of the add or of the first read that contains the element, whichever came first. */
   readonly known: Operation | null;
   /**
-   * The last-invoked read that contains the element. Only reads that completed after the add was invoked
-   * count.
+   * Among the reads that contain the element, the one invoked last. Ignores reads that completed before the
+   * add was invoked.
    */
   readonly lastPresent: SetRead | null;
   /** Like `lastPresent`, but for reads that lack the element. */
@@ -156,7 +156,7 @@ class ElementTracker {
     };
   }
 
-  /** An absence counts only if the read completed after the add was invoked. */
+  /** Records that the next read lacks the element, unless that read completed before the add was invoked. */
   #markNextAbsent(): void {
     const read = this.#latestFirst[this.#nextRank];
     this.#nextRank++;

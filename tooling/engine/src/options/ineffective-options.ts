@@ -1,6 +1,6 @@
 /**
- * Finds the options of a test that have no effect on it. They get a note and not an error, because Maelstrom
- * accepts them too, and its command lines must work here.
+ * Finds options that have no effect on a test. We print a note instead of an error, because every command
+ * line that Maelstrom accepts must work here too.
  */
 import { BRIEF_FAULT_KINDS } from "@gossip-glomers/simulator/vocabulary";
 import { isSetOrCounter, isTransactional } from "../workloads/registry.ts";
@@ -9,7 +9,7 @@ import type { TestOptions } from "./resolved-options.ts";
 
 interface Scope {
   readonly appliesTo: (workload: string) => boolean;
-  /** Completes "only for …". */
+  /** The workload names to print after "only for". */
   readonly description: string;
 }
 

@@ -51,22 +51,22 @@ export function toSubjectArguments({
 }
 
 /**
- * Whether the option is guaranteed to default to `fallback` when omitted. Some options have a default that
- * depends on other options.
+ * Whether omitting the option always gives its `fallback` value. That is not true of every option, because
+ * some defaults depend on other options.
  */
 function isFallbackCertain(
   name: string,
   { workload, subject, script, isLatencyFixed }: TestOptions,
 ): boolean {
-  // Only Maelstrom's workloads have Maelstrom's default concurrency.
+  // The fallback concurrency comes from Maelstrom, and applies only to Maelstrom's workloads.
   if (name === "concurrency") return isMaelstromWorkload(workload);
   if (name === "latencyMs") return !isLatencyFixed || subject.kind === "bin" || hasOperations(script);
   return true;
 }
 
 /**
- * A header option that marks a workload defined by a file. The name is not enough, because it may match a
- * built-in example.
+ * The trace header sets this option if the workload comes from a file. The workload's name cannot show that,
+ * because a built-in example may have the same name.
  */
 export const WORKLOAD_FILE_OPTION = "workload-file";
 

@@ -1,16 +1,15 @@
 /**
- * Tracks forwarding loops for the limit on message storms. Counting hops would take a fifth of a
- * message-heavy run's time, and the counts are needed only during a long burst. The tracker therefore buffers
- * recent events, and counts hops on demand. It misses the hops of older events, but at worst this delays
- * detecting a loop.
+ * Tracks forwarding loops, to help detect message storms. Counting every hop would take a fifth of the time
+ * in a message-heavy run, yet we need the counts only during a long burst. The tracker therefore buffers
+ * recent events, and counts hops on demand. Older events go uncounted, so at worst we detect a loop later.
  */
 import { HopCounter } from "@gossip-glomers/diagnostics";
 import type { SendEvent, TraceEvent } from "@gossip-glomers/history";
 
 /**
- * The size of the event buffer. A few events per message of the latest burst are enough to see a growing loop
- * build its next burst. With a larger buffer, events in ordinary runs would outlive V8's young generation,
- * and cost time and memory.
+ * The size of the event buffer. We keep a few events for each message in the latest burst. That is enough to
+ * follow a growing loop into its next burst. A larger buffer would cost ordinary runs time and memory,
+ * because events would outlive V8's young generation.
  */
 const KEPT_EVENTS = { min: 250, perMessageInBurst: 8, max: 5_000 };
 
@@ -18,8 +17,8 @@ export class LoopTracker {
   readonly #nodeCount: number;
   readonly #isSenderResuming: (message: SendEvent) => boolean;
   /**
-   * The messages sent just after a preemption ended. This is recorded at send time, because the host
-   * remembers only its latest preemptions.
+   * The messages that a node sent just after resuming from a preemption. We must mark them at send time,
+   * because the host forgets older preemptions.
    */
   readonly #sentOnResuming = new WeakSet<SendEvent>();
   readonly #loopingRequestsInFlight = new Set<number>();
@@ -43,7 +42,7 @@ export class LoopTracker {
     this.#keptEvents = Math.max(this.#keptEvents, needed);
   }
 
-  /** Takes every event in order. */
+  /** Call this for every event, in order. */
   record(event: TraceEvent): void {
     if (event.kind !== "send" && event.kind !== "recv" && event.kind !== "drop") return;
     if (event.kind === "send" && this.#isSenderResuming(event)) this.#sentOnResuming.add(event);
@@ -55,8 +54,8 @@ export class LoopTracker {
   }
 
   /**
-   * Counts the hops in the buffered events. Returns whether the last event sends a looping request or a reply
-   * to such a request.
+   * Counts the hops in the buffered events. Returns true if the last event sends a request in a forwarding
+   * loop, or a reply to such a request.
    */
   catchUp(): boolean {
     this.#hops ??= new HopCounter(this.#nodeCount, (message) => this.#sentOnResuming.has(message));

@@ -42,13 +42,16 @@ export interface SimulationBudget {
 const BUDGET_SECONDS = 30;
 
 /**
- * The recovery time assumed when scaling the budget to a run's length. We always use Maelstrom's value,
- * although an extra test recovers for only one second in real time. The larger budget helps keep extra tests
- * in virtual time, where preemptions find races.
+ * To scale the budget to a run's length, we assume Maelstrom's recovery time. Extra tests recover for only
+ * one second in real time, so their budget is generous. This helps keep them in virtual time, where
+ * preemptions can expose races.
  */
 const REAL_RECOVERY_SECONDS = 10;
 
-/** The number of projections during the main phase. They continue at the same interval afterwards. */
+/**
+ * How many times we estimate the remaining traffic during the main phase. Later estimates use the same
+ * interval.
+ */
 const PROJECTIONS_PER_LOAD = 20;
 
 /**
@@ -158,7 +161,7 @@ export class BudgetMeter {
     return Math.max(0, untilEndOfLoad, untilEndOfRun);
   }
 
-  /** Returns the traffic per second that client requests do not explain. */
+  /** Estimates the background traffic per second, meaning traffic not caused by client requests. */
   #findLastingRate(measure: Measure, now: number): number {
     const { timeLimitSeconds } = this.#length;
     const firstSecond = Math.floor(now) - STEADY_SECONDS;
@@ -172,7 +175,10 @@ export class BudgetMeter {
     return Math.max(0, steadyRate - initialRate);
   }
 
-  /** Leaves out dropped messages: retries pile up during a partition too, but they end when it heals. */
+  /**
+   * Counts one second's traffic, excluding dropped messages. Retries pile up during a partition, but stop
+   * when it heals, so they are not lasting traffic.
+   */
   #countDelivered(measure: Measure, second: number): number {
     const traffic = this.#trafficBySecond.get(second);
     if (traffic === undefined || traffic.drops >= traffic.messages) return 0;
@@ -180,8 +186,8 @@ export class BudgetMeter {
   }
 
   /**
-   * Limits the timer rate rather than the total count. Timers keep firing during recovery, even if the main
-   * phase is very short.
+   * Checks the timer wake-ups per second. We limit the rate instead of the total, because timers keep firing
+   * during recovery even after a very short main phase.
    */
   #checkTimers(now: number): string | null {
     const { timersPerSecond: limit = Number.POSITIVE_INFINITY } = this.#budget;

@@ -1,7 +1,7 @@
 /**
- * Excuses failures that a script forces on a correct node. For example, a script may have a single read, and
- * cut its node off. That run must not be invalid because "no read ever succeeded": a shrunk script has to
- * pass once its bug is fixed.
+ * Excuses failures that even a correct node cannot avoid under a script. For example, a script may send its
+ * only read to a partitioned node. We must not report "no read ever succeeded" for that run, because a shrunk
+ * script has to pass once the bug is fixed.
  */
 import { isVector, Keyword, type Operation } from "@gossip-glomers/history";
 
@@ -15,10 +15,10 @@ const RESULTS: ReadonlySet<string> = new Set([
 /** Errors that no injected fault can excuse. */
 const REJECTIONS: ReadonlySet<string> = new Set(["not-supported", "malformed-request"]);
 
-/** Whether a correct node might have failed a scripted operation in this way. */
+/** Whether this scripted operation could fail with the same error on a correct node. */
 export function isExcusedInScript({ error }: Operation, hasFaults: boolean): boolean {
   const name = isVector(error) ? error[0] : error;
-  // Do not excuse an unnamed error, which is a client exception, for example after a malformed reply.
+  // An error without a name is a client exception, caused for example by a malformed reply. Never excuse it.
   if (!(name instanceof Keyword)) return false;
   return RESULTS.has(name.name) || (hasFaults && !REJECTIONS.has(name.name));
 }

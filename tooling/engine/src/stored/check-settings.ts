@@ -1,7 +1,7 @@
 /** The settings for checking a stored run. They come from the command line or from the run itself. */
 import type { Workload } from "../workloads/workload.ts";
 
-/** The settings from one source. Null means that the source does not have the setting. */
+/** The settings from either the command line or the stored run. Null means unspecified. */
 export interface CheckSettings {
   /** A workload, or the name of one that comes with glomers. */
   readonly workload: Workload | string | null;
@@ -12,7 +12,7 @@ export interface CheckSettings {
   readonly total: number | null;
 }
 
-/** Checks a run with the settings that it recorded. */
+/** Pass this to check a run with its own recorded settings. */
 export const NO_OVERRIDES: CheckSettings = {
   workload: null,
   consistencyModels: null,

@@ -44,8 +44,8 @@ function inferTxnWorkload(ops: readonly Operation[]): WorkloadName | null {
 }
 
 /**
- * Whether a read returns a collection. Tests that write rows and read a whole table otherwise look like
- * register tests. A pair does not count, because it may be `[key value]`.
+ * Whether a read returns a collection. Some tests write rows and read a whole table, and we must not mistake
+ * them for register tests. Two-item values do not count, because they may be `[key value]`.
  */
 function isCollectionRead({ f, value }: Operation): boolean {
   if (f !== "read") return false;
@@ -53,7 +53,10 @@ function isCollectionRead({ f, value }: Operation): boolean {
   return value instanceof Set || (items !== null && items.length !== 2);
 }
 
-/** Sets and counters both have `add` and `read`. The two counters are checked alike. */
+/**
+ * Distinguishes a set from a counter, since both use `add` and `read`. Both counter workloads use the same
+ * check.
+ */
 function inferSetOrCounter(ops: readonly Operation[], results: DatumRecord | null): WorkloadName | null {
   const hasDecrement = ops.some(({ f, value }) => f === "add" && typeof value === "number" && value < 0);
   const counter = hasDecrement ? "pn-counter" : "g-counter";
@@ -61,7 +64,7 @@ function inferSetOrCounter(ops: readonly Operation[], results: DatumRecord | nul
   if (read !== undefined)
     return read.value instanceof Set || itemsOf(read.value) !== null ? "g-set" : counter;
 
-  // Without a successful read, the stored result's fields show which checker produced it.
+  // No read succeeded. Identify the checker from the fields of the stored result instead.
   const stored = isRecord(results?.workload) ? results.workload : {};
   if (stored["attempt-count"] !== undefined) return "g-set";
   return stored.acceptable === undefined ? null : counter;

@@ -24,8 +24,8 @@ export type RecordedOptions = {
 };
 
 /**
- * The format version. Older releases recorded none, and had different defaults: clients took even turns, and
- * `--module` runs had no latency.
+ * The format version. Runs from older releases have no version, and used different defaults: `--even-turns`
+ * was on, and `--module` runs had no latency.
  */
 const VERSION = 2;
 
@@ -49,7 +49,7 @@ export function toRecordedStartDate({ subject, startDate }: TestOptions): string
   return subject.kind === "module" ? (startDate ?? DEFAULT_START_DATE) : null;
 }
 
-/** Returns null for a run that `glomers test` cannot repeat, and if run.json is missing or malformed. */
+/** Returns null if run.json is missing or malformed, or if `glomers test` cannot repeat the run. */
 export function readRecordedOptions(directory: string, files: Files): RecordedOptions | null {
   const content = readRunJson(directory, files);
   const recorded = parseRecordedOptions(content);
@@ -106,8 +106,8 @@ function readStartDate(content: unknown): string | null {
   const recorded = parseRecordedOptions(content);
   if (recorded !== null)
     return readFlag(recorded.testArguments, "--module") === null ? null : FORMER_START_DATE;
-  // A run has no recorded options if only `explore` can reproduce its message order. Such a run always uses
-  // virtual time.
+  // Some runs record no options, because only `explore` can reproduce their message order. Those runs always
+  // use virtual time.
   const words = splitCommand(content);
   return words[findRepeatSubcommand(words)] === "explore" ? FORMER_START_DATE : null;
 }
@@ -135,9 +135,9 @@ export function findWorkloadFile({ testArguments }: RecordedOptions): string | n
 }
 
 /**
- * Recovers the options of an older run, which recorded only its command as typed. Any number of words may
- * precede `test`, and the program's arguments may lack the `--` separator. Drops `--no-color`, which was the
- * only global option.
+ * Parses the options from an older run's command line. Older releases stored only the command as typed. Any
+ * words may precede `test`, and the `--` before the program's arguments may be missing. We drop `--no-color`,
+ * the only global option in those releases.
  */
 function migrateCommand(command: string): RecordedOptions | null {
   const words = splitShellWords(command);

@@ -31,7 +31,8 @@ export interface HistoryProblem {
  * one operation in flight. An invocation may lack its completion, because the run may have been stopped.
  */
 export function findStructuralProblem(history: readonly Operation[]): HistoryProblem | null {
-  // Entries are overwritten, not deleted: a `Map` that keeps shrinking and growing keeps being rehashed.
+  // Set finished entries to null instead of deleting them. Repeated deletes and inserts make a `Map` rehash
+  // often.
   const inFlight = new Map<Process, Operation | null>();
   let previousIndex = -1;
   let position = -1;
@@ -68,8 +69,8 @@ export function findStructuralProblem(history: readonly Operation[]): HistoryPro
 }
 
 /**
- * Recognises Knossos' multi-register model by its first transaction. It resembles Elle's `rw-register`, but
- * may write a value twice, which that checker cannot handle.
+ * Detects a Knossos multi-register history from its first transaction. Such a history resembles Elle's
+ * `rw-register`, but may write the same value twice. Elle's checker cannot handle duplicate writes.
  */
 export function findMultiRegister(history: readonly Operation[]): HistoryProblem | null {
   const position = history.findIndex(({ process }) => process !== "nemesis");
@@ -85,7 +86,7 @@ export function findMultiRegister(history: readonly Operation[]): HistoryProblem
   };
 }
 
-/** Checks that the operations are those of the workload. */
+/** Checks that the history's operations match the workload. */
 export function findWorkloadProblem(
   history: readonly Operation[],
   workload: Workload,

@@ -74,7 +74,7 @@ export const gSetWorkload: Workload = {
       (element) => call(gSet.add, { element }),
     ),
   generator: () => generateAddsAndReads("add"),
-  // Unlike those of broadcast and the counters, the last reads are not flagged as final.
+  // The last reads of g-set do not set `final`, unlike in the broadcast and counter workloads.
   finalGenerator: () => eachThread(once(reads)),
 };
 

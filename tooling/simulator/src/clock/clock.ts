@@ -26,7 +26,7 @@ export interface Clock {
   schedule(at: Nanoseconds, callback: () => void): Scheduled;
 
   /**
-   * In virtual time, runs no event while `condition` holds, so that real I/O takes no time.
+   * Pauses the virtual clock and its events while `condition` is true. Real I/O then takes no virtual time.
    * @returns a function that removes the condition
    */
   holdWhile?(condition: () => boolean): () => void;

@@ -28,7 +28,7 @@ export interface Context {
    * The slot at which the search for an idle thread starts (`turns.ts`). Null if `TurnOptions.isEven` is set.
    */
   readonly cursor: number | null;
-  /** The current process of each thread of the test, also outside `threads`. */
+  /** Maps every thread in the test to its current process. Includes threads that are not in `threads`. */
   readonly processes: ReadonlyMap<Thread, Process>;
 }
 
@@ -42,7 +42,7 @@ export interface OpSpec {
 
 /** An operation with its thread, process and time. */
 export interface Invocation extends OpSpec {
-  /** When the operation is due: the time of the context, or later. */
+  /** When the operation is due. Never earlier than `Context.time`. */
   readonly time: Nanoseconds;
   readonly thread: Thread;
   readonly process: Process;

@@ -1,6 +1,6 @@
 /**
- * Treats each message like its counterpart in an earlier run, so that a shrinker can remove operations without
- * changing what happens to the remaining messages.
+ * Replays the network behaviour of an earlier run, by matching each message to a counterpart in that run. The
+ * shrinker can then remove operations without affecting the remaining messages.
  *
  * A message's counterpart has the same link and type, and was sent at the closest time. Each recorded message
  * is used once. So in an unchanged run, every message is its own counterpart.
@@ -17,7 +17,7 @@ import { milliseconds } from "../vocabulary.ts";
 import type { BaselineSend } from "./baseline.ts";
 import type { Delays, Envelope, Route } from "./message.ts";
 
-/** Two messages that were sent further apart than this are not counterparts. */
+/** The maximum difference in send time between a message and its counterpart. */
 export const PIN_REACH_NS: Nanoseconds = milliseconds(50);
 
 /** Time differences below this threshold are only tie-breakers between simultaneous deliveries. */
@@ -32,13 +32,14 @@ export interface Pin extends BaselineSend {
 
 export type PinnedNetwork =
   /**
-   * Each message gets the random latency and faults of its counterpart, and other messages get new ones.
-   * The earlier run must have had the same seed and network options.
+   * Each message reuses its counterpart's random latency and faults. A message without a counterpart draws
+   * new values. Both runs must use the same seed and network options.
    */
   | { readonly kind: "draws"; readonly pins: readonly Pin[] }
   /**
-   * Each message is delayed by its counterpart's transit time, and other messages by `defaultDelayMs`. These
-   * delays replace the random faults and the slow nodes. The network's own latency must be 0.
+   * Each message reuses its counterpart's transit time. A message without a counterpart takes
+   * `defaultDelayMs`. These delays replace the settings for random faults and slow nodes. The network's own
+   * latency must be 0.
    */
   | { readonly kind: "arrivals"; readonly pins: readonly Pin[]; readonly defaultDelayMs: number };
 
@@ -49,7 +50,7 @@ export function createPin({ id, src, dest, at, body }: SendEvent): Pin {
 export class PinMatcher {
   readonly #network: PinnedNetwork;
   readonly #now: () => Nanoseconds;
-  /** The unused pins of each link and type, in the order of sending. */
+  /** The recorded messages not matched yet, grouped by link and type, in send order. */
   readonly #unused: ReadonlyMap<string, Pin[]>;
   #current: Pin | undefined;
 

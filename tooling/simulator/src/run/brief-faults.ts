@@ -21,7 +21,7 @@ const MEAN_GAPS_MS = [5, 30];
 /** About one round trip on a fast network. */
 const MIN_DELAY_MS = 20;
 
-/** Each run picks one limit for its delays. The lowest is below the usual timeouts, and the highest is above them. */
+/** Each run picks one of these as its maximum delay. They range from below typical timeouts to above them. */
 const DELAY_LIMITS_MS = [200, 800, 3000];
 
 /** The mean number of successful client requests between two restarts. Each run picks one. */
@@ -68,15 +68,15 @@ export function stallOften(options: AimOptions): void {
 /**
  * Repeatedly crashes a node at an event and restarts it immediately, until the triggers are cleared.
  *
- * The clients' progress sets the pace. Some protocols recover from a restart at once, while others need an election,
- * and would never serve a request if the restarts came at the same rate.
+ * We space restarts by the number of successful replies. A fixed rate would not suit every protocol. Some
+ * recover at once, but others need an election and would never get to serve a request.
  */
 export function restartOften(verb: "kill" | "power-loss", options: AimOptions): void {
   const { triggers, random } = options;
   const repliesPerRestart = random.split("pace").choice(REPLIES_PER_RESTART);
   const lastSends = new Map<string, NodeEvent>();
 
-  // Skip half of the events, or a node would always crash at the first one of a series.
+  // Skip half of the events at random. Otherwise a node would always crash at the first event in a series.
   function restartByChance(event: NodeEvent): boolean {
     return random.float() < 0.5 && triggers.crash(verb, event, QUICK_RESTART_NS);
   }

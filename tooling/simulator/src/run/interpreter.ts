@@ -1,8 +1,8 @@
 /**
  * Runs the operations that a generator emits, like Jepsen's `generator.interpreter`.
  *
- * It polls the generator whenever an operation completes or a requested time arrives. It advances to the
- * generator's successor only when it acts on a step, because a step that is due later may still change.
+ * The interpreter polls the generator whenever an operation completes or a requested time arrives. A step
+ * that is not due yet may still change. We therefore advance to `step.next` only when we act on the step.
  */
 import { keyword, type Nanoseconds, type Operation } from "@gossip-glomers/history";
 import type { Outcome } from "../client/call.ts";
@@ -31,7 +31,7 @@ export interface InterpreterOptions {
    */
   readonly perform: (invocation: Invocation) => Promise<OperationResult>;
   readonly log: (line: string) => void;
-  /** Is called once the completion is in the history. */
+  /** Called after the completion has been added to the history. */
   readonly onCompleted?: (invocation: Invocation, result: OperationResult) => void;
 }
 
@@ -49,7 +49,10 @@ export class Interpreter {
   #generator: Generator = nothing;
   #phase: Phase | null = null;
   #wake: { readonly at: Nanoseconds; readonly scheduled: Scheduled } | null = null;
-  /** Whether the last step stays valid until `#wake`, so that completions need not trigger a poll. */
+  /**
+   * True if the generator's last step cannot change before `#wake` fires. We then skip polling when an
+   * operation completes.
+   */
   #isStable = false;
 
   constructor(options: InterpreterOptions) {
@@ -71,8 +74,9 @@ export class Interpreter {
   }
 
   /**
-   * Queues an event-triggered nemesis operation, which runs ahead of the generator's as soon as the nemesis
-   * is free. It is never invoked synchronously, because a node may be in the middle of a step.
+   * Queues a nemesis operation in response to an event. The operation runs as soon as the nemesis is free,
+   * before any from the generator. It never runs synchronously, because a node may be in the middle of a
+   * step.
    */
   interject(op: OpSpec): void {
     const { clock } = this.#options;
@@ -95,7 +99,8 @@ export class Interpreter {
   }
 
   /**
-   * Polls until nothing is due. An error from the generator rejects the phase instead of reaching the clock.
+   * Polls until nothing is due. If the generator throws, `run` rejects, and the error does not propagate into
+   * the clock.
    */
   #advance(): void {
     try {

@@ -1,9 +1,9 @@
 /**
  * Ends the recovery as soon as a probe finds that the nodes have recovered.
  *
- * A probe uses separate clients, and its requests are not in the history. So it cannot fail a node: the final
- * operations decide the verdict. Ending early can miss something that would have happened later in the
- * recovery, such as a crash.
+ * A probe uses separate clients, and its requests stay out of the history. It therefore cannot cause a failed
+ * verdict; the final operations decide that. The drawback is that we may miss a later event in the recovery
+ * period, such as a crash.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Clock, Scheduled } from "../clock/clock.ts";
@@ -45,7 +45,10 @@ export class RecoveryProber {
     });
   }
 
-  /** Call this only when the run ends, because a slow reply to a closed client would count as a fault. */
+  /**
+   * Closes the probe clients. Call this only when the run ends. A node may still be answering a probe, and
+   * replying to a closed client counts as a node fault.
+   */
   close(): void {
     this.#stop();
     for (const { network } of this.#clients) network.close();

@@ -34,8 +34,8 @@ export interface Connection {
   /** All nodes of the test. */
   readonly nodes: readonly string[];
   /**
-   * Sends a request to the node and returns the reply, or rejects with the errors of `call` in
-   * `client/call.ts`.
+   * Sends a request to the node and returns the reply. See `call` in `client/call.ts` for the possible
+   * errors.
    */
   call<Request extends object, Reply extends object>(
     definition: Definition<Request, Reply>,
@@ -43,7 +43,7 @@ export interface Connection {
   ): Promise<ValidatedReply<Reply>>;
 }
 
-/** The outcome of an operation. Without a `value`, it keeps the value of its invocation. */
+/** The outcome of an operation. `value` defaults to the invocation's value. */
 export interface Completion {
   readonly type: "ok" | "fail" | "info";
   readonly value?: Datum;

@@ -8,13 +8,14 @@ import type { InputSnapshot } from "../program/inputs/snapshot.ts";
 import { isResultOf, type Pass, readPasses } from "./passed-parts.ts";
 
 interface StoredPass extends Pass {
-  /** The absolute path of its program. */
+  /** The absolute path of the program that passed. */
   readonly program: string;
   readonly msgsPerOp: number;
 }
 
 /**
- * Looks up stored baselines. Uses a result of the code under test only if no other code has a stored pass.
+ * Looks up stored baselines. Prefers a pass from different code, and falls back to a pass from the code under
+ * test.
  */
 export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
   const { subject, directory } = snapshot.scope;
@@ -34,7 +35,7 @@ export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
   };
 }
 
-/** Returns the passes with which any of these parts may be compared. */
+/** Returns the stored passes that could serve as baselines for these parts. */
 export function listBaselinePasses(parts: readonly Part[], scope: InputScope): readonly Pass[] {
   return parts
     .flatMap((part) => listRequirements(part))
@@ -75,7 +76,7 @@ function listSiblingStores(store: string, directory: string): readonly string[] 
       .map((name) => join(parent, name, storeName))
       .filter((sibling) => sibling !== store);
   } catch {
-    // The parent folder may be accessible without being listable.
+    // We may lack permission to list the parent folder.
     return [];
   }
 }

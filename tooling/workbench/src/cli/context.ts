@@ -4,7 +4,10 @@ import type { ExitCode } from "./exit-code.ts";
 import type { Interruption } from "./interruption.ts";
 import type { WatchSession } from "./watch-session.ts";
 
-/** The process as a command sees it. `main.ts` supplies the real one, and tests supply their own. */
+/**
+ * Everything that a command needs from its process. `main.ts` supplies the real context, and tests supply
+ * their own.
+ */
 export interface Context {
   readonly output: Output;
   /** Collects test results for `--json` and `--junit`. */
@@ -27,7 +30,10 @@ export interface Context {
   readonly argv: readonly string[];
   /** The arguments after `--`, which are for the node's program. */
   readonly programArgs: readonly string[];
-  /** The folder of the bundle. It has the templates, the playground, and any solutions that ship with it. */
+  /**
+   * The folder where the CLI bundle is installed. It contains the templates, the playground and any bundled
+   * solutions.
+   */
   readonly installDirectory: string;
   /** Lets the user choose with the arrow keys, and returns the index. Absent without a terminal. */
   readonly select?: ((question: string, choices: readonly string[]) => Promise<number>) | undefined;

@@ -41,9 +41,9 @@ const FIRST_PIPE_FD = 4;
 const OUT_OF_MEMORY = /out of memory|\bOOM\b|bad_alloc|allocation failed|failed to allocate/i;
 
 /**
- * The parent's side.
+ * Starts the child process and waits for its result.
  *
- * @throws {Error} if the child crashes for another reason than memory
+ * @throws {Error} if the child crashes, unless it ran out of memory
  */
 export async function checkInChild(
   task: CheckTask,
@@ -91,7 +91,7 @@ export async function checkInChild(
   return { kind: "finished", code };
 }
 
-/** The child's side. */
+/** Runs the check inside the child process. */
 export function checkForParent(context: Context): Promise<ExitCode> {
   context.interruption.releaseSignals();
   return serveOnlyTask<CheckTask, CheckNote, ExitCode>(async (task, notify) => {

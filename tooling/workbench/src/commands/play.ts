@@ -39,7 +39,8 @@ export const play = defineCommand({
   },
   async run({ subject, port, challengeId }, { output, directory, installDirectory, interruption }) {
     const { signal } = interruption;
-    // Import lazily: the runner is the only module that needs the playground, which the `judge` build omits.
+    // Import the runner lazily, because it depends on the playground, and the `judge` build omits the
+    // playground. No other module has that dependency.
     const { ProgramRunner } = await import("../serve/program-runner.ts");
     const runner = subject === null ? null : await ProgramRunner.create(subject, directory, signal);
     // Import lazily, because Node's HTTP server is slow to load and most commands do not need it.

@@ -1,11 +1,13 @@
 /**
- * For each debugger, how to stop a node before its next message.
+ * Drivers that pause a node in a debugger before its next message.
  *
- * Native debuggers attach to the running process. pdb cannot (before Python 3.14), and Node's inspector must
- * be opened from within. These two therefore use a hook from `templates/debug`, which the interpreter loads
- * through an environment variable, so the node starts exactly as in the run, even through a script. The hook
- * writes its process id to a file and waits for SIGUSR2. If a launcher starts another process, the later id
- * wins.
+ * Native debuggers attach to the running process. pdb cannot attach before Python 3.14, and Node's inspector
+ * must be opened from inside the process. For these two, we load a hook from `templates/debug` through an
+ * environment variable. The node therefore starts exactly as in the original run, even through a wrapper
+ * script.
+ *
+ * The hook writes its pid to a file and waits for SIGUSR2. If a launcher starts another process, the new pid
+ * overwrites the launcher's.
  */
 
 import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
@@ -21,7 +23,7 @@ export const DEBUGGERS = ["pdb", "node", "gdb", "lldb", "dlv", "attach"] as cons
 
 export type DebuggerName = (typeof DEBUGGERS)[number];
 
-/** Chooses a debugger from the program's shebang, or from its name if a command line starts with an interpreter. */
+/** Chooses a debugger from the program's shebang. If `file` is itself a Python interpreter, chooses pdb. */
 export function defaultDebugger(file: string): DebuggerName {
   if (/^python[\d.]*$/.test(basename(file))) return "pdb";
   const [firstLine = ""] = readFileSync(file, "latin1").slice(0, 256).split("\n");
@@ -47,7 +49,7 @@ export interface DebugTarget {
 
 export interface DebuggerDriver {
   /**
-   * Stops the node for the first time. Resolves when the next message may be sent.
+   * Attaches the debugger and pauses the node. Resolves when the next message may be sent.
    *
    * @returns the debugger's process if it runs in this terminal, otherwise null
    */
@@ -141,8 +143,8 @@ async function stopByHook({ folder }: DebugTarget): Promise<void> {
 }
 
 /**
- * Stops a Node.js process, and waits for the hook to confirm by writing the inspector's address. Otherwise
- * the process could read a message before it handles the signal.
+ * Signals a Node.js process to pause, then waits until the hook writes the inspector's address. Without this
+ * wait, the process could read a message before handling the signal.
  */
 async function stopNode(target: DebugTarget): Promise<string> {
   rmSync(join(target.folder, "address"), { force: true });

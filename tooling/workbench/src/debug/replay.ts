@@ -46,7 +46,8 @@ export async function replay(
 ): Promise<MockPeers> {
   const firstOutput = transcript.find(({ kind }) => kind === "output");
   const isOnSchedule = (): boolean => isPaced && !isUnderDebugger();
-  // In a paced replay, wait only for the first output (startup) and the last.
+  // A paced replay follows the recorded timing. It waits for only two outputs: the first (to allow for
+  // startup) and the last.
   const peers = new MockPeers(
     transcript,
     (output) => !isOnSchedule() || output === firstOutput || output === transcript.at(-1),

@@ -1,6 +1,7 @@
 /**
- * Drives one run by a list of choices, one per step. At a step, all due events have happened and some
- * messages are held back. The choices are numbered in this order:
+ * Controls message delivery in one run, using a list of choices. A step occurs when all due events have
+ * happened and messages are still held back. Each step consumes one choice. The choices are numbered in this
+ * order:
  *
  *     deliver the oldest held message, or the second, …
  *     advance time to the next timer or operation, which overtakes all held messages
@@ -21,7 +22,7 @@ import type { Delays, Envelope, MessageScheduler } from "@gossip-glomers/simulat
 import type { StateSet } from "./state-set.ts";
 
 export interface Bounds {
-  /** How many steps to explore alternatives for. After that, messages are delivered in order. */
+  /** The search depth, in steps. Beyond this depth, messages are delivered in order. */
   readonly steps: number;
   /** The maximum number of dropped messages. */
   readonly losses: number;

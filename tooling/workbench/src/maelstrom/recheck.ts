@@ -1,4 +1,4 @@
-/** Checks a run that Maelstrom stored with our own checkers, which explain what Maelstrom does not. */
+/** Runs our checkers on a stored Maelstrom run, to add explanations that Maelstrom lacks. */
 
 import { OptionError } from "@gossip-glomers/engine";
 import { type CheckedRun, type CheckSettings, checkRun, isAboutRun } from "@gossip-glomers/engine/stored";

@@ -2,9 +2,9 @@
 import type { WorkloadName } from "@gossip-glomers/protocol";
 
 interface Exercise {
-  /** Options of `glomers test` for a short run that the template passes. */
+  /** The `glomers test` options for a short test. The unmodified template passes this test. */
   readonly options: string;
-  /** The last paragraph of the README: a test that the template fails, if there is one. */
+  /** The README's last paragraph. Where possible, it suggests a test that the template fails. */
   readonly next: string;
   /** Why the template fails the first part of its challenge, if it does. */
   readonly shortcoming?: string;

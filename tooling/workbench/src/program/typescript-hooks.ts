@@ -1,2 +1,2 @@
-/** The entry point of the thread in which Node runs the hooks for importing TypeScript. */
+/** The entry point for Node's module hooks thread. These hooks let Node import TypeScript. */
 export { initialize, load, resolve } from "@gossip-glomers/guests/import-hooks";

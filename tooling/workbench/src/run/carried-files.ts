@@ -10,13 +10,16 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { TOOL_FOLDERS } from "./folder-view.ts";
 
-/** Deep enough for `app/journal` and `app/n0`. The search goes deeper only in folders named after a node. */
+/**
+ * The search depth, enough to reach `app/journal` and `app/n0`. Folders named after a node have no depth
+ * limit.
+ */
 const MAX_DEPTH = 2;
 
 /** Limited because each candidate holds a file descriptor. */
 const MAX_CANDIDATES = 100;
 
-/** Our own temporary folders, which each serve one run. */
+/** The prefix of our temporary folders. We skip them, because runs never share them. */
 const OWN_PREFIX = "glomers-";
 
 interface Search {
@@ -24,8 +27,8 @@ interface Search {
   readonly nodes: readonly string[];
   readonly sinceMs: number;
   /**
-   * Whether the failed run is the only run since `sinceMs`. If so, files created since then cannot come from
-   * an earlier run.
+   * True if no other run has happened since `sinceMs`. We then ignore files created after `sinceMs`, because
+   * they cannot hold an earlier run's state.
    */
   readonly isFirstRun: boolean;
   /** The absolute path of the run store. The search skips this folder. */

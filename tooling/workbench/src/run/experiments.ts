@@ -1,9 +1,11 @@
 /**
- * Finds out what a failure in virtual time depends on. Where applicable, it repeats the run:
+ * Reruns a virtual-time failure under different conditions, to learn what it depends on. Where applicable, we
+ * rerun:
  *
  * - without faults;
  * - without preemption;
- * - with muting, to find Maelstrom's verdict if Maelstrom would stop reading a node's output.
+ * - with muting. Maelstrom stops reading a node's output after certain errors, so this rerun shows
+ *   Maelstrom's verdict.
  */
 import {
   applyExperiments,
@@ -88,8 +90,9 @@ async function findNeededFaults(
 }
 
 /**
- * Used when the failure needs no single kind of fault. Returns all the faults if none can occur in an
- * official test, because the failure must then depend on an unofficial fault. Otherwise returns none.
+ * Called if removing any one kind of fault still leaves the failure. If every fault is unofficial (never used
+ * in an official test), the failure must depend on an unofficial fault, so we return them all. Otherwise
+ * returns an empty list.
  */
 function findJointlyNeeded(options: TestOptions, faults: readonly FaultName[]): readonly FaultName[] {
   return selectUnofficial(options, faults).length === faults.length ? faults : [];

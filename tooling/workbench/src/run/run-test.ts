@@ -1,6 +1,7 @@
 /**
- * Runs one test, for every command. An executable (`--bin`) runs as child processes in real time, and a guest
- * (`--module`) in a worker thread in virtual time. The engine does the rest, the same way for both.
+ * Runs one test. All commands share this code. An executable (`--bin`) runs as child processes in real time.
+ * A guest (`--module`) runs in a worker thread in virtual time. The engine handles everything else
+ * identically for both.
  */
 import type { Finding } from "@gossip-glomers/diagnostics";
 import {
@@ -50,7 +51,7 @@ export interface CompletedRun extends Test, Execution {
   readonly omitsSourceLines?: boolean;
   /** How many events a rerun has annotated with source lines, counting from the first event. */
   readonly repeatedEvents?: number;
-  /** Set if the run's first kind of error also occurred in a rerun without faults. */
+  /** True if a rerun without faults produced the same kind of error as this run's first finding. */
   readonly failsWithoutFaults?: boolean;
 }
 
@@ -82,8 +83,8 @@ export async function runForVerdict(given: Test, controls: RunControls = {}): Pr
 }
 
 /**
- * Returns the subject's fallback if the run hit a feature that virtual time does not support. This is decided
- * per run, so that a verdict does not depend on earlier runs.
+ * Loads the guest's fallback version if the run hit a feature that virtual time does not support. We decide
+ * this separately for each run, so that earlier runs cannot affect a verdict.
  */
 export async function loadFallbackIfNeeded(
   subject: TestSubject,
@@ -95,15 +96,12 @@ export async function loadFallbackIfNeeded(
   return subject.loadFallback(need);
 }
 
-/** Whether recording source lines is optional for this subject, and makes its runs much slower. */
+/** Whether we can make this subject's runs much faster by not recording source lines. */
 export function hasCostlyLines(subject: TestSubject): boolean {
   return chooseSourceLines(subject) !== "always";
 }
 
-/**
- * Whether this subject collects source lines only in a rerun. That applies to single runs as well as bulk
- * runs.
- */
+/** Whether this subject always needs a rerun to record source lines, even when we run only a single test. */
 export function defersSourceLines(subject: TestSubject): boolean {
   return chooseSourceLines(subject) === "on repeat";
 }
@@ -120,8 +118,8 @@ export async function withSourceLines(run: CompletedRun, controls: RunControls):
 }
 
 function mayCiteLines(outcome: RunOutcome): boolean {
-  // Repeat a crashed run only if its setup failed, because no other crash report cites messages. Other
-  // crashes may come from exceeding a limit, and a repeat would exceed it again.
+  // Repeat a crashed run only if its setup failed. Reports of other crashes cite no messages. Those runs may
+  // also have exceeded a limit, and would exceed it again.
   if (outcome.kind === "crashed") return outcome.hasSetupFailed === true;
   if (hasFailed(getStatus(outcome)) || hasEndedInStorm(outcome)) return true;
   return outcome.judged.findings.some(({ story }) => story.steps.length > 0);

@@ -37,7 +37,7 @@ export function withScript(options: TestOptions, script: Script): TestOptions {
     assignShare: null,
     ownKeys: false,
     evenTurns: false,
-    // A script without operations gets random ones, unless the rate is 0.
+    // If the script has no operations, set the rate to 0. Otherwise the run would generate random operations.
     rate: hasOperations ? 5 : 0,
     timeLimitSeconds: Math.max(minTimeLimitSeconds, hasOperations ? 60 : measureDurationSeconds(options)),
     nemesis: [],
@@ -58,7 +58,9 @@ function measureDurationSeconds(options: TestOptions): number {
   return Math.floor((listEventTimes(options).at(-1) ?? 0) / 1e9) + 1;
 }
 
-/** Renumbers each node's clients without gaps, so that the only one left of twenty is `n0`, not `n0/19`. */
+/**
+ * Renumbers each node's clients to close gaps. For example, if only client `n0/19` remains, it becomes `n0`.
+ */
 export function withoutIdleClients(options: TestOptions): TestOptions {
   const { faults, operations } = getScript(options);
   const nodeCount = options.nodes.length;
@@ -79,7 +81,8 @@ export function withEndAt(options: TestOptions, end: Nanoseconds): TestOptions {
   if (script === null) return { ...options, timeLimitSeconds: limit };
   const faults = script.faults.filter(({ from }) => from < end);
   const operations = script.operations.filter(({ at }) => at < end);
-  // If no operations remain, go through `withScript`, so that the run does not get random ones.
+  // If no operations remain, the run would generate random ones. `withScript` prevents that by setting the
+  // rate to 0.
   if (!isEndless && operations.length === 0)
     return withEndAt(withScript(options, { faults, operations }), end);
   return { ...options, timeLimitSeconds: limit, script: { faults, operations } };
@@ -117,7 +120,8 @@ export function withLatency(options: TestOptions, latencyMs: number): TestOption
 }
 
 /**
- * Removes a node with its clients and the faults that target only it, and renumbers the other nodes from n0.
+ * Removes a node and its clients, and renumbers the other nodes from n0. Drops any fault that has no target
+ * left.
  */
 export function withoutNode(options: TestOptions, removed: string): TestOptions {
   const kept = options.nodes.filter((node) => node !== removed);

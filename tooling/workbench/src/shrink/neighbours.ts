@@ -1,6 +1,6 @@
 /**
- * Guesses which operations a failure needs besides those that its finding cites. A right guess saves the many
- * long runs that delta debugging would need to get there.
+ * A failure may need more operations than its finding cites. This module guesses the extra operations. A
+ * correct guess saves many long runs of delta debugging.
  */
 
 import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";

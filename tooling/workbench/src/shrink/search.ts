@@ -8,7 +8,7 @@ import { countLines, hasNetworkFaults, hasRandomNetwork } from "./changes.ts";
 import type { Edit } from "./edits.ts";
 import type { Trials } from "./trials.ts";
 
-/** When comparing run sizes, a random network counts as this many single-message faults. */
+/** The weight of a random network in `measureSize`. For comparison, a fault on one message weighs 1. */
 const RANDOM_NETWORK_SIZE = 4;
 
 /** Keep only the last few improvements, because each holds a whole trace. */
@@ -42,7 +42,7 @@ export class Search {
   best: CompletedRun;
   readonly improvements: CompletedRun[] = [];
   readonly #trials: Trials;
-  /** The commands of the candidates so far. */
+  /** The commands of the candidates that we have already tried. */
   readonly #tried = new Set<string>();
 
   constructor(failing: CompletedRun, trials: Trials) {
@@ -56,7 +56,10 @@ export class Search {
     if (this.improvements.length > MAX_KEPT_IMPROVEMENTS) this.improvements.shift();
   }
 
-  /** Removing one thing can make another removable, so the edits are listed anew until none is accepted. */
+  /**
+   * Lists and applies edits repeatedly, until no edit is accepted. One pass is not enough, because one
+   * removal can enable another.
+   */
   async repeatUntilMinimal(listEdits: (run: CompletedRun) => readonly Edit[], seeds = 1): Promise<void> {
     let before: CompletedRun;
     do {
@@ -65,7 +68,7 @@ export class Search {
     } while (this.best !== before);
   }
 
-  /** Keeps every edit after which the run still fails. */
+  /** Tries each edit, and keeps it if the run still fails. */
   async applyEach(edits: readonly Edit[], seeds = 1): Promise<void> {
     const queue = listAttempts(edits, seeds);
     while (queue.length > 0) {
@@ -94,7 +97,7 @@ export class Search {
     return false;
   }
 
-  /** Takes edits from the queue, runs them concurrently, and returns those after which the run fails. */
+  /** Tries a batch of queued edits concurrently. Returns the edits that preserve the failure. */
   async #tryBatch(queue: Attempt[]): Promise<readonly Success[]> {
     const current = identify(this.best.options);
     const batchSize = this.#trials.getBatchSize(this.best.options.nodes.length);
@@ -140,7 +143,7 @@ function combine(edits: readonly Edit[]): Edit {
   return (options) => edits.reduce((edited, edit) => edit(edited), options);
 }
 
-/** A pinned network is not part of the command, but it changes the run. */
+/** Returns a key for the run. The command alone is not enough, because it omits the pinned network. */
 function identify(options: TestOptions): string {
   return `${formatCommand(options)} ${options.pinnedNetwork?.kind ?? ""}`;
 }

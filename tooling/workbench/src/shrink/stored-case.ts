@@ -42,14 +42,17 @@ export function loadStoredCase(
   return { options: withRecordedLatency(options, folder), seed, folder };
 }
 
-/** The default latency depends on the program, and was always 0 in older runs. The trace has the actual one. */
+/**
+ * Reads the run's actual latency from its trace. We cannot rely on the default, because it depends on the
+ * program and used to be 0.
+ */
 function withRecordedLatency(options: TestOptions, folder: string): TestOptions {
   if (options.isLatencyFixed || traceFile(folder) === null) return options;
   const recorded = readTrace(folder).header.options.latency;
   return typeof recorded === "number" ? withLatency(options, recorded) : options;
 }
 
-/** Returns the error that leads a stored run's report, or null if there is none. */
+/** Returns a stored run's first finding if that finding is an error, or null otherwise. */
 export function readLeadingError(folder: string, named: NamedWorkload | null): Finding | null {
   const [first] = checkRun(folder, { ...NO_OVERRIDES, workload: named?.workload ?? null }, disk).findings;
   return first?.severity === "error" ? first : null;

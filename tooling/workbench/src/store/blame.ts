@@ -6,8 +6,8 @@ import { getCliName } from "../cli/cli-name.ts";
 /**
  * Returns the node that the first finding blames, or null.
  *
- * A wrong reply often only exposes another node's mistake. So prefer the node that the explanation is about:
- * the `node` param of the first reason that has one.
+ * A wrong reply often only exposes another node's mistake. We therefore look at the explanation's reasons
+ * (`phrases.because`) first, and take the first `node` param that we find.
  */
 export function findBlamedNode([finding]: readonly Finding[], nodes: readonly string[]): string | null {
   if (finding === undefined) return null;
@@ -15,8 +15,7 @@ export function findBlamedNode([finding]: readonly Finding[], nodes: readonly st
   const subjects = phrases.because.map(findSubject);
   const step =
     steps.find(({ isGuilty }) => isGuilty === true) ?? steps.find(({ isWrong }) => isWrong === true);
-  // If the step is a message to the finding's own node, the message was correct and its receiver mishandled
-  // it.
+  // If the step is a message sent to `finding.node`, blame that receiver. It mishandled a correct message.
   const isReceiverAtFault = step?.arrives !== undefined && step.to !== undefined && step.to === finding.node;
   // Never blame a service. If a service sent the message, blame the receiving node instead.
   const suspects = [...subjects, isReceiverAtFault ? step.to : undefined, step?.node, step?.to, finding.node];
@@ -45,7 +44,7 @@ export function debugCommandFor(
 
 /**
  * Returns the first finding that blames `node`. A finding can group several cases, such as ten duplicate ids.
- * If only a later case blames the node, the finding is returned with that case as its story.
+ * If only a later case blames the node, returns a copy of the finding that describes that case.
  */
 export function findFindingFor(
   node: string,

@@ -66,8 +66,8 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
 }
 
 /**
- * Makes the rerun command use this copy of `glomers` if an older release stored the run. The command now
- * includes extra options, and the older release does not support them.
+ * If an older release stored the run, makes the rerun command use this copy of `glomers`. We add options to
+ * such a command to restore old defaults, and the older release does not support them.
  */
 function withCurrentCommand(runPath: string, judged: JudgedRun): JudgedRun {
   if (judged.again === null || !hasFormerDefaults(runPath, disk)) return judged;
@@ -91,7 +91,8 @@ function loadShrunkRun(runPath: string): Pick<PageData, "shrunk"> {
 function loadGzippedTrace(runPath: string, judged: JudgedRun): Uint8Array | null {
   const file = traceFile(runPath);
   if (file === null) return gzipSync(printTrace(judged));
-  // Assume that gzip at least halves a trace. Unpacking it to find out would take another 300 MB of memory.
+  // Assume that the unpacked trace is at least twice the size of the gzip file. Unpacking it to check would
+  // take another 300 MB of memory.
   if (file.endsWith(".gz") && statSync(file).size > MAX_TRACE_BYTES / 2) return null;
   try {
     return readGzippedTrace(file, MAX_TRACE_BYTES);

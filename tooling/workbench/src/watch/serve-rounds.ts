@@ -24,7 +24,7 @@ export interface RoundEnd {
   readonly code: number;
   readonly reportedPartId: string | null;
   readonly wasInterrupted: boolean;
-  /** Whether this process can make another round. */
+  /** Whether this process can be reused for the next round. */
   readonly isReusable: boolean;
 }
 

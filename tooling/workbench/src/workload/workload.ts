@@ -1,5 +1,5 @@
 /**
- * The entry point `@gossip-glomers/workbench/workload`. Its types are the engine's `api.ts`, which the build
- * copies.
+ * The entry point `@gossip-glomers/workbench/workload`. The build copies the engine's `api.ts` to provide the
+ * type declarations.
  */
 export { defineWorkload, t } from "@gossip-glomers/engine/workload";

@@ -57,7 +57,7 @@ export function addDataEdges(
   }
 }
 
-/** @param versionOf finds the version that a step read or wrote */
+/** @param versionOf returns the version read or written by a micro-operation */
 export function createExplainer(versionOf: (step: MicroOperation) => Version | undefined): ExplainDependency {
   return (relation, from, to) => {
     const type = keyword(relationNames(relation).join());

@@ -72,7 +72,7 @@ export class DependencyGraph {
     }
   };
 
-  /** The writes that a transaction saw: for a list, not only the last append but all of them. */
+  /** Visits the writes that a transaction observed. Reading a list observes every append in that list. */
   readonly observedWrites: DependencySource = (transaction, visit) => {
     const isList = this.readsFrom.history.dataType === "list";
     for (const access of this.readsFrom.accessesOf(transaction)) {
@@ -83,7 +83,9 @@ export class DependencyGraph {
     }
   };
 
-  /** The graph of `dependencies` and of the guarantee's client order. */
+  /**
+   * Builds a graph from `dependencies`. Adds process or real-time edges if the guarantee requires that order.
+   */
   build(dependencies: DependencySource): PredecessorLists {
     const { transactions } = this.readsFrom.history;
     const { order } = this.guarantee;
@@ -134,8 +136,8 @@ export class DependencyGraph {
 }
 
 /**
- * Real-time order in linear space. Points in time form a chain; a transaction comes after the last point
- * before its invocation, and before the first point after its completion.
+ * Represents real-time order with a linear number of edges, using a chain of points in time. Each transaction
+ * has an edge from the last point before its invocation, and an edge to the first point after its completion.
  */
 class Timeline {
   /** For each point, how many transactions had completed by then. */
@@ -146,7 +148,10 @@ class Timeline {
     this.#completed = completed;
   }
 
-  /** Call this in the order of invocations. Returns null if no transaction had completed yet. */
+  /**
+   * Returns the last point before the transaction's invocation, or null if nothing had completed yet. Pass
+   * transactions in invocation order.
+   */
   pointBefore(transaction: Transaction): number | null {
     const invokedAt = invocationIndex(transaction);
     if (invokedAt === Number.NEGATIVE_INFINITY) return null;

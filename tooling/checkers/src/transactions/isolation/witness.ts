@@ -54,12 +54,12 @@ export function witnessOfRefutation(
   builder.addPremises(parts.filter((part) => part.kind === "cycle"));
 
   const cases = root.kind === "cycle" ? [root] : root.cases.filter((part) => part.kind === "cycle");
-  // Present the case with an rw edge as the anomaly, since "a read missed a write" is clearest. The other
-  // case becomes its justification.
+  // Each case refutes one order of two versions. Report the case with an rw edge, because "a read missed a
+  // write" is clearest. The other case shows why the opposite order is impossible.
   const main = cases.find(({ read }) => read !== null) ?? cases[0];
   const opposite = cases.find((part) => part !== main) ?? null;
-  // Nested cases come from backtracking. They cannot be shown as one cycle, so report `no-version-order`
-  // instead.
+  // If the search had to backtrack, the proof contains nested cases. One cycle cannot show such a proof, so
+  // report `no-version-order`.
   const hasNestedCases = parts.some((part) => part.kind === "cases" && part !== root);
   if (main === undefined || hasNestedCases) {
     return { kind: "no-version-order", keys: builder.keys(), transactions: builder.transactions() };
@@ -86,7 +86,7 @@ function sortPremisesFirst(root: Refutation): Refutation[] {
 }
 
 /**
- * Joins the last and the first dependency of a cycle if both come from the client order, which is transitive.
+ * Merges a cycle's last and first edges if both are process or real-time edges. Those orders are transitive.
  */
 function mergeEnds(cycle: Cycle): Cycle {
   const first = cycle[0];
@@ -116,7 +116,9 @@ interface Stop {
  */
 class WitnessBuilder {
   readonly #graph: DependencyGraph;
-  /** The cycle of each premise, which later dependencies cite as `otherwise`. */
+  /**
+   * Maps each premise to its cycle. A dependency that relies on the premise stores this cycle in `otherwise`.
+   */
   readonly #cycles = new Map<Refutation, Cycle>();
   readonly #transactions = new Set<Transaction>();
   readonly #keys = new Set<Key>();
@@ -139,12 +141,15 @@ class WitnessBuilder {
     return [...this.#transactions].sort((a, b) => a.id - b.id);
   }
 
-  /** Returns the keys whose version order the proof involves. */
+  /** Returns each key for which the proof considers the order of versions. */
   keys(): readonly Datum[] {
     return [...this.#keys].sort((a, b) => a.id - b.id).map(({ value }) => value);
   }
 
-  /** @param premises in dependency order, because each premise's cycle includes those of earlier premises */
+  /**
+   * @param premises must be in dependency order, because a premise's cycle embeds the cycles of earlier
+   * premises
+   */
   addPremises(premises: readonly CycleRefutation[]): void {
     for (const premise of premises) this.#cycles.set(premise, this.explainRefutation(premise, null));
   }
@@ -199,8 +204,8 @@ class WitnessBuilder {
   }
 
   /**
-   * Finds the farthest stop that `from` precedes in the guarantee's client order. Searches only after
-   * `fromIndex`.
+   * Searches the stops after `fromIndex`. Returns the last one that follows `from` in process or real-time
+   * order, depending on the guarantee.
    */
   #findLastClientSuccessor(from: Stop, stops: readonly Stop[], fromIndex: number): Stop | undefined {
     const { order } = this.#graph.guarantee;
@@ -236,7 +241,7 @@ class WitnessBuilder {
     const best = known.find(([type]) => type !== "rw") ?? known[0];
     if (best !== undefined) return this.#explainKnown(...best);
 
-    // Below snapshot isolation, a constraint adds only its ww edge.
+    // At levels weaker than snapshot isolation, a version constraint adds a ww edge but no rw edges.
     const hasRwEdges = isAtLeast(graph.guarantee.level, "snapshot-isolation");
     for (const constraint of constraints) {
       const { earlier, later } = constraint;

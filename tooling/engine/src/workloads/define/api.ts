@@ -1,5 +1,5 @@
 /**
- * The types of `glomers/workload`, with which a file defines a workload. docs/reference/workload-files.md is
+ * The types that `glomers/workload` exports for defining a workload. See docs/reference/workload-files.md for
  * the manual.
  *
  * These declarations are published as they are, so this file imports nothing.
@@ -110,17 +110,17 @@ interface CallBase<Type, Fields> {
   /** The time of the reply. Infinity if the outcome is unknown. */
   readonly endedAtMs: number;
   /**
-   * Whether this is a final request. The workload's `final` produces these. Without `final`, `--final-phase`
-   * produces them.
+   * Whether the call belongs to the final phase. Final requests come from the workload's `final` function if
+   * it has one, and otherwise from `--final-phase`.
    */
   readonly isFinal: boolean;
 }
 
 /**
  * - `ok`: the node replied.
- * - `fail`: the node replied with an error that the message declares, which `error` names. Without `error`,
- *   the request had no effect for some other reason.
- * - `info`: the outcome is unknown, as after a timeout.
+ * - `fail`: the request had no effect. If the node replied with one of the message's declared errors, `error`
+ *   holds its name.
+ * - `info`: the outcome is unknown, for example after a timeout.
  */
 type Outcome<M> =
   | { readonly outcome: "ok"; readonly reply: ReplyFields<M>; readonly error?: undefined }
@@ -157,8 +157,8 @@ export interface FinalContext<M extends Messages> {
 }
 
 /**
- * What a request does to the model: it replies, or fails with a declared error. Without `state`, the state
- * stays as it is. Fields that `reply` leaves out may have any value.
+ * The result of applying a request to the model: a reply or a declared error. Omit `state` to leave the state
+ * unchanged. Omit a field from `reply` to accept any value for it.
  */
 export type Transition<M, State> =
   | ({ readonly state?: State; readonly error?: undefined } & ExpectedReply<ReplyFields<M>>)
@@ -185,7 +185,10 @@ type ReadReply<M extends Messages> = {
   [Type in keyof M]: M[Type] extends { readonly readOnly: true } ? ReplyFields<M[Type]> : never;
 }[keyof M];
 
-/** The service as if it handled one request at a time. A history is correct if it is linearizable. */
+/**
+ * Describes how the service behaves when it handles one request at a time. A history is correct if it is
+ * linearizable under this model.
+ */
 export interface Model<M extends Messages, State> {
   /** A state is made of JSON values, Maps and Sets. */
   readonly initial: State;
@@ -198,9 +201,9 @@ export interface Model<M extends Messages, State> {
    * Whether a read-only request could return `reply` after further updates to this state. For example, the
    * log "ab" can lead to a read of "abc".
    *
-   * If a state cannot lead to any read in the history, the checker treats it as equal to all other such
-   * states. This makes concurrent appends much faster to check. It is correct only if updates always succeed,
-   * and their replies reveal nothing about the state.
+   * Some states cannot lead to any read in the history. The checker merges all those states, so concurrent
+   * appends are much faster to check. Use `leadsTo` only if updates always succeed, and their replies reveal
+   * nothing about the state.
    */
   readonly leadsTo?: (state: NoInfer<State>, reply: ReadReply<M>) => boolean;
   /**
@@ -231,13 +234,16 @@ export interface WorkloadDefinition<M extends Messages, State> {
   /** Returns the requests that a client sends at the end, when all faults are over. */
   readonly final?: (context: FinalContext<NoInfer<M>>) => readonly Request<NoInfer<M>>[];
   readonly model?: Model<NoInfer<M>, State>;
-  /** Returns or yields the violations in a history. Its calls are in the order in which they began. */
+  /** Returns or yields the violations in a history. The history is sorted by start time. */
   readonly invariant?: (history: readonly Call<NoInfer<M>>[]) => Iterable<Violation<NoInfer<M>>>;
   /** How long a client waits for a reply. Default: ten times the latency, and at least 1000. */
   readonly timeoutMs?: number;
 }
 
-/** Export it as the default of a file for `-w`, or pass it to `simulate`. */
+/**
+ * A defined workload. To use it with `-w`, make it a file's default export. You can also pass it to
+ * `simulate`.
+ */
 export interface Workload {
   readonly kind: "workload";
   readonly name: string;

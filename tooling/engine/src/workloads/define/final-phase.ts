@@ -1,9 +1,9 @@
 /**
  * The final phase of a user-defined workload.
  *
- * If the workload defines `final`, clients send only the requests that it returns, because an invariant may
- * rely on that. Otherwise each node gets one request from `generate`, and then every read-only request that
- * has ever succeeded.
+ * If the workload defines `final`, clients send exactly those requests, because extra requests could break an
+ * invariant. Otherwise each node receives one request from `generate`. Clients then repeat every read-only
+ * request that succeeded earlier, on each node.
  */
 import { type FinalPhaseRules, printCanonically, readErrorName } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
@@ -28,8 +28,8 @@ export function createFinalPhase(definition: Definition): FinalPhase {
   const rules: FinalPhaseRules = {
     allowsSingleLeader: true,
     isRegularFailure(completion) {
-      // Accept an unknown outcome, because retrying an update is unsafe. Also, a correct update may block,
-      // for example on a lock.
+      // Do not retry after an unknown outcome, because repeating an update is unsafe. A correct update may
+      // also time out, for example while waiting for a lock.
       if (completion.type === "info" || RESULTS.has(readErrorName(completion))) return true;
       const message = messages.get(completion.f);
       return message !== undefined && findDeclaredError(message, completion) !== undefined;

@@ -1,6 +1,6 @@
 /**
- * Calls the functions of a workload's definition. They are the user's code, so nothing about them is taken
- * on trust, and whatever goes wrong becomes a `WorkloadError` with its line.
+ * Calls the functions in a workload definition. These are user code, so we do not trust them. Any problem
+ * becomes a `WorkloadError` that points to the user's source line.
  */
 import { isMutationError, printCanonically } from "@gossip-glomers/checkers";
 import { ForbiddenCall, runDeterministically } from "./determinism.ts";
@@ -15,7 +15,7 @@ import {
 /** The function that is being called. */
 let running: UserFunction | null = null;
 
-/** Its only element is the id of the running call, or 0 between calls. */
+/** A one-element array that holds the running call's id, or 0 between calls. */
 let runningCall: Int32Array = new Int32Array(1);
 let lastCallId = 0;
 

@@ -34,7 +34,7 @@ export type KafkaOptions = Pick<WorkloadOptions, "keyCount" | "maxWritesPerKey" 
 
 interface GeneratorState {
   readonly pool: KeyPool;
-  /** An operation that was drawn, but postponed so that its key is assigned first. */
+  /** An operation that is waiting, because we chose to emit an `assign` for its key first. */
   readonly postponed: KeyedOp | null;
   /** The highest acknowledged offset of each key. A key is removed once a poll reaches that offset. */
   readonly unread: Offsets;

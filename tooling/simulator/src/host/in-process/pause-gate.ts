@@ -34,7 +34,8 @@ export class PauseGate {
   }
 
   /**
-   * Each task gets its own clock event, as without a pause, so that its microtasks run before the next task.
+   * Runs each queued task in a separate clock event, just as on an unpaused node. One task's microtasks then
+   * finish before the next task starts.
    */
   #releaseNext(): void {
     if (this.#queue.length === 0) return;

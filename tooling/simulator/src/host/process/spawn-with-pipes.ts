@@ -75,8 +75,8 @@ export async function spawnWithPipes(
  * nearly every program.
  */
 async function createPipes(): Promise<Pipes | null> {
-  // Skip worker threads: on exit, a worker closes every descriptor that it opened, even one that a socket
-  // already closed.
+  // Do not create pipes in a worker thread. An exiting worker closes every descriptor that it opened, even if
+  // a socket has already closed that descriptor.
   if (process.platform !== "linux" || !isMainThread) return null;
   const opened: number[] = [];
   const open = (path: string, flags: number): number => {
@@ -102,7 +102,7 @@ async function createPipes(): Promise<Pipes | null> {
     closeAll(opened);
     return null;
   } finally {
-    // If no descriptor was free, the shell has no streams.
+    // The streams are missing if `spawn` ran out of file descriptors.
     shell.stdin?.destroy();
     shell.stdout?.destroy();
   }

@@ -70,7 +70,7 @@ export async function createProgramTable(
   const answers = new Map<string, ChosenProgram | null>();
   for (const [part, choice] of table) {
     if ("subject" in choice || (!hasParts && choice.contenders.length === 0)) continue;
-    // Ask only once for the parts of a challenge that have the same candidates.
+    // If several parts of a challenge have the same candidate programs, ask the user only once.
     const key = identifyQuestion(part, choice);
     if (!answers.has(key)) answers.set(key, await pickProgram(askWhichProgram(part), choice, flags, context));
     const picked = answers.get(key) ?? null;
@@ -206,8 +206,8 @@ function meansSolutions(
   if (!mayHaveProgram) return true;
   if (!virtual) return false;
   if (folder.contents.hasOnlyOurNodes && !isRemembered) return true;
-  // Existing scripts pass `--virtual` to run our solutions in folders with unrelated code. Do not prompt for
-  // a program there.
+  // Existing scripts use `--virtual` to run our solutions, even in folders with unrelated code. Keep those
+  // scripts working: if no program fits a part, run the solutions without prompting.
   const table = draftTable(parts, request, folder);
   return listAssignments(table).length === 0 && listOpenQuestions(table).length === 0;
 }

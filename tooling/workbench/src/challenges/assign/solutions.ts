@@ -1,10 +1,9 @@
 /**
  * Selects challenges by name, and finds their solutions on disk.
  *
- * A solution is the package that a workspace's `glomers.json` names, or else `packages/<challenge>`, in the
- * working directory or above it. If there is none,
- * the solutions that ship with the `glomers` package are used. The workbench never imports a solution,
- * so that a change to one cannot change how another is judged.
+ * We search the working directory and its parents. A workspace's `glomers.json` may name the solution
+ * package; the default is `packages/<challenge>`. If we find no solutions, we use those bundled with
+ * `glomers`. The workbench never imports a solution, so editing one solution cannot affect another's verdict.
  */
 
 import { readFileSync } from "node:fs";
@@ -30,7 +29,7 @@ import {
 export interface ChallengeSelection {
   /** The selected parts, in `PARTS` order. If the user named none, all are selected. */
   readonly ids: readonly string[];
-  /** Whether the user gave at least one ID or number, as opposed to only package names. */
+  /** Whether the user gave a part ID or number, such as `5a` or `5`. Package names do not count. */
   readonly isExplicit: boolean;
 }
 
@@ -49,7 +48,7 @@ export function selectParts(names: readonly string[]): ChallengeSelection {
   return { ids: selected.map(({ id }) => id), isExplicit: names.some((name) => !packages.includes(name)) };
 }
 
-/** Returns the parts that a name stands for, which are none if it is unknown. */
+/** Returns the parts that match a name, or an empty list for an unknown name. */
 export function findChallenges(name: string): readonly Part[] {
   return PARTS.filter((part) => matchesName(part, name));
 }
@@ -61,7 +60,7 @@ function matchesName({ id, challenge }: Part, name: string): boolean {
 }
 
 /**
- * Returns the table from part to solution. Each part has the targets that apply to its solution.
+ * Maps each part to its solution. Drops any of the part's targets that do not apply to that solution.
  *
  * @param includeOpen - whether to run a challenge even if its package marks it as open (unsolved)
  * @throws {OptionError} if a package.json is invalid, or if no challenge has a program. The latter usually
@@ -150,8 +149,8 @@ function hasSolutions(workspace: string): boolean {
 }
 
 /**
- * Whether the folder is in the user's own monorepo. We treat such a monorepo as a solutions workspace only if
- * the user passes `--solutions`.
+ * Whether the folder is in a monorepo whose packages are not marked as solutions. We run those packages as
+ * solutions only with `--solutions`.
  */
 export function isInOwnMonorepo(directory: string): boolean {
   const root = findWorkspace(directory);

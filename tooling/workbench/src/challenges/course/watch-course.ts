@@ -1,7 +1,7 @@
 /**
  * Interactive `challenges --watch`. The user presses keys to see hints, the task or the list of parts, or to
- * switch parts. Switching runs the commands that we would otherwise suggest after a pass, so the same
- * safeguards apply. In particular, `glomers new` refuses a non-empty folder.
+ * switch parts. To switch, we run the same commands that we normally suggest after a pass. Their safeguards
+ * therefore still apply: for example, `glomers new` refuses a non-empty folder.
  */
 import type { Part } from "@gossip-glomers/engine";
 import { layOutCommand } from "../../cli/command-layout.ts";
@@ -51,7 +51,7 @@ class CourseWatch {
   readonly #shell: Context;
   /** The number of hints that the user has seen, by the part's id. */
   readonly #hintCounts = new Map<string, number>();
-  /** The stage after the latest round. */
+  /** The user's position in the course after the latest round. */
   #stage: Stage | null = null;
   #chosenStep: Step | null = null;
 
@@ -133,7 +133,10 @@ class CourseWatch {
     return { key: "h", label: `hint ${number} of ${HINT_COUNT}`, perform };
   }
 
-  /** Also reprints the hints seen so far, because each round clears the screen. */
+  /**
+   * Prints the task and the hints revealed so far. The hints need reprinting, because each round clears the
+   * screen.
+   */
   #printTask(part: Part): Effect {
     this.#printLines([renderTaskText(part, undefined, this.#context.output)]);
     return this.#printSeenHints(part);

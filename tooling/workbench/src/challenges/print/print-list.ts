@@ -1,4 +1,7 @@
-/** `challenges --list`: the task of one part, or the programs and the progress of several. */
+/**
+ * `challenges --list`. For a single part, prints its task. For several parts, prints their programs and
+ * progress.
+ */
 import { resolve } from "node:path";
 import { PARTS, type Part, withoutTargets } from "@gossip-glomers/engine";
 import {
@@ -30,7 +33,7 @@ import { renderTask } from "./render-task.ts";
 
 const NO_PROGRESS: Progress = { statuses: new Map(), elsewhere: [] };
 
-/** @param choices - null if the folder has no program of the user's */
+/** @param choices - null if the folder contains no user program */
 export async function printList(
   options: ChallengesOptions,
   choices: ProgramTable | null,
@@ -47,8 +50,8 @@ export async function printList(
   const { elsewhere } = progress;
   const [first, ...others] = parts;
   const isOneTask = first !== undefined && first.limit !== null && others.length === 0 && !options.solutions;
-  // When showing a single task, ignore a node that was written for another challenge, so that we suggest
-  // creating a new one. With several parts, the table shows whichever program would run.
+  // If we show a single task, ignore nodes written for other challenges. We then suggest creating a new node.
+  // If we show several parts, the table lists whichever program would run.
   const borrowedIds = isOneTask ? listBorrowedIds(choices ?? new Map(), progress.statuses) : [];
   const table = choices && withoutPrograms(choices, borrowedIds);
   const statuses = new Map([...progress.statuses].filter(([id]) => !borrowedIds.includes(id)));
@@ -84,8 +87,8 @@ export async function printList(
 }
 
 /**
- * Lists the parts whose program is a `glomers new` node for a different challenge. That happens because such
- * a node is the fallback for any part that the user names.
+ * Lists the parts that would run a node meant for a different challenge. This happens because any part that
+ * the user names can fall back to a node from `glomers new`.
  */
 function listBorrowedIds(table: ProgramTable, statuses: Progress["statuses"]): readonly string[] {
   const ids: string[] = [];
@@ -102,8 +105,8 @@ function withoutPrograms(table: ProgramTable, ids: readonly string[]): ProgramTa
 }
 
 /**
- * Plans how a `glomers new` user begins their next challenge. That challenge follows the last one that they
- * started.
+ * Finds the last challenge that the user started, and suggests a command to start the next one. Applies only
+ * to `glomers new` projects.
  */
 function planNewChallenge(
   table: ProgramTable,
@@ -152,8 +155,8 @@ function describeCourse(table: ProgramTable, store: string, context: Context): r
 }
 
 /**
- * Suggests `--save` for parts without a program, unless all programs come from `glomers new`. A gap then only
- * means that the user has not begun that part.
+ * Suggests `--save` if some parts have no program. Stays silent if all programs come from `glomers new`,
+ * because the user has then simply not started the missing parts.
  */
 function adviseOnGaps(table: ProgramTable): readonly string[] {
   const hasGaps = listUnassigned(table).some(([, { isUnattempted }]) => !isUnattempted);
@@ -163,7 +166,7 @@ function adviseOnGaps(table: ProgramTable): readonly string[] {
   return [`To name the missing programs in ${CONFIG_FILE}: ${getCliName()} challenges --save`];
 }
 
-/** Offers the first part that has not passed, and prefers one that has a program. */
+/** Suggests reading the task of the first unsolved part. Prefers parts that already have a program. */
 function offerFirstOpenTask(parts: readonly Part[], { statuses, elsewhere }: Progress): readonly string[] {
   const hasPassed = (status: PartStatus | undefined): boolean => status === "passed" || status === "changed";
   const official = parts.filter(({ limit }) => limit !== null);

@@ -17,7 +17,8 @@ import { addWarning } from "./warnings.ts";
 export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
 /**
- * @param postpone - receives a function that explains the failure later. The result's report is then empty.
+ * @param postpone - if given, a failed part returns an empty report, and `postpone` receives a function to
+ * build the report later
  * @throws {OptionError} if the program or module cannot be started
  */
 export async function runPart(
@@ -40,8 +41,8 @@ export async function runPart(
   }
 
   const verdict = decide(part, listEvidence(runs));
-  // If an auto-detected program does not start, we may have picked the wrong one. That cannot explain a
-  // failed process run, because the same program has already passed in virtual time.
+  // If an auto-detected program does not start, we may have picked the wrong program. Skip this check for the
+  // process run, because by then the program has already passed in virtual time.
   const mayBeWrongGuess = task.isGuess && verdict.run !== "process";
   const falseStart = mayBeWrongGuess ? detectFalseStart(getShownRun(verdict, runs).run.outcome) : null;
   onProgress({ decision: { verdict, falseStart }, text: "writing the report…" });

@@ -6,13 +6,13 @@ import type { Presentation } from "./render-failure.ts";
 export interface PartTask {
   readonly part: Part;
   readonly subject: Subject;
-  /** Whether we chose the program, and not the user. */
+  /** Whether the program was auto-detected rather than named by the user. */
   readonly isGuess: boolean;
   readonly seed: number;
   /** Arguments of `glomers test` that are added to every run. */
   readonly testArguments: readonly string[];
   readonly isOfficialOnly: boolean;
-  /** Whether a run stays in virtual time even if it cannot be judged there, as with `--virtual`. */
+  /** True with `--virtual`. Runs then stay in virtual time, even if we cannot judge them there. */
   readonly isVirtualOnly: boolean;
   readonly overlapsWith: Overlap;
   readonly store: string;
@@ -25,7 +25,10 @@ export interface PartTask {
 }
 
 export interface PartContext extends Pick<Context, "directory" | "interruption" | "version" | "watch"> {
-  /** Whether the report of the part's failure will be shown. That may depend on parts that still run. */
+  /**
+   * Whether the user will see this part's failure report. The answer may depend on parts that are still
+   * running.
+   */
   isWorthShrinking(): Promise<boolean>;
   /** Resolves once no other part is running. Other parts then cannot start until this part ends. */
   waitUntilAlone(): Promise<void>;

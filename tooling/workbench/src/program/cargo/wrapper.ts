@@ -31,8 +31,8 @@ export function writeWrapper(
 }
 
 /**
- * Returns the user's workspace wrapper, or "", following "Configuration" in The Cargo Book. Ignores
- * `RUSTC_WRAPPER` (such as sccache), which Cargo applies on top of our wrapper.
+ * Returns the user's workspace wrapper, or "" if none is set. The lookup follows "Configuration" in The Cargo
+ * Book. We ignore `RUSTC_WRAPPER` (such as sccache), because Cargo applies it in addition to our wrapper.
  */
 export function findOwnersWrapper(folder: string, env: NodeJS.ProcessEnv): string {
   const variable = env.RUSTC_WORKSPACE_WRAPPER ?? env.CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER;

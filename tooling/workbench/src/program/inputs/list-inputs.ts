@@ -52,8 +52,7 @@ export interface Inputs {
   /** The folders whose entire contents are inputs. */
   readonly folders: readonly string[];
   /**
-   * The entry files of the project's other nodes. Such a file is also in `files` only if this program may
-   * import it.
+   * The entry files of the project's other nodes. `files` excludes them, unless this program may import them.
    */
   readonly otherEntries: readonly string[];
   /** False if there were too many files to list. `files` then contains the ones nearest to the program. */
@@ -85,8 +84,8 @@ class InputSearch {
   readonly #loadable: LoadableCode;
   readonly #readsTsconfig: boolean;
   /**
-   * Whether the program has a build command. If so, generated files are not inputs. If not, they may be the
-   * program that runs, so they count even if Git ignores them.
+   * Whether the program has a build command. With a build, generated files are not inputs. Without a build,
+   * the user may run a generated file directly, so such files count even if Git ignores them.
    */
   readonly #hasBuild: boolean;
   /** Other nodes' entry files that nothing has referenced yet. */

@@ -13,8 +13,8 @@ import { detectLanguage, detectRuntime, findLanguage, toProcess } from "../runti
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
   /**
-   * Python and Rust programs read the real disk even in virtual time. This field therefore describes them as
-   * processes (`--bin`).
+   * The program under test. Python and Rust programs always appear here in `--bin` form, because they read
+   * the real disk even in virtual time.
    */
   readonly subject: Subject;
   /** The working directory, which may hold several projects. */
@@ -58,8 +58,9 @@ function findProjectRoot({ kind }: Subject, path: string, codeRoot: string, dire
 }
 
 /**
- * Returns where the program's code is: a script's folder, or a guest's Go module or npm package. For a
- * compiled executable it is the file itself, because source edits have no effect until the next build.
+ * Returns the location of the program's code: a script's folder, or a guest's Go module or npm package. For a
+ * compiled executable, returns the executable's path, because source edits have no effect until the next
+ * build.
  */
 export async function findCodeRoot(subject: Subject, path: string, directory: string): Promise<string> {
   if (runsCommand(subject, directory)) return directory;

@@ -25,7 +25,7 @@ const HARMLESS_TOOL =
 const ALIAS_LOADER = /alias|paths/;
 
 /**
- * Matches a command that runs another package script, or runs Node without any flag that affects module
+ * Matches commands that only run another package script or plain Node. Node flags must not affect module
  * loading.
  */
 const HARMLESS_COMMAND =

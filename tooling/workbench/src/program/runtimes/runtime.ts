@@ -27,13 +27,13 @@ import type { BuildControls } from "../run-build.ts";
  */
 export interface Language {
   /**
-   * How a guest is built. `slow` and `project` builds show a notice. A `project` build is also treated as the
-   * program's build command, because it may modify input files such as a lockfile.
+   * How a guest is built. We show a notice during `slow` and `project` builds. A `project` build may modify
+   * input files such as a lockfile, so we also treat it as the program's build command.
    */
   readonly compilation: "quick" | "slow" | "project";
   /**
-   * Whether watch mode can reuse its process and worker between rounds. It cannot if the user's modules are
-   * loaded into them.
+   * Whether watch mode can reuse its process and worker between rounds. False if the process or worker
+   * imports the user's modules.
    */
   readonly keepsWorker: boolean;
   /** Whether a program is a package folder within a module, rather than an entry file. */
@@ -61,7 +61,10 @@ export interface Language {
    * virtual time.
    */
   findSource(bin: Subject, directory: string): Promise<string | null>;
-  /** Returns the options with which the user can test a guest in real time. Null if it is unclear how to build it. */
+  /**
+   * Suggests options for testing the guest in real time. Returns null if we cannot tell how to build the
+   * guest.
+   */
   suggestProcess(guest: LocatedGuest, directory: string): Omit<ProgramOptions, "kind"> | null;
   /** Resolves to true if this machine cannot run the guest in virtual time. Does not build the guest. */
   isUnsupported?(path: string, directory: string): Promise<boolean>;
@@ -70,8 +73,8 @@ export interface Language {
 }
 
 /**
- * Methods for guests that run as real processes. For such a program, `--module` and `--bin` use the same
- * input files, and share the record of passed parts.
+ * Methods for guests that run as real processes. Such a program has the same input files under `--module` and
+ * `--bin`, and a pass in either mode counts for both.
  */
 export interface GuestProcess {
   /**
@@ -107,8 +110,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   readonly mayHideRealIo: boolean;
   /**
-   * The condition under which we recheck a virtual-time pass in a real process. Absent if virtual time
-   * already runs the nodes on their real runtime.
+   * When to confirm a virtual-time pass by running the node as a real process. Absent if the nodes already
+   * use their real runtime in virtual time.
    */
   readonly processRun?: ProcessRunNeed | undefined;
   /** Whether the nodes can reach each other's memory. */
@@ -121,8 +124,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   build(guest: LocatedGuest, options: BuildOptions): Promise<Built>;
   /**
-   * Builds the same program for real time. The returned `build` command is not run again, but appears in the
-   * rerun command that we print.
+   * Builds the program for real time. The result includes a `build` command, but only for the printed rerun
+   * command. We do not build again.
    *
    * @throws {OptionError} if it does not compile for this machine
    */
@@ -134,7 +137,7 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    * @throws {OptionError} if the process cannot be started
    */
   planConfirmation?(guest: LocatedGuest, program: Built, directory: string): Promise<Confirmation | null>;
-  /** Checks whether the user's own tools would fail to start a program that we can start. */
+  /** A program may start under glomers, yet fail to start with the user's own tools. Checks for that case. */
   findStartProblem?(
     guest: LocatedGuest,
     program: Built,
@@ -144,7 +147,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   /** Returns the folder from which the guest is built. Defaults to the root of the guest's npm package. */
   findCodeRoot?(path: string): string;
   /**
-   * Whether the program targets a different runtime than virtual time uses, such as Deno. Defaults to false.
+   * Whether the program was written for a runtime (such as Deno) that we do not use in virtual time. Defaults
+   * to false.
    */
   isForeign?(program: Built): boolean;
   chooseSourceLines(program: Built): SourceLines;
@@ -155,14 +159,14 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   describeUntested?(program: Built): string | null;
   /** Reuses an idle worker left by another program. Returns null if no compatible worker exists. */
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
-  /** Overrides loading, for programs that may need to run in a different form than was built. */
+  /** Replaces the default loading step, for example to rebuild the program for another runtime. */
   load?(program: Built, loader: Loader): Promise<ResolvedGuest>;
   /** Loads the guest in this thread, because some debuggers ignore breakpoints in workers. */
   loadInThisThread?(program: Built, omitsSourceLines: boolean): Promise<CreateEnvironment>;
 }
 
 /**
- * Which runs record the line that sent each message.
+ * Selects when to record the source line that sent each message.
  *
  * - `always`: every run, because recording is far cheaper than repeating a run.
  * - `in single runs`: single runs, but not batch runs. The lines then appear even in a passing run's HTML

@@ -44,7 +44,7 @@ export const rwRegister: Workload = {
   },
 };
 
-/** The strongly connected components of the order that `pairs` puts on versions. */
+/** Treats each pair as an edge between two versions, and returns the strongly connected components. */
 function findVersionCycles(pairs: readonly VersionPair[]): readonly (readonly Version[])[] {
   const vertices = new Map<Version, number>();
   const vertexOf = (version: Version): number => getOrAdd(vertices, version, () => vertices.size);

@@ -1,4 +1,4 @@
-/** Explains an entry whose program does not exist. The other entries still run. */
+/** Builds the error for a `glomers.json` entry whose program is missing. The other entries still run. */
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import type { OptionError } from "@gossip-glomers/engine";

@@ -1,5 +1,5 @@
 /**
- * Finds the programs that need no build: scripts, modules on our library, and executables.
+ * Finds the programs that need no build: scripts, modules that use our library, and executables.
  *
  * In scripting languages, a library looks like a program, so we tell them apart by the import graph. An
  * imported file is a library unless it has a main guard. A file imported only for its types is never loaded,
@@ -83,7 +83,7 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
   });
 }
 
-/** Returns the script itself first. */
+/** Returns the script, followed by everything that it imports transitively. */
 function listReachable(script: SourceText, imports: Imports): readonly SourceText[] {
   // Iterating over a `Set` also visits the entries added during the loop.
   const reachable = new Set([script]);
