@@ -1,4 +1,7 @@
-/** Start with `judge`. The other exports are the checkers, and what diagnostics need to read analyses. */
+/**
+ * The main entry point is `judge`. We also export the individual checkers, and the helpers that `diagnostics`
+ * uses to read their analyses.
+ */
 export type { CycleName, ElleAnomalyName, LogAnomalyName } from "./anomaly-names.ts";
 export {
   type AvailabilityAnalysis,

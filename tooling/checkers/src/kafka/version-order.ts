@@ -17,8 +17,8 @@ export interface LogPosition {
 
 export interface VersionOrder {
   /**
-   * The known offsets in ascending order. A position in this list is an *index*; unlike offsets, these are
-   * dense.
+   * The known offsets in ascending order. A position in this list is called an *index*. Offsets may have
+   * gaps, but indices do not.
    */
   readonly log: readonly LogPosition[];
   /**

@@ -12,20 +12,24 @@
 import { countBefore } from "@gossip-glomers/history";
 import { type EncodedHistory, type Entry, NIL, NONE } from "./entries.ts";
 
-/** Returns the refuted operation that completed first, or null. Null does not imply linearizability. */
+/**
+ * Returns the refuted operation with the earliest completion, or null if there is none. A history without
+ * refuted operations may still violate linearizability.
+ */
 export function findRefutedOp<Op>({ completed, indeterminate }: EncodedHistory<Op>): Entry<Op> | null {
   const completedWrites = completed.filter(({ written }) => written !== NONE);
   const writes = [...completedWrites, ...indeterminate].sort((a, b) => a.invokedAt - b.invokedAt);
 
-  // Given a value and a time, considers the writes of that value invoked by then, and gives their latest
-  // completion time.
+  // `lastWriteEnd.get(v).before(t)` looks at the writes of v that started before time t. It returns their
+  // latest completion time.
   const lastWriteEnd = new Map<number, RunningMaximum>();
   for (const { written, invokedAt, completedAt } of writes) {
     const ends = lastWriteEnd.get(written) ?? new RunningMaximum();
     lastWriteEnd.set(written, ends);
     ends.add(invokedAt, completedAt);
   }
-  // The latest invocation among the writes that have completed by a given time.
+  // `lastWriteStart.before(t)` looks at the writes that completed before time t. It returns their latest
+  // start time.
   const lastWriteStart = new RunningMaximum();
   for (const { invokedAt, completedAt } of completedWrites.sort((a, b) => a.completedAt - b.completedAt)) {
     lastWriteStart.add(completedAt, invokedAt);
@@ -46,7 +50,7 @@ export function findRefutedOp<Op>({ completed, indeterminate }: EncodedHistory<O
 
 const NEVER = Number.NEGATIVE_INFINITY;
 
-/** The maximum of a series of numbers up to any time. */
+/** Stores timestamped numbers. `before(t)` returns the largest number recorded before time t. */
 class RunningMaximum {
   readonly #times: number[] = [];
   readonly #maxima: number[] = [];

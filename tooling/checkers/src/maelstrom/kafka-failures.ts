@@ -19,7 +19,7 @@ export interface MaelstromFailure {
   readonly cases: readonly LogCase[];
 }
 
-/** @param wasAnyKeyPolled whether an acknowledged poll had a key */
+/** @param wasAnyKeyPolled whether any successful poll included at least one key */
 export function findMaelstromFailure(
   analysis: LogAnalysis,
   wasAnyKeyPolled: boolean,

@@ -1,4 +1,7 @@
-/** Collects the evidence for an invalid key. This is lazy, because it requires further searches. */
+/**
+ * Collects the evidence that a key's history is invalid. This requires extra searches, so we do it only on
+ * demand.
+ */
 import { lazily } from "@gossip-glomers/history";
 import { type DeadEnd, describeDeadEnd, describeEntry } from "./dead-end.ts";
 import type { DescribedCall } from "./describe-call.ts";
@@ -13,13 +16,19 @@ import { findWitness } from "./witness.ts";
 const UNMERGED_SEARCH_STEPS = 50_000;
 
 export interface Counterexample {
-  /** Where the search got stuck, possibly with more states than the original search listed. */
+  /**
+   * Where the search got stuck. If `searchWithoutMerging` ran, this may list more states than the original
+   * search did.
+   */
   readonly deadEnd: DeadEnd;
   /** The operations that contradict each other. See `ModelWitness`. */
   readonly witness: readonly DescribedCall[];
-  /** How many earlier operations the witness takes as given. */
+  /** The witness assumes that this many earlier operations happened as recorded. */
   readonly assumedCount: number;
-  /** Failed operations, latest first. If any one of them took effect, the blocked operation is legal. */
+  /**
+   * Failed operations that would explain the blocked operation if they had actually taken effect. Any one is
+   * enough. The latest comes first.
+   */
   readonly suspectFailures: readonly DescribedCall[];
 }
 
@@ -46,9 +55,10 @@ export function deferCounterexample(
 }
 
 /**
- * Repeats the search without the model's `leadsTo` hint. With the hint, the search merges all states that no
- * read can observe. But the report needs to list those states for the blocked read. Returns null if the
- * search takes too long.
+ * Repeats the search without the model's `leadsTo` hint. Returns null if the search takes too long.
+ *
+ * The hint merges all states that no read can observe. The report needs those states separately, to list them
+ * for the blocked read.
  */
 function searchWithoutMerging(
   model: AnyModel,

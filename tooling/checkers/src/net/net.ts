@@ -12,7 +12,7 @@ import type { Verdict } from "../verdict.ts";
 type MessageCounts = Record<"send-count" | "recv-count" | "msg-count", number>;
 
 /**
- * Always valid.
+ * Counts the messages. The verdict is always valid.
  *
  * @param counted - the part of the run to count
  */
@@ -50,7 +50,7 @@ export function checkNet(run: Run, counted: Pick<Run, "events" | "history"> = ru
   };
 }
 
-/** Returns undefined, which omits the field, if there were no operations. */
+/** Returns undefined if there were no operations. The results then omit the field. */
 function messagesPerOp(counts: MessageCounts, operations: number): Datum | undefined {
   return operations === 0 ? undefined : float32Datum(float32Ratio(counts["msg-count"], operations));
 }

@@ -10,7 +10,9 @@ export interface Latency {
   readonly latency: Nanoseconds;
 }
 
-/** Maelstrom's `perf` part says only that the plots could be drawn, so it is always valid. */
+/**
+ * Always returns a valid verdict. Maelstrom's `perf` checker only reports whether it could draw its plots.
+ */
 export function checkPerf(): Verdict<null> {
   return {
     valid: true,

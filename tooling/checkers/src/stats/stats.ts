@@ -5,7 +5,7 @@
 import type { DatumRecord, Operation, Run } from "@gossip-glomers/history";
 import type { Verdict } from "../verdict.ts";
 
-/** Functions of kafka that are not expected to succeed. Maelstrom exempts them in every workload. */
+/** These kafka operations are not expected to succeed. Maelstrom exempts them in every workload. */
 const EXEMPT_FUNCTIONS: ReadonlySet<string> = new Set(["crash", "debug-topic-partitions"]);
 
 /** The number of completions of each type. */

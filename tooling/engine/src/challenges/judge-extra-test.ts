@@ -44,7 +44,8 @@ export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraT
   if (judged.fatalMistake !== undefined || hasMalformedReply(judged.findings)) return "failed";
   if (options.slowMs.size > 0 && mayFailFromTimeouts(judged)) return "too slow";
   if (judged.status === "crashed") return "failed";
-  // Treat an early end as a message storm. The only other possible cause is a user interrupt.
+  // If the run ended early, assume that a message storm stopped it. The only other possible cause is a user
+  // interrupt.
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return "passed";
   if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
@@ -66,9 +67,10 @@ export function hasMalformedReply(findings: readonly Finding[]): boolean {
 }
 
 /**
- * Whether the run may have failed because we slowed one node down. We add that delay only to force an order
- * of events, and the official test has none. It may therefore trigger timeouts in a correct node. So once a
- * request has failed, only a wrong result proves a bug.
+ * Whether the run may have failed because we slowed one node down.
+ *
+ * We add the delay only to force an order of events. The official test has no such delay, so even a correct
+ * node may time out. If any request failed, we therefore accept only a wrong result as proof of a bug.
  */
 function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult): boolean {
   const hasFailedRequest = [...run.operationEvents.values()].some(
@@ -100,8 +102,8 @@ function failsOnly(checker: string, { results, run }: Pick<RunResult, "results" 
 }
 
 /**
- * Whether the run failed only because an add hung while any node was calling seq-kv. This applies to adds
- * that the final phase retries.
+ * Whether the run failed only because an `add` request hung while some node was calling seq-kv. Considers
+ * only the `add` requests that the final phase retries.
  */
 function waitsForSeqKvAtEnd(judged: RunResult): boolean {
   const { history, messages } = judged.run;

@@ -1,16 +1,16 @@
 /**
  * Detects a pass so close to the message limit that it may fail on Maelstrom.
  *
- * Maelstrom never makes up for an operation that starts late, so on some machines it runs fewer operations
- * than the rate implies. A node that sends on a timer still sends as many messages, which means more per
- * operation.
+ * Maelstrom does not catch up after an operation starts late. On some machines, it therefore runs fewer
+ * operations than the rate implies. A timer-driven node still sends the same number of messages, so its
+ * messages per operation go up.
  */
 import type { Part } from "./challenges.ts";
 import type { Metrics } from "./metrics.ts";
 
 /**
- * How many fewer operations Maelstrom may run. Published runs of 3d and 3e have as few as 1,717, while ours
- * have about 2,050.
+ * Maelstrom may run this many percent fewer operations than we do. Published runs of 3d and 3e have as few as
+ * 1,717 operations. Ours have about 2,050.
  */
 const FEWER_OPERATIONS_PERCENT = 17;
 

@@ -20,7 +20,10 @@ export interface Task {
   readonly question: string;
   /** The second hint names the technique that solves the task. */
   readonly idea: string;
-  /** The last hint gives the steps of a solution. The playground shows edits of its starter code instead. */
+  /**
+   * The last hint gives the steps of a solution. The playground replaces this hint with edits to the starter
+   * code.
+   */
   readonly outline: readonly string[];
   /**
    * Shown after a pass. It names the usual solution, why it works, and what it costs. It must not claim that

@@ -10,21 +10,24 @@
  * 3. The round succeeds if a message crosses the same link again and again. A node that sends more often than
  *   it receives has another trigger, such as a timer, which invalidates all rounds so far.
  *
- * Invariant: only copies of a message that has already arrived are held back, and none is lost. So the
- * experiment never withholds new information from a correct node. Once the network has caught up, it lasts
- * less than a second.
+ * Invariant: we hold back only copies of messages that have already arrived, and we never drop a copy. A
+ * correct node therefore misses no new information. Once the network has cleared its backlog, the experiment
+ * takes less than a second.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { type Clock, milliseconds } from "@gossip-glomers/simulator";
 
-/** Durations are counted in ticks of our own timer, so that a stall of this thread never looks like silence. */
+/**
+ * We measure durations by counting timer ticks. With elapsed time, a stall of this thread would look as if
+ * the nodes had gone silent.
+ */
 const TICK_NS: Nanoseconds = milliseconds(10);
 
 const SILENCE_TICKS = 10;
 
 /**
- * A round ends after this much silence. Rounds begin only once the nodes have been silent for
- * `SILENCE_TICKS`, so their timers are too slow to keep a round going.
+ * A round ends if the nodes are silent for this many ticks. A node's timer cannot keep a round alive: any
+ * timer that fast would have broken the longer silence (`SILENCE_TICKS`) that we require first.
  */
 const DEAD_END_TICKS = SILENCE_TICKS / 2;
 
@@ -46,8 +49,8 @@ export interface Repeat {
   /** Identifies copies of a message by their link and body, ignoring message ids. */
   readonly fingerprint: string;
   /**
-   * Whether the original message arrived after the experiment began. Repeats of such a message are no
-   * evidence of a loop, because new client requests keep producing them.
+   * Whether the original message arrived after the experiment began. New client requests keep producing such
+   * repeats, so we do not count them as evidence of a loop.
    */
   readonly isRecent: boolean;
   deliver(): void;
@@ -89,7 +92,8 @@ export class CirculationExperiment {
     }
     const copies = increment(round.copiesByFingerprint, repeat.fingerprint);
     if (copies > (round.receiptsByNode.get(repeat.src) ?? 0)) {
-      // The sender may have a timer, or may just have been stalled by the machine, so start over.
+      // The node sent more messages than it received, so start over. It may have a timer, or the machine may
+      // have stalled it.
       this.#successfulRounds = 0;
       this.#round = null;
     } else if (copies === REQUIRED_LAPS) {
@@ -133,8 +137,7 @@ export class CirculationExperiment {
   }
 
   #beginRound(): void {
-    // Do not start with a message from a node to itself, because its sender may be blocked waiting for the
-    // reply.
+    // Do not start with a message that a node sent to itself. That node may be blocked waiting for the reply.
     const index = this.#held.findLastIndex(({ src, dest, isRecent }) => src !== dest && !isRecent);
     const [first] = index < 0 ? [] : this.#held.splice(index, 1);
     if (first === undefined) {

@@ -31,7 +31,7 @@ interface JudgedOutcome extends RecordedRun {
 interface CrashedOutcome extends RecordedRun {
   readonly kind: "crashed";
   readonly reason: string;
-  /** The reason with less of the node's stderr, so that it fits on one screen. */
+  /** A shorter `reason` that fits on one screen. It quotes less of the node's stderr. */
   readonly briefReason?: string;
   /** Tells different crashes apart, like the signature of a finding. */
   readonly signature?: string;
@@ -68,8 +68,8 @@ export interface RunResult {
   /** Null in virtual time. */
   readonly machineLoad: MachineLoad | null;
   /**
-   * The start date of the virtual wall clock, as `YYYY-MM-DD`. Set only if a node read that clock. A failed
-   * run also omits it unless some message appears to contain a timestamp.
+   * The start date of the virtual wall clock, as `YYYY-MM-DD`. Set only if a node read that clock. For a
+   * failed run, some message must also appear to contain a timestamp.
    */
   readonly wallClockDay?: string | undefined;
   /** The time of the last event. */

@@ -55,8 +55,8 @@ export interface RunConfig {
    */
   readonly endsAtFatalMistake?: boolean;
   /**
-   * Whether all nodes run as servers in one thread, and so could share variables. The run crashes if they
-   * communicate that way.
+   * Whether all nodes run as servers in one thread. If such nodes communicate through shared variables, the
+   * run crashes.
    */
   readonly mayShareState?: boolean;
   /** Skips expensive warnings that cannot change the verdict. For callers that never display a valid run. */
@@ -68,11 +68,11 @@ export interface RunConfig {
   readonly limitsStorms?: boolean;
   /** Ends the run if the nodes exceed this many messages before the final operations begin. */
   readonly maxMessages?: number | undefined;
-  /** Ends the run once its trace has more events than this, for a caller who needs only its start. */
+  /** Ends the run once the trace exceeds this many events. For callers that need only the start of a run. */
   readonly maxEvents?: number | undefined;
   /** Ends the run once it is projected to exceed this budget. For callers that can rerun it in real time. */
   readonly budget?: SimulationBudget | undefined;
-  /** For the budget's `timersPerSecond`: returns how often nodes have been woken so far. */
+  /** Returns the number of node wake-ups so far. Used to enforce `budget.timersPerSecond`. */
   readonly countSteps?: () => number;
   /** Is called when a crash has ended the simulation, before the crash is explained. */
   readonly onCrash?: () => void;
@@ -134,8 +134,8 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     rate: options.rate,
     timeLimit: seconds(options.timeLimitSeconds),
     ...buildFaultConfig(options),
-    // Limit how long a kill waits for the operation that triggers it. If the shrinker has removed that
-    // operation, a later one must not trigger the kill instead.
+    // A kill can be triggered by an operation, and the shrinker may have removed that operation. Limit how
+    // long the kill waits, so that a later operation cannot trigger it instead.
     ...(options.pinnedNetwork && { maxTriggerWait: PIN_REACH_NS }),
     maxDown: resolveMaxDown(options),
     ...(hasFinalPhase && { finalPhase: finalPhase.listStages(options) }),

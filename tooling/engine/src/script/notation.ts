@@ -171,7 +171,7 @@ function parseClockSkew(words: readonly string[]): ClockSkew {
   return skew;
 }
 
-/** Whether a line of `formatScript` is an operation, and not a fault. */
+/** Whether a line from `formatScript` describes an operation rather than a fault. */
 export function isOperationLine(line: string): boolean {
   const firstWord = LINE.exec(line)?.[5];
   return firstWord !== undefined && !FAULT_VERBS.some((verb) => verb === firstWord);
@@ -212,8 +212,8 @@ export function findUnknownNodes({ faults }: Script, nodes: readonly string[]): 
 }
 
 /**
- * Returns the lines of network faults that name every node. These have no effect, because a fault applies
- * only to links between the named nodes and the rest.
+ * Returns the script lines in which a network fault targets every node. Such a fault has no effect: it
+ * applies only to links between the targets and the remaining nodes.
  */
 export function findFaultsWithoutLinks({ faults }: Script, nodes: readonly string[]): readonly string[] {
   return faults

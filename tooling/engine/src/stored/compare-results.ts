@@ -48,8 +48,10 @@ type AnyDifference = Difference | ExpectedDifference;
 
 /**
  * The known reasons why stored results may differ from ours. Maelstrom's analysis depends on the machine, and
- * its early versions detected fewer anomalies. These reasons never excuse one result saying valid and the
- * other invalid. `compareKinds` in `checkers` handles differences in transactional anomaly kinds.
+ * its early versions detected fewer anomalies.
+ *
+ * If one result is valid and the other is invalid, that always counts as a disagreement. For differences in
+ * transactional anomaly kinds, see `compareKinds` in `checkers`.
  */
 export const EXPECTED_DIFFERENCES: Readonly<
   Record<"plotsFailed" | "checkerGaveUp" | "olderElle" | "droppedTimeout", Phrase>
@@ -75,7 +77,7 @@ export function compareResults(
   for (const part of ["stats", "availability", "net"]) {
     const ourPart = ours[part];
     const storedPart = stored[part];
-    // Early versions, and runs without a journal, lack some parts.
+    // A section may be missing if the run has no journal, or comes from an early Maelstrom version.
     if (ourPart !== undefined && storedPart !== undefined) found.push(diff(part, ourPart, storedPart));
   }
   // The examples of an exception contain Java stack traces, so only the counts are comparable.
@@ -109,7 +111,7 @@ function diff(field: string, ours: Datum, stored: Datum): readonly Difference[] 
   );
 }
 
-/** Returns the entries of a map or record by printed key, or null for any other datum. */
+/** Converts a map or record to a `Map` with string keys. Returns null for any other datum. */
 function toEntryMap(datum: Datum): ReadonlyMap<string, Datum> | null {
   if (datum instanceof Map) {
     return new Map(
@@ -185,7 +187,10 @@ export function withoutDurations(results: DatumRecord, workload: string): DatumR
   return { ...results, workload: workload === "kafka" ? withoutTimestamps(figures) : figures };
 }
 
-/** Removes `time` from a log's anomalies and their operations. An operation's value is the user's, and stays as it is. */
+/**
+ * Removes the `time` fields from kafka anomalies and their operations. Leaves each operation's `value`
+ * untouched, because it is user data.
+ */
 function withoutTimestamps(datum: Datum): Datum {
   if (datum instanceof Tagged) return new Tagged(datum.tag, withoutTimestamps(datum.value));
   if (datum instanceof EdnList) return new EdnList(datum.items.map(withoutTimestamps));
@@ -238,7 +243,7 @@ function compareTransactional(
     const reason = kindReason ?? (isPlainJepsen && isOurs ? EXPECTED_DIFFERENCES.olderElle : null);
     differences.push(reason === null ? difference : { ...difference, reason });
   }
-  // The counts and the violated models follow from the kinds, so they are only compared if the kinds agree.
+  // Stop here if the anomaly kinds differ. The counts and the violated models depend on those kinds.
   if (differences.length > 0) return differences;
 
   for (const kind of ourKinds) {

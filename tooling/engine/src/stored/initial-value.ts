@@ -57,10 +57,13 @@ function findRegisterStart(history: readonly Operation[]): AlternativeStart | nu
   const isKeyed = history.some(hasKey);
   const keys = new Map<Identity, Datum>();
   const writtenKeys = new Set<Identity>();
-  /** The processes whose current operation started before any write of its key had completed. */
+  /**
+   * A process is *early* if it started its current operation before the first write to that key completed.
+   */
   const earlyProcesses = new Set<Operation["process"]>();
   /**
-   * The `[key, value]` pairs of the writes invoked so far. `emptyKeys` holds the keys that were read as nil.
+   * The `[key, value]` pair of every write invoked so far. (`emptyKeys`, below, tracks the keys for which a
+   * read returned nil.)
    */
   const knownValues = new Set<Identity>();
   const emptyKeys = new Set<Identity>();

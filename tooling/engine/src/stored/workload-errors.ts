@@ -1,4 +1,7 @@
-/** Errors that the user resolves by choosing a workload. Callers without a `-w` flag reword their advice. */
+/**
+ * Errors that the user resolves by choosing a workload. The messages suggest `-w`, so a caller without that
+ * flag must reword them.
+ */
 import { OptionError } from "../options/option.ts";
 import { describeWorkloadChoices } from "../workloads/registry.ts";
 
@@ -9,5 +12,5 @@ export class UnknownWorkloadError extends OptionError {
   }
 }
 
-/** The `advice` of a `StoreError` about an operation that the chosen workload does not have. */
+/** A `StoreError` gives this advice when an operation does not belong to the chosen workload. */
 export const WRONG_WORKLOAD_ADVICE = "set the workload with -w";

@@ -1,7 +1,7 @@
 /** Chooses the keys and values of reads and writes, for the transactional workloads and kafka. */
 import type { Random } from "@gossip-glomers/simulator/workloads";
 
-/** The number of live keys without `--key-count`. */
+/** The default for `--key-count`: how many keys are in use at once. */
 export const DEFAULT_KEY_COUNT = 10;
 
 export interface LiveKey {
@@ -28,7 +28,10 @@ export interface Access {
   readonly value: number | null;
 }
 
-/** Draws a read or a write. Drawing a write to an exhausted key replaces the key and repeats the draw. */
+/**
+ * Picks a random read or write. If a write would exceed `maxWritesPerKey`, replaces that key with a new key
+ * and picks again.
+ */
 export function drawAccess(
   pool: KeyPool,
   maxWritesPerKey: number,
@@ -50,11 +53,15 @@ export function drawAccess(
   }
 }
 
-/** A random float has 53 bits, so only the last 52 indices can ever be drawn. This also keeps 2^n finite. */
+/**
+ * We draw only from the last 52 indices. A random float has 53 bits, too few to ever select an earlier index.
+ * The cap also keeps 2^n finite.
+ */
 const MAX_DRAWABLE_INDICES = 52;
 
 /**
- * Draws an index i below `count` with probability 2^i / (2^count − 1), so the last about half of the time.
+ * Draws an index i below `count` with probability 2^i / (2^count − 1). The last index comes up about half of
+ * the time.
  *
  * This is inverse transform sampling: for x uniform in [0, 2^(count + 1) − 2), log2(x + 2) lies in
  * [1, count + 1), and each integer step covers twice as many x as the one before.

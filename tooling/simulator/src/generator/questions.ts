@@ -13,7 +13,7 @@ export interface Attempt {
 }
 
 export interface Question {
-  /** @param attempts - the earlier attempts, none of which has settled the question */
+  /** @param attempts - the earlier, unsuccessful attempts */
   createOp(attempts: readonly Attempt[], random: Random): OpSpec;
   isSettledBy(attempt: Attempt): boolean;
 }
@@ -27,8 +27,8 @@ interface Progress {
 }
 
 /**
- * Lets each thread ask its questions in turn. If one is still open after `patience`, the thread gives up, and
- * skips the rest.
+ * Each thread asks its questions one after another. If a question is still unsettled after the `patience`
+ * timeout, the thread gives up and skips its remaining questions.
  *
  * @param questionsByThread - a thread without an entry asks nothing
  */
@@ -70,11 +70,11 @@ function measureDuration(attempts: readonly Attempt[]): Nanoseconds {
 }
 
 /**
- * Rotates one question through the first `threadCount` threads until an attempt settles it. Only one thread
- * asks at a time, because simultaneous attempts could abort each other forever.
+ * The first `threadCount` threads take turns asking one question, until an attempt settles it. Simultaneous
+ * attempts could abort each other forever.
  *
- * `patience` counts from the end of the first round. Once it has elapsed, the next round to start is the
- * last.
+ * In one round, every thread asks once. The `patience` timeout starts when the first round ends. After the
+ * timeout, we start one final round.
  */
 export function askInTurns(question: Question, threadCount: number, patience: Nanoseconds): Generator {
   function continueFrom(attempts: readonly Attempt[], invocation: Operation | null): Generator {

@@ -13,8 +13,8 @@ const GRACE_PERIOD_NS: Nanoseconds = seconds(5);
 const MUTING_FAULTS = ["not-json", "malformed-message", "unknown-address", "late-reply"];
 
 /**
- * Reports one node's first faults of each kind, and counts the rest: some nodes print a debug line per
- * message.
+ * Reports a node's first few faults of each kind, and only counts the rest. Otherwise a node that prints a
+ * debug line for every message would flood the report.
  */
 export class FaultReporter {
   readonly node: string;

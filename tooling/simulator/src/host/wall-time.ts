@@ -14,7 +14,8 @@ export class WallClocks {
   #isRead = false;
 
   /**
-   * The time of day at which the run begins is random: a node may depend on it, and midnight is only one case.
+   * Starts the clocks at a random time of day. A node's behaviour may depend on the time, so always starting
+   * at midnight would test only one case.
    * @param startDate - a day in UTC, as `YYYY-MM-DD`
    */
   constructor(random: Random, startDate: string = DEFAULT_START_DATE) {
@@ -34,7 +35,7 @@ export class WallClocks {
     this.#isRead = true;
   }
 
-  /** Returns what a node's wall clock shows at a time of the run. All clocks agree, unless they are skewed. */
+  /** Converts the run time `at` to the node's wall-clock time. All clocks agree unless they are skewed. */
   read(node: string, at: Nanoseconds): WallTime {
     const shown = at + this.#computeError(node, at);
     const wholeMs = Math.floor(shown / NS_PER_MS);

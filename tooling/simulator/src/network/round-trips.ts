@@ -1,10 +1,11 @@
 /**
- * Lets time pass on a network without latency, while a node waits for one reply after another.
+ * Adds a small delay on a zero-latency network when a node makes many round trips in a row.
  *
- * A node that spins on a lock in lin-kv would otherwise freeze the virtual clock, and the timer or delayed
- * message that releases the lock would never arrive. So once a node has received many replies at one instant,
- * each further request takes time, until the node goes idle. Shorter exchanges stay instantaneous, because
- * scripts rely on their order.
+ * Suppose a node spins on a lock in lin-kv. Its requests take no time, so the virtual clock never reaches the
+ * timer or delayed message that releases the lock.
+ *
+ * Once a node has received many replies at one instant, we therefore delay its requests until it goes idle.
+ * Shorter exchanges stay instantaneous, because scripts rely on their order.
  */
 import { involvesClient, isExactRecord, type Nanoseconds } from "@gossip-glomers/history";
 import { milliseconds } from "../vocabulary.ts";
@@ -19,15 +20,15 @@ const MAX_INSTANT_REPLIES = 1_000;
 const ROUND_TRIP_MS = 0.2;
 
 /**
- * After this many replies, round trips take no time again. The clock then freezes, and the run ends before it
- * exhausts memory. Reaching the limit takes longer than a whole challenge.
+ * After this many replies, we stop delaying the node's requests. The virtual clock then freezes, and that
+ * ends the run before it exhausts memory. No challenge runs long enough to reach this limit.
  */
 const MAX_REPLIES = 200_000;
 
 /** A series of back-to-back round trips by one node. */
 interface Wait {
   replies: number;
-  /** The latest time at which a message still belongs to the series. */
+  /** A message sent after this time is no longer part of the series. */
   until: Nanoseconds;
 }
 
@@ -44,8 +45,8 @@ export class RoundTrips {
       else receiver.replies += 1;
       return 0;
     }
-    // Reset the count when the node receives a request. Nodes that forward a message in a loop also receive
-    // many replies, but they are not waiting for those replies.
+    // Reset the reply count when a node receives a request. This excludes nodes that forward a message in a
+    // loop. They also receive many replies, but do not wait for them.
     if (receiver !== undefined && receiver.replies <= MAX_INSTANT_REPLIES) receiver.replies = 0;
 
     const sender = this.#findWait(src, now);

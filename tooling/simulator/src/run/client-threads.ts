@@ -72,9 +72,10 @@ export class ClientThreads {
   }
 
   /**
-   * Returns the thread's client, or opens a client if the thread has a new process. A retired process's
-   * client stays open until the thread starts its next operation. A late reply is harmless until then, and
-   * counts as a fault afterwards (MAELSTROM.md 7.4, 4.2).
+   * Returns the thread's client, or opens a new client if the thread's process has changed.
+   *
+   * The old client stays open until the thread starts its next operation. A late reply to the old client
+   * counts as a fault only after that client is closed (MAELSTROM.md 7.4, 4.2).
    */
   #getOrOpenClient(thread: number, process: Process): OpenClient {
     const current = this.#clients.get(thread);

@@ -1,6 +1,6 @@
 /**
- * Writes a node's full log once its log in the trace has been trimmed. In an ordinary run, the trace contains
- * every line and nothing is written.
+ * Writes a node's full log to a file if we had to drop some of its lines from the trace. Normally the trace
+ * contains every line, and no file is written.
  */
 import { getOrAdd } from "@gossip-glomers/history";
 import { LogTrimmer } from "./log-trimmer.ts";
@@ -30,7 +30,7 @@ export class LogFiles {
     this.#trimmer = new LogTrimmer((node, line) => this.#append(node, line), maxBytes, measure);
   }
 
-  /** @param isTrimmed - whether the trace lacks a line of this node */
+  /** @param isTrimmed - whether any of this node's log lines were dropped from the trace */
   add(node: string, line: string, isTrimmed: boolean): void {
     getOrAdd(this.#logs, node, () => new UnwrittenLog()).isWanted ||= isTrimmed;
     this.#trimmer.add(node, line);

@@ -43,9 +43,9 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   let stopTriggeredFaults = (): void => {};
   const recover = async (): Promise<void> => {
     const { recoveryProbe, recovery = DEFAULT_RECOVERY_NS } = config;
-    // Wait out the full recovery if a request is unanswered, because a probe cannot detect a pending late
-    // reply. With a shorter recovery, that reply would be missed, or reach a closed client that Maelstrom
-    // would have kept open.
+    // If a request is unanswered, wait for the full recovery period. The reply may still come, and a probe
+    // cannot detect that. If we stopped early, we would miss the reply, or it would reach a client that we
+    // had already closed. Maelstrom would have kept that client open.
     if (recoveryProbe === undefined || recorder.hasUnansweredRequest) {
       return unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
     }
@@ -55,14 +55,15 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     );
   };
   const runPhases = async (): Promise<void> => {
-    // Leave the caller's macrotask first, or an in-process node would claim the caller's uncaught errors.
+    // Start the nodes in a new macrotask. Otherwise the caller's uncaught errors would be blamed on an
+    // in-process node.
     await new Promise<void>((resolve) => clock.schedule(clock.now(), resolve));
     await unlessAborted(signal, () => cluster.start());
     await unlessAborted(signal, () => cluster.initialise());
     await unlessAborted(signal, () => cluster.setUpClients());
     await unlessAborted(signal, async () => config.ready?.());
-    // Start this timer only after the setup, or it would keep a virtual clock from detecting a deadlock
-    // there.
+    // Start the progress timer only after setup. With this timer pending, the virtual clock could not detect
+    // a deadlock during setup.
     startProgressReports();
     // Watch for exits only from now on. The cluster reports any earlier exit as a failed setup.
     if (earlyEnd !== null) {

@@ -29,7 +29,7 @@ export interface ServiceOptions {
   readonly random: Random;
   /** The policy for choosing which past state seq-kv reads from. Defaults to `clamped`. */
   readonly lostStates?: SeqKvPolicy;
-  /** Whether the replicas of lww-kv stay apart, as Maelstrom's do. */
+  /** If true, the lww-kv replicas never merge their states. This matches Maelstrom. */
   readonly discardsMerges?: boolean;
   /** Called for each request that gets no reply, because it is invalid or its sender is gone. */
   readonly warn: (service: ServiceName, line: string) => void;

@@ -1,4 +1,4 @@
-/** Reads the options of a challenge, which the table holds as a command line. */
+/** Reads a challenge's options. The challenge table stores them as a command line. */
 import { getOfficialOptions, type Part } from "@gossip-glomers/engine";
 import type { Goal } from "../program/find/discovery/name-fit.ts";
 

@@ -1,4 +1,7 @@
-/** Prepares the process's arguments for Commander, which would misread some or reject them without a hint. */
+/**
+ * Preprocesses the command-line arguments. Otherwise Commander would misread some arguments, or reject them
+ * with an unhelpful error.
+ */
 
 import { homedir } from "node:os";
 import { OptionError } from "@gossip-glomers/engine/data";

@@ -7,7 +7,10 @@ import { readResultRequest } from "../result/options.ts";
 import type { ResultReporter } from "../result/reporter.ts";
 import { runProgram } from "./command-line.ts";
 
-/** @param onStart - receives the reporter, so that a process which must end early can still finish it */
+/**
+ * @param onStart - receives the reporter, so that the caller can finish the report if the process must exit
+ * early
+ */
 export async function runAndReport(
   args: readonly string[],
   processContext: Context,

@@ -67,8 +67,8 @@ export async function writeMinimalInput(
     return exitCode.failed;
   }
 
-  // Check that the node still fails when its input is a file. It then gets all requests at once, and gets no
-  // replies from services.
+  // Check that the node still fails when it reads its input from a file. With a file, all requests arrive at
+  // once, and services never reply.
   const requests = minimal.transcript
     .filter((line) => line.kind === "input")
     .filter(({ message }) => isClient(message.src));
@@ -108,7 +108,7 @@ async function findMinimalFailure(
   const { options, seed } = test;
   const [diagnosis] = findings;
   if (diagnosis === undefined) return null;
-  // All clients' requests are included, because the mishandled value may have arrived through another node.
+  // Include the requests to other nodes too. This node may have received the mishandled value from a peer.
   const requests = extractScript(run, options).operations;
   const singleNode = withReliableNetwork(withLatency({ ...options, nodes: [node] }, 0));
   const operations = requests.map((request, index) => ({ ...request, at: index * REQUEST_INTERVAL_NS }));

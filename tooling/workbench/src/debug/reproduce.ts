@@ -42,8 +42,8 @@ export async function reproduceMistake(
     return { peers, reproduction };
   };
 
-  // If the program has changed since the run, replay at the recorded pace from the start. The user may have
-  // added retransmission, which a fast replay leaves no time for.
+  // Skip the fast replay if the program has changed since the run. The user may have added retransmission,
+  // and a fast replay would end before the node retransmits.
   const first = await tryReplay(wasModifiedAfterRun(program.file, checked.directory));
   let tries = 1;
   if (first.reproduction !== null) return { ...first, tries };

@@ -11,7 +11,7 @@ import {
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 
-/** Returns the properties of this process that decide where Maelstrom is installed. */
+/** Returns the process settings that we need to locate the Maelstrom installation. */
 export function getHostEnvironment({ directory, env }: Pick<Context, "directory" | "env">): HostEnvironment {
   return { env, platform: process.platform, home: homeFolder(), directory };
 }

@@ -16,7 +16,8 @@ export const BUILD_NOTICE = "Building your program…";
 /**
  * Shows a notice during a build, with the elapsed time and the latest line of output.
  *
- * @param isLogged - whether piped output shows the notice immediately, rather than only during a slow build
+ * @param isLogged - if true, piped output shows the notice immediately. Otherwise it shows the notice only if
+ * the build is slow.
  */
 export async function showBuild<Result>(
   build: (controls: BuildControls) => Promise<Result>,

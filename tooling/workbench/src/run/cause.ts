@@ -7,7 +7,7 @@ import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/dia
 import { hasEndedInStorm, type RunOutcome } from "@gossip-glomers/engine";
 import { hasFaults } from "@gossip-glomers/history";
 
-/** If fewer operations succeeded, a run may lack the evidence for a verdict purely by chance. */
+/** A run with fewer successful operations than this may be inconclusive purely by chance. */
 const MIN_SUCCESSES = 50;
 
 /**
@@ -32,9 +32,7 @@ export function failureCause(outcome: RunOutcome, hadFaults = hasRunFaults(outco
   return first?.kind ?? (outcome.judged.valid === false ? "invalid" : null);
 }
 
-/**
- * Returns the crash's signature, whether it ended the run or only a node. Returns null for other failures.
- */
+/** Returns the crash signature if the whole run or a single node crashed. Returns null for other failures. */
 export function findCrashSignature(outcome: RunOutcome): string | null {
   if (outcome.kind === "crashed") return outcome.signature ?? null;
   const [first] = errorFindings(outcome);
@@ -51,8 +49,9 @@ export function nameFailure(cause: string, outcome: RunOutcome): string {
 }
 
 /**
- * A more lenient `failureCause` for the random runs of a sweep. A run with few successes is treated as if it
- * had faults. A slow network or a first election can, by chance, make every operation of one type fail.
+ * A more lenient `failureCause` for a sweep's random runs. If few operations succeeded, we excuse
+ * unavailability even without injected faults. A slow network or the first leader election can make every
+ * operation of one type fail by chance.
  */
 export function sweepFailureCause(outcome: RunOutcome): string | null {
   return failureCause(outcome, hasRunFaults(outcome) || countSucceeded(outcome) < MIN_SUCCESSES);
@@ -64,7 +63,10 @@ export function isNoSuccess(outcome: RunOutcome): boolean {
   return first !== undefined && getTraits(first).unavailability === "failures" && !hasEndedInStorm(outcome);
 }
 
-/** Returns the headline of the first warning of each kind, except those that correct nodes also get. */
+/**
+ * Maps each warning kind to the headline of its first warning. Skips routine warnings that correct nodes also
+ * get.
+ */
 export function notableWarnings(outcome: RunOutcome): ReadonlyMap<string, string> {
   const findings = outcome.kind === "crashed" ? [] : outcome.judged.findings;
   const warnings = findings.filter(

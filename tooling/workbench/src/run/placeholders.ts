@@ -1,6 +1,7 @@
 /**
- * Finds out whether nodes need a file that is too large to copy. A *placeholder* takes its place: a sparse file of the
- * same size. A node that only lists its folder sees no difference, and one that reads the file updates its access time.
+ * Detects whether nodes need a file that is too large to copy. We replace the file with a *placeholder*: a
+ * sparse file of the same size. Directory listings look unchanged. The placeholder's access time tells us
+ * whether a node read it.
  */
 import {
   closeSync,
@@ -62,8 +63,8 @@ export class Placeholders {
     const path = join(this.#folder, name);
     writeFileSync(path, head);
     truncateSync(path, size);
-    // Reset the access time, because under `relatime` a read updates it only if it is older than the last
-    // write.
+    // Reset the access time. On a `relatime` mount, a read updates the access time only if that time is older
+    // than the last write.
     utimesSync(path, 0, new Date());
     return path;
   }

@@ -92,8 +92,8 @@ async function collectCode(
 }
 
 /**
- * Stores the source files from which a server function sent messages. Only failed runs record where messages
- * were sent from.
+ * For a server function, stores the source files that contain its send calls. Only failed runs record these
+ * source locations.
  */
 export function saveSendingFiles({ outcome }: CompletedRun, folder: string, directory: string): void {
   if (outcome.kind === "crashed" || !hasFailed(outcome.judged.status)) return;
@@ -124,8 +124,9 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const needsListing = hasExecution(first) || (judged.status !== "valid" && first.kind !== "missed-limit");
   const storm = judged.findings.find(isStormFinding);
   const isStorm = first === storm || (storm !== undefined && showsException(first));
-  // Replaying a whole storm is too slow. If the finding is about the storm or its first exception, we replay
-  // only the start. Other findings may need the whole storm, so we skip their replay.
+  // Replaying a whole message storm is too slow. A finding about the storm itself, or about its first
+  // exception, needs only the start of the storm. Any other finding may need the whole storm, so we skip the
+  // replay.
   const isSlow = !isStorm && (judged.interrupted !== null || storm !== undefined);
   return {
     run: judged.run,
@@ -170,7 +171,7 @@ async function recordStory(
     until,
     digest: digestRun(run.events, until),
   };
-  // Ignore errors in the second run, so that they lose only the code listing, never the verdict.
+  // Ignore errors in the recording run. The user then gets no code listing, but still gets the verdict.
   const executions = await record(pool, test, request, signal).catch((): Execution[] => []);
   return executions
     .map((execution) => markWitness(execution, steps, run))
@@ -191,8 +192,8 @@ async function record(
 }
 
 /**
- * Sets `isWitness` if the execution received a message that the finding cites. We store the flag because a
- * report may show the whole run, and then lacks the finding's steps to compute it from.
+ * Sets `isWitness` if the execution received a message that the finding cites. We store the flag because
+ * reports cannot always compute it. A report that shows the whole run does not have the finding's steps.
  */
 function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
   const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
@@ -222,20 +223,20 @@ function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineF
   const deadline = clientRequests(run).find((asked) => asked.request === request)?.until;
   if (deadline === undefined) return null;
   const { kind, reply } = findOutcome(run, request, deadline);
-  // Do not blame the code for a reply that only the network delayed.
+  // Do not blame the code if it replied in time and the network delayed the reply.
   return kind === "late" && (reply === undefined || reply.at >= deadline) ? { kind: "late-reply" } : null;
 }
 
 /**
- * Marks a missing or late reply on the handler's last line. Looks for the reply in the original run, because
- * the replay ends early.
+ * Annotates the handler's last line if its reply was missing or late. We look for the reply in the original
+ * run, because the replay ends early.
  */
 function markOutcome(execution: Execution, run: Run): Execution {
   const request = execution.message === null ? undefined : run.messages.get(execution.message);
   if (request === undefined) return execution;
   const fact = describeOutcome(run, request, execution.hasEnded);
   if (fact === null) return execution;
-  // Prefer the line that sent the reply, because a timer or a callback may run after it.
+  // Prefer the line that sent the reply. The last executed line may belong to a later timer or callback.
   const replyId = Journal.of(run).replyTo(request)?.id;
   const end = execution.lateReplyOrder ?? Number.POSITIVE_INFINITY;
   const last =
@@ -247,7 +248,10 @@ function markOutcome(execution: Execution, run: Run): Execution {
   return { ...execution, lines };
 }
 
-/** Lists only the files that the HTML report can show, because the report may be shared. */
+/**
+ * Lists the source files that the HTML report can show. We include no other files, because the user may share
+ * the report.
+ */
 function listNamedFiles({ run, steps }: Failure, executions: readonly Execution[]): ReadonlySet<string> {
   const files = new Set(executions.flatMap(({ lines }) => lines.map(({ file }) => file)));
   for (const file of listSendingFiles(run)) files.add(file);

@@ -17,8 +17,8 @@ export function portOption(fallback: string): Option<number, undefined> {
 export const LOOPBACK_HOSTS = ["127.0.0.1", "localhost", "[::1]"];
 
 /**
- * Defends against DNS rebinding: another site can point its own name at 127.0.0.1, and would then reach
- * this server through its visitor's browser.
+ * Checks the `Host` header to prevent DNS rebinding. In that attack, a website points its domain at
+ * 127.0.0.1, and then reaches this server through a visitor's browser.
  */
 export function isAllowedHost(allowedHosts: Iterable<string>, hostHeader: string | undefined): boolean {
   const host = (hostHeader ?? "").replace(/:\d+$/, "").toLowerCase();

@@ -28,8 +28,8 @@ export function pinDraws(run: Run, options: TestOptions): TestOptions {
 }
 
 /**
- * Keeps options such as `loss`, although the pins override them. These options put their faults in the
- * history, and the diagnosis depends on the faults listed there.
+ * The result keeps fault options such as `loss`, even though the pins override them. Setting an option
+ * records its fault in the history, and the diagnosis relies on those records.
  *
  * @param options - the options of `run`, converted to a script
  */

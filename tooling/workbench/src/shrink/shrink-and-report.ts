@@ -27,10 +27,13 @@ import { FINAL_REPEATS, shrink } from "./shrink.ts";
 import { measureRun } from "./size.ts";
 import { Trials } from "./trials.ts";
 
-/** In real time, the search gets this fraction of the budget. The rest is for repeating the finalists. */
+/**
+ * In real time, the search gets this fraction of the budget. We spend the rest rerunning the best candidates,
+ * to find one that fails reliably.
+ */
 const REAL_TIME_SEARCH_FRACTION = 0.6;
 
-/** After a budget has run out, the report suggests one that is this many times as large. */
+/** If the budget runs out, the report suggests multiplying it by this factor. */
 const BUDGET_GROWTH = 10;
 
 /**
@@ -96,8 +99,8 @@ export async function shrinkAndReport(
 }
 
 /**
- * Returns a note about any remaining faults that the official test does not inject. In real time we cannot
- * prove that the failure needs them, but the shrinker has tried to remove each one.
+ * Returns a note if the shrunk run still has faults that the official test does not inject. The shrinker has
+ * tried to remove each fault. In real time, that does not prove that the failure needs them.
  */
 function noteUnofficialFaults({ options }: CompletedRun): readonly string[] {
   const faults = selectUnofficial(options, listFaultNames(options));
@@ -115,8 +118,8 @@ function buildShrinkCommand({ options }: CompletedRun, folder: string, budgetSec
 }
 
 /**
- * Expands the explanation to the whole shrunk run, if that run suggests a cause and the original did not.
- * Such a cause may fit only by coincidence.
+ * Sometimes we find a cause in the shrunk run, but none in the original run. That cause may be a coincidence,
+ * so we expand the explanation to show the whole shrunk run.
  */
 function withWholeStory(shrunk: CompletedRun, found: CompletedRun): CompletedRun {
   const { outcome } = shrunk;

@@ -19,13 +19,17 @@ const MAX_REAL_TIME_BATCH_SIZE = 24;
  */
 const MAX_NODE_PROCESSES = 150;
 
-// Captured at load time, because we count events inside node handlers, where the global clock throws.
+// Save the real clock at load time. Our event counter runs inside node handlers, and the global clock throws
+// there.
 const readClock = performance.now.bind(performance);
 
 /** Starting a node takes about as long as this many events. */
 const EVENTS_PER_NODE = 100;
 
-/** A message costs one event per this many JSON values, to account for printing, parsing and searching it. */
+/**
+ * Large messages take longer to print, parse and search. We charge the budget one event for each chunk of
+ * this many JSON values.
+ */
 const VALUES_PER_EVENT = 50;
 
 /**
@@ -110,8 +114,8 @@ export class Trials {
   }
 
   /**
-   * Like `runWithShare`, but leaves `hasRunOutOfTime` unchanged. Use this if the step's edits are retried
-   * later, because stopping early then loses nothing.
+   * Like `runWithShare`, but leaves `hasRunOutOfTime` unchanged. Use this if a later step tries the same
+   * edits again. In that case, stopping this step early loses nothing.
    */
   async runShortcut(share: number, step: () => Promise<unknown>): Promise<void> {
     const { hasRunOutOfTime } = this;
@@ -158,7 +162,10 @@ export class Trials {
     }
   }
 
-  /** Aborts a run that overruns the budget, which a single candidate can do if its nodes flood each other. */
+  /**
+   * Runs a candidate, and aborts it if it exceeds the budget. One candidate can use up the budget if its
+   * nodes flood each other.
+   */
   async #runWithinBudget(test: Test): Promise<CompletedRun | null> {
     this.#eventCount += EVENTS_PER_NODE * test.options.nodes.length;
     // Let a run exceed the current step's share, because aborting would waste its work. The run may use up to
@@ -186,8 +193,8 @@ export class Trials {
     const timer = setInterval(abortIfOverdue, BUDGET_CHECK_INTERVAL_MS);
     try {
       const run = await runForVerdict(test, { ...this.#controls, signal, trace: { write }, beforeJudging });
-      // Charge the whole budget for a hung node, which emits few events but takes longer than all other
-      // trials combined.
+      // If a node hangs, treat the whole budget as spent. Such a trial emits few events, but takes longer
+      // than all other trials combined.
       if (run.outcome.kind === "crashed" && run.outcome.hasExceededLimit)
         this.#eventCount += this.#budget.events ?? 0;
       return signal.aborted ? null : run;

@@ -1,6 +1,9 @@
 import { setFlagsFromString } from "node:v8";
 
-/** The Node versions whose V8 uses Maglev and is known to have the flag. V8 prints an error for an unknown one. */
+/**
+ * The Node versions that use V8's Maglev compiler and are known to support the flag below. V8 prints an error
+ * for an unknown flag.
+ */
 const NODE_MAJORS = [24, 25, 26];
 
 /** V8's default is 400. */

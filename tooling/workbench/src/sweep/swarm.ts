@@ -1,10 +1,11 @@
 /**
  * Maps a seed to a run, by swarm testing (Groce, Zhang, Eide, Chen and Regehr, "Swarm Testing", ISSTA 2012).
  *
- * Each fault is enabled at random, independently of the others. Runs that always have every fault rarely
- * reach the states that a single fault leads to: heavy message loss, for example, masks the effect of
- * reordering. For the same reason, a sweep in virtual time gives each run a main fault, and often no other
- * that could mask it. Some of its runs instead inject many brief faults, under which a cluster keeps working.
+ * Each fault is enabled at random, independently of the others. Enabling every fault in every run would miss
+ * states, because faults mask each other. For example, heavy message loss hides the effect of reordering.
+ *
+ * For the same reason, a virtual-time sweep gives each run one main fault, and often disables the faults that
+ * could mask it. Other runs inject many faults, but so briefly that the cluster keeps working.
  *
  * The labels passed to `split` determine the random streams: changing one changes the run of every seed.
  */
@@ -40,14 +41,14 @@ export const SWEEP_FAULTS = [
 export type SweepFault = (typeof SWEEP_FAULTS)[number];
 
 /**
- * Most solutions keep their data in memory and trust their clocks, as the challenges allow. These faults would
- * fail them for a guarantee that they were not asked to give.
+ * These faults are off by default. The challenges allow a solution to keep its data in memory and trust its
+ * clock. Most solutions do, so these faults would fail them unfairly.
  */
 export const OPT_IN_FAULTS: readonly SweepFault[] = ["kill", "power-loss", "clock"];
 
 /**
- * The probability that a run has each fault. A real-time sweep has few runs, so it favours partitions,
- * because they find the most bugs. It seldom adds other faults, because they could mask a partition's effect.
+ * The probability of enabling each fault in a run. Partitions find the most bugs, so a real-time sweep spends
+ * most of its few runs on them. It seldom adds other faults, because they could mask a partition's effect.
  */
 const FAULT_PROBABILITIES: {
   readonly [kind in Subject["kind"]]: { readonly others: number } & {
@@ -71,7 +72,7 @@ const DISRUPTIVE_FAMILIES: readonly (readonly SweepFault[])[] = [
   ["loss", "reorder", "slow"],
 ];
 
-/** The share of a sweep's runs in virtual time whose main fault is their only disruptive one. */
+/** In a virtual-time sweep, this share of runs gets the main fault and no other disruptive fault. */
 const SINGLE_FAULT_SHARE = 0.5;
 
 /**
@@ -81,8 +82,8 @@ const SINGLE_FAULT_SHARE = 0.5;
 const FURTHER_FAULT_PROBABILITY = 0.2;
 
 /**
- * The mean interval between faults, as a fraction of the main phase. A fault that lasted the whole phase,
- * with every node paused, would leave nothing to check.
+ * The choices for the mean interval between faults, as fractions of the main phase. We keep them small: if
+ * one fault paused every node for the whole phase, there would be nothing to check.
  */
 const INTERVAL_FRACTIONS = [0.05, 0.1, 0.2];
 /** The durations of a rotating partition. */
@@ -121,14 +122,16 @@ const LEADERLESS_WORKLOADS: ReadonlySet<string> = new Set([
 const MOVING_CUT_SHARE = 0.4;
 
 /**
- * Clients per node under a moving cut. Most clients are waiting for a timeout, so we need many to sustain the
- * rate. More clients also means more keys, so a lost write is usually still detectable in the final reads.
- * The drawback is that few clients read during the main phase.
+ * The choices for lin-kv clients per node under a moving cut. Most clients are stuck waiting for a timeout,
+ * so we need many to sustain the request rate.
+ *
+ * More clients also use more keys, so the final reads can usually still detect a lost write. The drawback is
+ * that few clients read during the main phase.
  */
 const MOVING_CUT_LIN_KV_CLIENTS = [2, 20, 20, 20];
 
 /**
- * The share of lin-kv's moving-cut runs in which the cluster is busy and each client updates its own key. On a
+ * Among lin-kv runs with a moving cut, this share uses a high load and gives each client its own key. On a
  * shared key, a lost write is usually overwritten before anyone notices.
  */
 const MOVING_CUT_OWN_KEYS_SHARE = 0.25;
@@ -137,12 +140,12 @@ const MOVING_CUT_OWN_KEYS_SHARE = 0.25;
 const BRIEF_FAULTS_SHARE = 0.6;
 
 /**
- * The share of busy runs that use the smallest cluster that can lose a node. Small clusters are cheaper to
- * simulate, and fewer faults must coincide to affect a majority.
+ * How often `#drawBusyRun` picks the smallest fault-tolerant cluster. Small clusters are cheaper to simulate,
+ * and it takes fewer simultaneous faults to affect a majority.
  */
 const SMALLEST_CLUSTER_SHARE = 0.7;
 
-/** The share of lin-kv's runs with brief faults in which each client updates its own key. */
+/** Among lin-kv runs with brief faults, this share gives each client its own key to update. */
 const BRIEF_OWN_KEYS_SHARE = 0.5;
 
 /** The share of lin-kv's seeds that get a second run, in which each client updates its own key. */
@@ -228,8 +231,8 @@ export class Swarm {
     const { isTargeted, subject, faults, workload } = this.#range;
     if (isTargeted !== true || subject.kind !== "module" || seed <= LAST_EARLY_SEED) return false;
     if (!BRIEF_FAULT_KINDS.some((kind) => faults.includes(kind)) || this.#drawMovingCut(seed)) return false;
-    // Use long faults for most seeds of these workloads, because their solutions seldom use quorums or commit
-    // protocols.
+    // Leaderless workloads get brief faults only if the main fault is `straggle`. Their solutions seldom use
+    // quorums or commit protocols, so we prefer long faults.
     if (LEADERLESS_WORKLOADS.has(workload) && drawMainFault(faults, seed) !== "straggle") return false;
     return Random.fromSeed(seed).split("brief faults").float() < BRIEF_FAULTS_SHARE;
   }
@@ -248,9 +251,9 @@ export class Swarm {
    * Picks options for a run in which each client updates its own key, to test a store's uncontended code
    * path.
    *
-   * The run adds message loss if allowed. A lost message disturbs only one round, whereas a long outage takes
-   * the store off the uncontended path. The run also uses the highest request rate, because only one client
-   * updates each key.
+   * We add message loss if allowed, because a lost message disturbs only one protocol round. A long outage
+   * would force the store off the uncontended path. We also use the highest request rate, because each key
+   * has only one writer.
    */
   drawOwnKeys(seed: number, attempt = 0): TestOptions {
     const range = this.#range;
@@ -306,7 +309,8 @@ export class Swarm {
     const isSmallest = random.split("smallest cluster").float() < SMALLEST_CLUSTER_SHARE;
     const cluster = random.split("node count").choice(isSmallest ? clusters.slice(0, 1) : clusters);
     const clients = countBusyClientsPerNode(range.workload, ownKeys) * cluster.nodes.length;
-    // Without latency, a whole round takes no time, and a network fault cannot start in the middle of it.
+    // Avoid zero latency. A protocol round would then take no time, so a network fault could never interrupt
+    // it.
     const latenciesMs = range.latenciesMs.filter((latencyMs) => latencyMs > 0);
     return this.#applyChanges(cluster, {
       ...drawLoad(range, cluster, false, random),
@@ -415,8 +419,8 @@ function drawBriefFaults({ faults }: SweepRange, seed: number, swarm: Random): S
     if (allowed.length > 0 && random.float() < probability) drawn.add(random.choice(allowed));
   }
   addOneOf(["kill", "power-loss"], faults.includes("straggle") ? 0.5 : 1);
-  // Rarely combine stragglers with restarts. Stragglers would leave fewer successful rounds for a restart to
-  // interrupt.
+  // We rarely add `straggle` to a run that restarts nodes. With late messages, fewer protocol rounds succeed,
+  // so a restart has fewer chances to interrupt one.
   const needsStragglers = drawn.size === 0 || drawMainFault(faults, seed) === "straggle";
   addOneOf(["straggle"], needsStragglers ? 1 : FURTHER_FAULT_PROBABILITY);
   // Some runs add an outage or loss, so that late messages also arrive during elections and retries.
@@ -441,7 +445,8 @@ function drawMainFault(faults: readonly SweepFault[], seed: number): SweepFault 
   const enabledFamilies = families.filter((family) => family.length > 0);
   if (enabledFamilies.length === 0) return undefined;
   const round = Math.floor(seed / enabledFamilies.length);
-  // Shuffle the families in each round. With a fixed order, all seeds of a shard could get the same family.
+  // Shuffle the families on each rotation. With a fixed order, one shard of a sweep could get the same family
+  // for all its seeds.
   const order = Random.fromSeed(round).split("families").shuffle(enabledFamilies);
   const family = order[seed % order.length];
   return family?.[round % family.length];
@@ -450,14 +455,19 @@ function drawMainFault(faults: readonly SweepFault[], seed: number): SweepFault 
 /** Some bugs need concurrent clients on one node, and others are masked by them. */
 function drawClientsPerNode({ workload }: SweepRange, movingCut: boolean, swarm: Random): number {
   if (workload === "lin-kv" && movingCut) return swarm.split("concurrency").choice(MOVING_CUT_LIN_KV_CLIENTS);
-  // lin-kv needs at least 2n clients, and with more, most writes are overwritten before they are read.
+  // lin-kv needs at least two clients per node. With more clients, most writes are overwritten before anyone
+  // reads them.
   if (workload === "lin-kv") return 2;
   return swarm.split("concurrency").choice([1, 2, 4]);
 }
 
-/** A client whose request is lost waits for its timeout, so a busy run needs spare clients to sustain its rate. */
+/**
+ * A busy run needs spare clients to sustain its request rate, because a lost request blocks its client until
+ * the timeout.
+ */
 function countBusyClientsPerNode(workload: string, ownKeys: boolean): number {
-  // With shared keys, only the first two clients per node work on a key that lin-kv reads.
+  // With shared keys, use only two clients per node. Additional clients would update keys that the workload
+  // never reads.
   if (workload === "lin-kv") return ownKeys ? 20 : 2;
   // A transaction takes 5 s to time out. Other workloads get fewer clients, because a linearizability check
   // becomes exponentially slower as more requests overlap.
@@ -497,7 +507,10 @@ function drawNemesis(
   };
 }
 
-/** Draws a low or a high rate: some bugs need one lost message, others the same message lost four times. */
+/**
+ * Picks a low or a high fault probability. Some bugs need only one lost message. Others need the same message
+ * to be lost four times.
+ */
 function drawProbability(max: number, random: Random): number {
   return Math.max(0.01, Number((max * drawStrength(random, [0.1, 1])).toFixed(2)));
 }

@@ -39,7 +39,7 @@ export interface WatchedCommand {
   readonly workloadFile?: string | null;
 }
 
-/** Talks to the user after a round, until the signal is aborted by a change or an interruption. */
+/** Prompts the user after a round. A file change or an interruption cancels the prompt through `signal`. */
 type Prompt = (round: RoundResult, signal: AbortSignal) => Promise<"repeat" | "stop">;
 
 export function watchAndTest(options: TestOptions, workload: Workload, context: Context): Promise<ExitCode> {

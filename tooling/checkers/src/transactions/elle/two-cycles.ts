@@ -16,7 +16,8 @@ import { DATA, PROCESS, type Precedence, preferredRelation, REALTIME, RW, WW } f
 import { type CycleEdge, cycleWitness, type Witness, type WitnessGroup } from "./witness.ts";
 
 /**
- * Elle reports a ww cycle under this name when it labels the cycle's edges with another relation, such as wr.
+ * The edges of a ww cycle may also have another relation, such as wr. If Elle labels them with that other
+ * relation, it reports the cycle under this name.
  */
 const HIDDEN_WRITE_CYCLE = "PL-1-cycle-exists";
 
@@ -44,7 +45,7 @@ export function findTwoCycles(
   kinds: ReadonlySet<string>,
 ): WitnessGroup {
   const names = new Set<CycleName>();
-  // A transaction that missed a hundred writes counts as one occurrence.
+  // Count each transaction only once, even if it missed a hundred writes.
   const affected = new Set<Transaction>();
   let buffered: TwoCycle[] = [];
   let cycleCount = 0;

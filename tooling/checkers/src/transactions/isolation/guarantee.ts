@@ -1,5 +1,6 @@
 /**
- * The properties of a history that this folder can decide. docs/reference/consistency-models.md defines them.
+ * The consistency guarantees that the isolation checker can verify. They are defined in
+ * docs/reference/consistency-models.md.
  */
 import type { Transaction } from "../transaction.ts";
 
@@ -16,8 +17,9 @@ export const ISOLATION_LEVELS = [
 export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 
 /**
- * The order of transactions that an execution must respect in addition to their reads and writes: none, that
- * of each process (session), or real time. Each includes the one before it.
+ * Ordering constraints that apply on top of read and write dependencies. `process` preserves the order of
+ * each process's transactions (session order). `realtime` preserves real-time order. Each constraint implies
+ * the previous one.
  */
 export const CLIENT_ORDERS = ["none", "process", "realtime"] as const;
 

@@ -27,7 +27,8 @@ export class WorkMeter {
 
   constructor(budget: SearchBudget) {
     this.#budget = budget;
-    // The budget is shared with the linearizability search, whose unit is a configuration. Here it is a step.
+    // The field is named `configurations` because the linearizability search shares this budget. Here we use
+    // it as a step limit.
     this.#limit = budget.configurations;
   }
 

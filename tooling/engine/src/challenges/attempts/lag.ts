@@ -9,8 +9,8 @@ import { SHORT_RECOVERY_SECONDS } from "./real-time-signs.ts";
 import { findRecovery } from "./signs.ts";
 
 /**
- * The simulated run gets half the recovery period, as a margin for real timers that fire at different
- * moments.
+ * The recovery period of the virtual-time run. It is half as long as the real process's, to leave a margin:
+ * real timers fire at different moments.
  */
 export const PACE_RECOVERY_SECONDS: number = SHORT_RECOVERY_SECONDS / 2;
 

@@ -32,7 +32,7 @@ export interface Mistake {
   /** Default: "workload". */
   readonly role?: CodeRole;
   readonly part: PartPath;
-  /** Completes a sentence that begins with the name of the part. */
+  /** What is wrong. The error message starts with the name of `part`, and continues with this text. */
   readonly problem: string;
   /** Further sentences: the arguments of the call, or what to do. */
   readonly notes?: readonly string[];

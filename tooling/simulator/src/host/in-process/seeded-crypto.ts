@@ -29,7 +29,7 @@ export function createSeededCrypto(
     const bytes = ArrayBuffer.isView(target)
       ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength)
       : new Uint8Array(target);
-    // The offset and the size count elements.
+    // `offset` and `size` are measured in array elements, not bytes.
     const width = "BYTES_PER_ELEMENT" in target ? Number(target.BYTES_PER_ELEMENT) : 1;
     webcrypto.getRandomValues(
       bytes.subarray(offset * width, size === undefined ? undefined : (offset + size) * width),

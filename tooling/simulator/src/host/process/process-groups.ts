@@ -1,9 +1,9 @@
 /**
  * Tracks the process groups of all nodes, so that none outlives this process.
  *
- * Each node leads its own group. Killing the group also kills the children of a wrapper script, which could
- * otherwise keep a port open. It also means that Ctrl-C in a terminal reaches only this process, which then
- * kills the nodes.
+ * Each node leads its own process group. Killing the group also kills a wrapper script's children, so they
+ * cannot keep a port open. Separate groups also keep Ctrl-C from reaching the nodes. Only this process
+ * receives the signal, and it then kills the nodes.
  */
 import { randomUUID } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -23,13 +23,14 @@ export function adoptGroup(pid: number): void {
 /** Kills all nodes and their descendants. This runs on exit; a signal handler must call it explicitly. */
 export function reapNodes(): void {
   for (const pid of liveGroups) trySignal(pid, "SIGKILL");
-  // Scanning all processes blocks for milliseconds, so it is done here, not each time a node is killed.
+  // `killMarked` scans all processes and blocks for milliseconds. We therefore call it here, rather than
+  // after each node is killed.
   if (isExitHookInstalled) killMarked();
 }
 
 /**
- * How long to wait for a killed group to vanish. Killing takes microseconds, but an orphan may remain a
- * zombie, in many containers forever.
+ * How long to wait for a killed group to disappear. Killing takes microseconds, but an orphan may linger as a
+ * zombie. Many containers never reap zombies.
  */
 const KILL_TIMEOUT_MS = 250;
 const KILL_POLL_INTERVAL_MS = 2;
@@ -75,7 +76,7 @@ function trySignal(pid: number, signal: NodeJS.Signals): boolean {
  */
 const MARKER_VARIABLE = "GLOMERS_RUN";
 
-/** A process that is forked during one scan is found by the next. */
+/** We scan several times, because a scan can miss a process that is forked meanwhile. */
 const MAX_SCANS = 5;
 
 let ownMarker: string = randomUUID();
@@ -90,7 +91,9 @@ export function withMarker(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return { ...env, [MARKER_VARIABLE]: ownMarker };
 }
 
-/** Kills all processes that have the marker, by default this process's own. */
+/**
+ * Kills all processes whose environment contains `marker`. The default is the marker of this process's nodes.
+ */
 export function killMarked(marker: string = ownMarker): void {
   for (let scan = 0; scan < MAX_SCANS; scan++) {
     const pids = findMarkedPids(marker);

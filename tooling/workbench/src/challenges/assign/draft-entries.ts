@@ -21,7 +21,7 @@ import {
 import { getGoal } from "../part-options.ts";
 import { listUnassigned, type ProgramTable } from "./assign-programs.ts";
 
-/** The lines of a comment. */
+/** Proposed `glomers.json` entries and their heading, formatted as comment lines. */
 export interface Draft {
   readonly heading: string;
   readonly entries: readonly string[];
@@ -37,7 +37,10 @@ interface Group {
   readonly proposals: readonly Proposal[];
 }
 
-/** `$PWD/`, or the result of a command such as `$(pwd)/` or `$(dirname "$0")/`. */
+/**
+ * Matches a prefix such as `$PWD/`. `$UNKNOWN` is our placeholder for a command substitution, such as
+ * `$(pwd)` or `$(dirname "$0")`.
+ */
 const OWN_FOLDER = /^\$\{?(PWD|CURDIR|UNKNOWN)\}?\//;
 
 /** Lists the drafts. Within a challenge, parts with identical proposals share one draft. */
@@ -100,7 +103,8 @@ function isProgramSource(file: string): boolean {
 }
 
 /**
- * Leaves `build` for the user to fill in even if the executable exists, so that a stale binary is not tested.
+ * Proposes an entry with an empty `build` for the user to fill in. We ask for a build even if the executable
+ * exists, because it may be stale.
  */
 function proposeCommand(command: OwnerCommand, directory: string): Proposal {
   const file = locateExecutable(command, directory);

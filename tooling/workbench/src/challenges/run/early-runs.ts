@@ -18,8 +18,9 @@ export class EarlyRuns {
   /**
    * Starts a run in the background, once the machine has room for it.
    *
-   * @param isBesideSimulation - set if a simulation is running. It keeps a core busy, so we do not wait for
-   * an idle core. We still wait one event-loop turn, so that the current run gets its warm worker first.
+   * @param isBesideSimulation - whether a simulation is running. A simulation keeps a core busy, so we skip
+   * the wait for an idle core. We wait only one event-loop turn, to let the current run claim its warm worker
+   * first.
    */
   startEarly(planned: PlannedRun, options: StartOptions, isBesideSimulation = false): void {
     if (this.#early.has(planned)) return;

@@ -61,7 +61,7 @@ export async function runParts(
   const failureOrder = new FailureOrder(options.failedIds);
 
   /**
-   * Shrinking is worthwhile only if the shrunk run will be shown. Only a brief report shows it. For the
+   * We shrink a failure only if it gets a brief report, because no other report shows the shrunk run. For the
    * user's own programs, only the first failure gets a brief report.
    */
   async function isWorthShrinking(id: string): Promise<boolean> {
@@ -72,8 +72,8 @@ export async function runParts(
   const scheduling = {
     jobs,
     isRealTime,
-    // Only an explicit `--jobs 1` disables overlapping. `jobs` may also default to 1 in virtual time, but a
-    // part that falls back to real time should still overlap its runs.
+    // A part's runs may overlap unless the user passed `--jobs 1`. Do not test `jobs` here: it can default to
+    // 1 in virtual time, and we still want overlap after a fallback to real time.
     mayOverlapRuns: options.jobs !== 1,
     isSlow: storesPassingRuns,
     defersFailures,
@@ -89,8 +89,8 @@ export async function runParts(
     const task = { ...describeTask(part, program, options, context), overlapsWith, storesPassingRuns };
     const recordOutcome = failureOrder.start(id);
     function waitUntilAlone(): Promise<void> {
-      // Unblock later parts that are waiting for this part's outcome. This part is about to wait for them, so
-      // they would otherwise deadlock.
+      // Record an outcome now, to avoid a deadlock. This part is about to wait for later parts, and they may
+      // be waiting for its outcome.
       recordOutcome(false);
       return slot.waitUntilAlone();
     }

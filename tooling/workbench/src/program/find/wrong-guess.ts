@@ -11,7 +11,9 @@ import type { Goal } from "./discovery/name-fit.ts";
 import { rankPrograms } from "./discovery/rank-programs.ts";
 import { Folder } from "./folder.ts";
 
-/** Why the program did not start as a node. Virtual time may cause the first two. */
+/**
+ * Why the program did not start as a node. The first two failures may be caused by running in virtual time.
+ */
 export type FalseStart =
   "needs real time" | "exited before init" | "did not answer init" | "invalid reply to init";
 
@@ -30,8 +32,9 @@ export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
 }
 
 /**
- * Whether the guess is certain: the program is a template's node, or the user's Maelstrom command names its
- * exact path. A source that we inferred from a path such as `~/go/bin/echo` is not certain.
+ * Whether we are sure that the program is a node. We are sure if it comes from a template, or if the user's
+ * Maelstrom command names its exact path. Inferring the source file from a path like `~/go/bin/echo` is not
+ * enough.
  */
 export function isKnownNode({ isTemplate, evidence, candidate }: Guess): boolean {
   if (isTemplate) return true;
@@ -53,7 +56,7 @@ export function findFallback(program: ChosenProgram): ChosenProgram | null {
  * Returns the advice to print after a program fails to build, start or initialise. Indented lines are
  * commands.
  *
- * @param command - repeats the test, without naming a program
+ * @param command - the command that reruns the test, minus the options that select a program
  */
 export function adviseOnFalseStart(
   program: ChosenProgram,

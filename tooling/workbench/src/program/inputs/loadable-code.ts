@@ -20,8 +20,8 @@ export const LANGUAGES = ["go", "javascript", "python", "ruby", "other"] as cons
 export type Language = (typeof LANGUAGES)[number];
 
 /**
- * A set of files that become loadable together: a whole language, or all Python modules or manifests with the
- * same name.
+ * A set of files that become loadable together. A group is all files in one language, all Python modules with
+ * one name, or all `pyproject.toml` files.
  */
 type Group = Language | `module ${string}` | "pyproject.toml";
 
@@ -56,7 +56,7 @@ export class LoadableCode {
   readonly #scope: InputScope;
   readonly #disk: DiskCache;
   readonly #loadableGroups: Set<Group>;
-  /** Files that the code read so far does not load. */
+  /** Files that are not loadable yet, because no code we have scanned loads them. */
   readonly #dormantFiles = new Map<Group, string[]>();
 
   constructor(scope: InputScope, disk: DiskCache, languages: readonly Language[]) {
@@ -101,7 +101,8 @@ export class LoadableCode {
   }
 
   #listGroupsLoadedBy(file: string): readonly Group[] {
-    // Ignore an executable outside the project: it is an interpreter, and the command names its script.
+    // Ignore an executable outside the project, because it is an interpreter. The script that it runs appears
+    // separately in the command.
     if (!isSource(file)) return hasExecuteBit(file) && isInProject(file, this.#scope) ? LANGUAGES : [];
     const language = getLanguage(file);
     if (language === "other") return LANGUAGES;

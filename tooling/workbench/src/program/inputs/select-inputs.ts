@@ -1,6 +1,6 @@
 /**
- * Narrows a program's inputs to its own code and data. The full input list is deliberately broad. If we used
- * it, editing a neighbouring program would mark this program's pass as outdated.
+ * Narrows a program's inputs to its own code and data. The full input list is deliberately broad. With that
+ * list, editing a neighbouring program would invalidate this program's stored pass.
  */
 import { dirname } from "node:path";
 import { isGoProgram } from "@gossip-glomers/guests/node";
@@ -31,8 +31,8 @@ export interface OwnInputs {
   /** The sources of other nodes in the same folders. */
   readonly neighbours: readonly string[];
   /**
-   * Lists the data files: all non-code files that Git does not ignore. If the program uses a build or a
-   * command line, lists only the files named in the command, because the command may generate the others.
+   * Lists the data files. Normally these are all non-code files, except Git-ignored ones. A build or a
+   * command line may generate files, so in that case we list only the files named in the command.
    */
   listData(): readonly string[];
   /** A new file in one of these folders would also be an input. Empty for a compiled executable. */
@@ -52,8 +52,8 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
   function isOwnCode(file: string): boolean {
     if (!isSource(file) && !isManifest(file)) return false;
     if (!isWithin(file, root)) return isGo ? dependencies.includes(dirname(file)) : subject.kind === "module";
-    // If the program runs a command, skip Git-ignored sources. The command may regenerate them with a new
-    // timestamp.
+    // Skip Git-ignored sources if the program has a build or a command line. That command may regenerate them
+    // with a new timestamp.
     return isWithin(file, codeRoot) && (!isCommand || disk.listUnignored(root).has(file));
   }
   const sources = [...new Set([...inputs.files, ...inputs.otherEntries])].filter(isOwnCode);
@@ -79,8 +79,8 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
 }
 
 /**
- * Returns the sources that belong to other nodes: their entry files, unless imported, and all files in their
- * Go packages.
+ * Returns the sources that belong to other nodes. These are the nodes' entry files and Go packages. An entry
+ * file does not count if this program imports it.
  */
 function selectNeighbours(
   sources: readonly string[],
@@ -104,8 +104,8 @@ function selectNeighbours(
 }
 
 /**
- * Whether `importer` has an import line that names `entry`. `listInputs` accepts any mention of the name.
- * That is too loose here, because many nodes contain a word like `echo`.
+ * Whether `importer` has an import line that names `entry`. This is stricter than `listInputs`, where any
+ * mention of the name counts. Many nodes contain a word like `echo` without importing that file.
  */
 function hasImportOf(importer: string, entry: string, disk: DiskCache): boolean {
   if (isFolderModule(entry)) return true;

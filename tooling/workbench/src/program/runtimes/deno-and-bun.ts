@@ -25,7 +25,7 @@ const INSTALL_FLAG = /^(-r$|--((no-)?lock|frozen|node-modules-dir|cached-only|re
 /** Captures the flags of a shebang for Deno. */
 const DENO_SHEBANG = /^#!\S*\/env +-S +deno(?: +run)?((?: +-[^\s"']+)*) *$/m;
 
-/** Enough of a file for its first line. */
+/** How many bytes we read from a file to get its shebang line. */
 export const SHEBANG_BYTES = 256;
 
 /**
@@ -66,8 +66,8 @@ function readEnvFiles(directory: string): NodeJS.Dict<string> {
 }
 
 /**
- * Returns the runtime for a real process, or null for Node. Falls back to Node if the runtime is missing and
- * the program uses none of its APIs.
+ * Returns the runtime (Deno or Bun) for a real process, or null to use Node. We also use Node if the intended
+ * runtime is not installed and the program does not call that runtime's APIs.
  */
 export async function findProcessRuntime(path: string, directory: string): Promise<OtherRuntime | null> {
   const runtime = await findIntendedRuntime(path);
@@ -91,8 +91,8 @@ export function planOtherProcess(
 }
 
 /**
- * Lists equivalent subjects: the Deno and Bun command lines for a module, or the module for such a command
- * line.
+ * Lists other ways to specify the same program. For example, `--module main.ts` is equivalent to
+ * `--bin "bun main.ts"` and to the Deno command line. Converts in both directions.
  */
 export function listAliases(subject: Subject, directory: string): readonly Subject[] {
   const { kind, file } = subject;
@@ -135,8 +135,8 @@ export function planOtherConfirmation(
     // still runs from its original location, next to its packages.
     copy: {},
     mayBeOurFault({ hasStarted, errors }) {
-      // This error is our fault, because the scratch home folder lacks the modules that Deno cached in the
-      // real one.
+      // This error is our fault. Deno caches modules in the user's home folder, but we run it with a scratch
+      // home folder.
       if (errors.includes("--cached-only")) return true;
       if (hasStarted) return false;
       // We may have picked the wrong runtime. Some projects use Deno or Bun only to install packages or
@@ -150,8 +150,8 @@ export function planOtherConfirmation(
 }
 
 /**
- * Adds the real `node_modules` folders to NODE_PATH. Bun resolves `bunfig.toml` preloads in the working
- * directory, and our copy has no packages.
+ * Adds the project's `node_modules` folders to NODE_PATH. Bun looks for `bunfig.toml` preloads in the working
+ * directory. That directory is our copy of the project, and contains no packages.
  */
 function addPackageFolders(env: NodeJS.ProcessEnv, directory: string): NodeJS.ProcessEnv {
   const folders = listAncestors(directory).map((folder) => join(folder, "node_modules"));

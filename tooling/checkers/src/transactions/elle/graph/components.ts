@@ -10,10 +10,11 @@ const UNVISITED = 0;
 const UNASSIGNED = -1;
 
 /**
- * Numbers the components of the edges that have one of `relations`, in linear time. The numbers are in
- * reverse topological order: an edge between two components leads from the higher number to the lower.
+ * Finds the strongly connected components in linear time. Follows only the edges that match `relations`.
+ * Components are numbered in reverse topological order: an edge between two components leads from the higher
+ * number to the lower.
  *
- * @returns the component of each vertex
+ * @returns the component number of each vertex
  */
 export function stronglyConnected(graph: Graph, relations: number): Int32Array {
   const component = new Int32Array(graph.length).fill(UNASSIGNED);
@@ -70,11 +71,13 @@ export function stronglyConnected(graph: Graph, relations: number): Int32Array {
   return component;
 }
 
-/** The vertices of each component that has more than one, and so contains a cycle. */
+/**
+ * Returns the components with at least two vertices, as vertex lists. Each such component contains a cycle.
+ */
 export function cyclicComponents(graph: Graph, relations: number): readonly (readonly number[])[] {
   const components = stronglyConnected(graph, relations);
-  // Most components contain a single vertex. Count the sizes first, to avoid allocating a list for each of
-  // those.
+  // Count the sizes first, so that we allocate no lists for single-vertex components. Most components have
+  // only one vertex.
   const sizes = new Int32Array(graph.length);
   for (const component of components) sizes[component] = (sizes[component] ?? 0) + 1;
   const members = new Map<number, number[]>();

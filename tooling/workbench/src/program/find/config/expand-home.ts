@@ -1,4 +1,7 @@
-/** Reads `~` in an entry's paths and commands as a shell does: unquoted, at the start of a word, before a slash. */
+/**
+ * Expands `~` in a config entry's paths and commands. As in a shell, the `~` must be unquoted, start a word,
+ * and precede a slash.
+ */
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
@@ -31,8 +34,8 @@ function expandOptions(options: Subject, place: Place): Subject {
 }
 
 /**
- * Expands `~` in the program's path or command line. If the text names an existing file, it stays unchanged.
- * `--bin` also prefers an existing file.
+ * Expands `~` in the program's path or command line. If a file with that literal name exists, the text stays
+ * unchanged. This matches how `--bin` treats existing files.
  */
 function expandProgram({ kind, file }: Subject, place: Place): string {
   if (existsSync(resolve(place.directory, file))) return file;

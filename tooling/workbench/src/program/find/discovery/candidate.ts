@@ -18,9 +18,12 @@ export interface Build {
   readonly cargoBinary?: string;
 }
 
-/** A way to build a program, and a way to start it. */
+/** How to build and start a program. */
 export interface Launch {
-  /** The CLI options that select this launch. If we build the program, they name its source file. */
+  /**
+   * The CLI options that a user would pass to get this launch. If we build the program, the options point to
+   * its source file.
+   */
   readonly options: ProgramOptions;
   /** The executable or module that is started after the build. */
   readonly start: Pick<Subject, "kind" | "file">;
@@ -32,7 +35,7 @@ export interface Candidate extends CodeSigns {
   /** The file in which the program starts, relative to the folder. */
   readonly entry: string;
   readonly launch: Launch;
-  /** The other way to run it, such as a process in place of virtual time. */
+  /** An alternative to `launch`. For example, if `launch` uses virtual time, this may run a real process. */
   readonly fallback: Launch | null;
   /**
    * How `glomers challenges` runs Python, Rust, Deno and Bun programs in virtual time. If the program needs
@@ -58,8 +61,8 @@ export function withEnv(launch: Launch, env: Subject["env"]): Launch {
 }
 
 /**
- * Returns the candidate as a challenge runs it. The user's environment variables apply in both real and
- * virtual time.
+ * Switches the candidate to its `challengeLaunch`, and keeps the original launch as the fallback. Both
+ * launches get the user's environment variables.
  */
 export function forChallenge(candidate: Candidate): Candidate {
   const { launch, challengeLaunch } = candidate;
@@ -68,8 +71,8 @@ export function forChallenge(candidate: Candidate): Candidate {
 }
 
 /**
- * Normally returns `launch`. If the user's `--build` replaces our Cargo build, returns `fallback` to run
- * their executable instead of a virtual-time build.
+ * Returns `launch`, unless the user replaced our Cargo build with `--build`. In that case we return
+ * `fallback`, because it runs the user's executable rather than a virtual-time build.
  */
 export function selectLaunch({ launch, fallback }: Candidate, ownBuild: string | null): Launch {
   return ownBuild !== null && fallback?.build?.cargoBinary !== undefined ? fallback : launch;

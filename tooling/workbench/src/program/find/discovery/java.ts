@@ -9,7 +9,10 @@ interface JavaBuild {
   readonly classPath: readonly string[];
 }
 
-/** Finds the classes with a `main` method that Maven or Gradle builds, or else plain `javac`. */
+/**
+ * Finds the classes with a `main` method. Each is built with Maven or Gradle if the project uses them, and
+ * otherwise with `javac`.
+ */
 export function findJavaPrograms(tree: SourceTree): readonly Candidate[] {
   const files = tree.sources
     .filter((path) => path.endsWith(".java"))
@@ -75,8 +78,8 @@ function findWrapper({ root }: SourceTree, project: string, name: string): strin
 }
 
 /**
- * @param folders - the Maven folders around the class, innermost first. We build the outermost, so that
- * required modules are built too.
+ * @param folders - the class's ancestor folders that contain a `pom.xml`, innermost first. We build the
+ * outermost project, so that required modules are built too.
  */
 function planMavenBuild(tree: SourceTree, folders: readonly string[]): JavaBuild | null {
   const [module] = folders;

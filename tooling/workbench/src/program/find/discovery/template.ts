@@ -8,7 +8,10 @@ import { TEMPLATE_LIBRARY_OPENING } from "@gossip-glomers/guests/node";
 import { TEMPLATES } from "../../../new/project.ts";
 import { readSource } from "../../files/source-tree.ts";
 
-/** The title of the README in every release, and of most nodes. */
+/**
+ * Matches the title that `glomers new` generates. Every release writes it in the README, and most node files
+ * contain it too.
+ */
 const TITLE = /A node for Maelstrom's workload `?([\w-]+)/;
 
 /** The title of an `--empty` node. It is meant for beginners, so it does not mention Maelstrom. */
@@ -27,7 +30,10 @@ const SUPPORT_FILE_OPENINGS = [
 /** Paths are relative to the root of the search. */
 export interface Template {
   readonly folder: string;
-  /** We generated the command in this file, so it is not evidence of the user's intent. */
+  /**
+   * The path of the README. We generated the command in it, so that command says nothing about the user's
+   * intent.
+   */
   readonly readme: string;
   /** The node and its support files. */
   readonly files: readonly string[];
