@@ -15,6 +15,6 @@ export interface SearchMonitor {
 
 /** A budget counts work instead of time, so that no verdict depends on the machine. */
 export interface SearchBudget extends SearchMonitor {
-  /** The maximum number of steps. In the linearizability search, a step is about one configuration. */
+  /** The maximum number of steps. The linearizability search visits roughly one configuration per step. */
   readonly configurations: number;
 }

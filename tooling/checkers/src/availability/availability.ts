@@ -28,7 +28,8 @@ export function checkAvailability(
     if (type === "invoke") invoked++;
     if (type === "ok" || isAnswer?.(operation) === true) succeeded++;
   }
-  // Maelstrom compares a 32-bit float, so 9 of 10, which is 0.89999998, misses a required 0.9.
+  // Round to a 32-bit float, as Maelstrom does. For example, 9/10 becomes 0.89999998 and fails a requirement
+  // of 0.9.
   const fraction = invoked === 0 ? 1 : float32Ratio(succeeded, invoked);
   const requiredFraction = required === "total" ? 1 : (required ?? 0);
   return {

@@ -46,9 +46,9 @@ export function selectPartBeforeAskingAgain(run: Run): OfficialPart | undefined 
 }
 
 /**
- * Whether a node that did not answer a retry is slow rather than stuck. True if it eventually answered all
- * earlier requests of that type, or sent a late reply after the retry, which suggests that it is working
- * through a backlog. A reply that the node's library dropped counts as a late reply.
+ * Whether a node that did not answer a retry is slow rather than stuck. The node is slow if it eventually
+ * answered all earlier requests of that type. It is also slow if it sent a late reply after the retry,
+ * because that suggests a backlog. A reply that the node's library dropped counts as a late reply.
  *
  * @param invocation - the first attempt
  */
@@ -64,8 +64,8 @@ export function isOnlySlow(run: Run, invocation: Operation): boolean {
   if (requests.filter(({ id }) => id < asked.id).every(isServed)) return true;
   if ([...withheldAt.values()].some((at) => at >= asked.at)) return true;
 
-  // A late reply is recorded as a fault if its client has been replaced, and as a message otherwise. Check
-  // both.
+  // Look for late replies in two places. The trace records a late reply as a fault if the client was already
+  // replaced, and otherwise as an ordinary message.
   const hasRepliedToReplacedClient = run.nodeFaults.some(
     ({ node, at, fault }) => node === asked.dest && at >= asked.at && fault.fault === "late-reply",
   );
@@ -76,7 +76,9 @@ export function isOnlySlow(run: Run, invocation: Operation): boolean {
   return hasRepliedToReplacedClient || hasRepliedLate;
 }
 
-/** Returns the time at which a node withheld each reply, by the client and `msg_id` of the request. */
+/**
+ * Returns when the node's library dropped each reply. The map is keyed by the request's client and `msg_id`.
+ */
 function indexWithheldReplies(run: Run, node: string): ReadonlyMap<string, Nanoseconds> {
   const times = new Map<string, Nanoseconds>();
   for (const { line, at } of run.logs.get(node) ?? []) {

@@ -40,7 +40,7 @@ interface MessageIndex {
 }
 
 /**
- * @param operations replace the run's history
+ * @param operations the operations to analyse instead of `run.history`
  * @throws {MalformedOperationError} if a send or a poll does not have the shape that messages.ts describes
  */
 export function analyse(run: Run, operations: readonly Operation[] = run.history): LogAnalysis {
@@ -59,8 +59,8 @@ export function analyse(run: Run, operations: readonly Operation[] = run.history
   return { run, history, completed, logOperationAt, identifyKey, orders, ...index, mustHaveCommitted };
 }
 
-// A separate function for speed: V8 recompiles the calling loop partway through each history, so that loop
-// should stay small.
+// This function is separate to keep the caller's loop small. V8 recompiles that loop partway through each
+// history, and a small loop compiles faster.
 function addToIndex({ writerOf, readersOf, acknowledgedReads }: MessageIndex, operation: LogOperation): void {
   for (const { key, messages } of operation.sends) {
     const writers = getOrAdd(writerOf, key, () => new Map<Identity, LogOperation>());

@@ -35,7 +35,7 @@ export interface KeyMessages {
 /** This is a list because most operations have one or two keys, for which a `Map` costs too much memory. */
 export type MessagesByKey = readonly KeyMessages[];
 
-/** A parsed send, poll or transaction of both. */
+/** A parsed operation: a send, a poll, or a transaction that may contain both. */
 export interface LogOperation {
   readonly operation: Operation;
   readonly sends: MessagesByKey;
@@ -52,13 +52,14 @@ export function messagesOf(byKey: MessagesByKey, key: Identity): readonly Messag
   return byKey.find((entry) => entry.key === key)?.messages;
 }
 
-/** Whether operations of this function send or poll. Assigns and crashes do neither. */
+/** Whether `f` names an operation that sends or polls messages. False for `assign` and `crash`. */
 export function isLogFunction(f: string): boolean {
   return LOG_FUNCTIONS.has(f);
 }
 
 /**
- * @throws {MalformedOperationError} if the value has another shape, or an offset is not an integer below 2^53
+ * @throws {MalformedOperationError} if the value matches none of the shapes above, or an offset is not an
+ * integer below 2^53
  */
 export function parseLogOperation(operation: Operation, identifyKey: IdentifyKey): LogOperation {
   const sends: KeyMessages[] = [];

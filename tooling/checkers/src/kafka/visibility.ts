@@ -1,4 +1,4 @@
-/** Messages that polls return although they should not, and messages that polls should return but do not. */
+/** Finds visibility anomalies: polls that return a forbidden message, or that miss a required message. */
 import type { Operation } from "@gossip-glomers/history";
 import type { Identity } from "../datum/identity.ts";
 import { operationRecord } from "../datum/operation-record.ts";
@@ -56,7 +56,10 @@ export function precommittedReadCases({ completed }: LogAnalysis): LogCase[] {
   return cases;
 }
 
-/** `lost-write`: no acknowledged poll returned a committed message, although polls got past its offset. */
+/**
+ * `lost-write`: a committed message is missing from every acknowledged poll, although the polls read past its
+ * offset.
+ */
 export function lostWriteCases(analysis: LogAnalysis): LogCase[] {
   return [...analysis.acknowledgedReads].flatMap(([key, readValues]) =>
     lostWritesOfKey(analysis, key, readValues),

@@ -6,9 +6,11 @@ import { isSameDatum } from "../datum/identity.ts";
 
 /** The precondition and the effect of an operation. */
 export interface RegisterEffect {
-  /** The register held this value: the result of a read, or the `from` of a cas. Undefined for a write. */
+  /**
+   * The value that the register must have held: a read's result, or a cas's `from`. Undefined for a write.
+   */
   readonly expected: Datum | undefined;
-  /** The register did not hold this value: the `from` of a cas whose precondition failed. */
+  /** A value that the register cannot have held. If a cas failed its precondition, this is its `from`. */
   readonly excluded?: Datum | undefined;
   /** The new value. Undefined if the operation leaves the register unchanged. */
   readonly written: Datum | undefined;

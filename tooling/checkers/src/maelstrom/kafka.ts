@@ -1,7 +1,8 @@
 /**
- * The two verdicts on kafka (MAELSTROM.md 14). Both count the anomalies of Jepsen's checker. Our verdict also
- * counts messages that nobody sent, messages missing from a node's final polls, and offsets that nobody
- * committed. If Maelstrom's analysis would throw, only Maelstrom's verdict becomes unknown.
+ * Computes our verdict and Maelstrom's verdict on a kafka history (MAELSTROM.md 14). Both count the anomalies
+ * of Jepsen's checker. Our verdict also counts messages that nobody sent, messages missing from a node's
+ * final polls, and offsets that nobody committed. If Maelstrom's analysis would throw, its verdict is
+ * unknown, but ours is still computed.
  */
 import {
   completeOpenCalls,
@@ -129,7 +130,8 @@ function buildResult(
   const { log, allowed, unseen, blindSpot, worstLag } = analysis;
   const allowedTypes = new Set<string>(allowed.keys());
   if (blindSpot === "no-poll") allowedTypes.add("unseen");
-  // Omit unseen messages if unrecorded polls may have returned them.
+  // If the history lacks the final polls' results, report no unseen messages. Those polls may have returned
+  // them.
   const knownUnseen = blindSpot === "unrecorded-polls" ? null : unseen;
   return kafkaResult(log, new Map([...anomalies, ...allowed]), knownUnseen, worstLag, allowedTypes);
 }

@@ -37,8 +37,8 @@ export interface DeadEnd {
    */
   readonly unexpectedValues: readonly string[];
   /**
-   * The states that the model can be in after every operation that completed before `blocked`.
-   * `linearization` leads to `states[0]`.
+   * The model's possible states once we have applied all operations that completed before `blocked`.
+   * `linearization` ends in `states[0]`.
    */
   readonly states: readonly PossibleState[];
   /** Whether other states are possible too. */
@@ -51,9 +51,9 @@ export interface DeadEnd {
   /** The other operations that were invoked before `blocked` completed, and are not linearized. */
   readonly unplaced: readonly DescribedCall[];
   /**
-   * The indeterminate operations in `unplaced` that the model rejects in every state, both in `states` and
-   * along `linearization`. If one of them really took effect, then the model is wrong and blames a correct
-   * node.
+   * The indeterminate operations in `unplaced` that the model always rejects. We try each in all of `states`,
+   * and in the states along `linearization`. If such an operation really took effect, the bug is in the model
+   * rather than the node.
    */
   readonly refused: readonly DescribedCall[];
 }
@@ -80,8 +80,8 @@ export function describeDeadEnd(
   const linearization = steps.slice(omittedCount).map(({ entry, state, previous }) => ({
     ...describeEntry(entry),
     stateAfter: machine.describe(state),
-    // Compare IDs, because the path's states come from another `StateMachine`. The initial state has the same
-    // ID in every instance.
+    // Compare states by ID, because the search created them in a different `StateMachine` instance. The
+    // initial state has the same ID in every instance.
     hasChangedState: state.id !== (previous?.state ?? machine.initial).id,
   }));
   const placed = new Set(steps.map(({ entry }) => entry));
@@ -143,8 +143,8 @@ function isRefused(machine: StateMachine, entry: ModelEntry, states: ReadonlySet
 }
 
 /**
- * Returns null on a `ModelError`. The search may never have tried this state, so the error must not affect
- * the verdict.
+ * Returns null if the model throws a `ModelError`. We may be trying a transition that the search never tried,
+ * so the error must not change the verdict.
  */
 function listTransitions(machine: StateMachine, state: InternedState, entry: ModelEntry) {
   try {
@@ -174,8 +174,8 @@ function listSteps(path: Path | null): readonly Path[] {
 }
 
 /**
- * Replays the linearization, and throws if the model now answers differently. A model that keeps its state in
- * a variable, or draws random numbers, would otherwise get a correct node blamed.
+ * Replays the linearization, and throws if the model now answers differently. This catches models that keep
+ * state in a variable or draw random numbers. Such a model could make us blame a correct node.
  */
 function assertRepeatable(machine: StateMachine, steps: readonly Path[]): void {
   let current: InternedState = machine.initial;

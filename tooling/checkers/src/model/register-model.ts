@@ -1,6 +1,7 @@
 /**
- * The register as a `Model`, so that its violations get the same witness and the same picture as those of any
- * other model. The verdict comes from the much faster search in `../linearizability`.
+ * Implements the register as a `Model`, so that we can reuse the generic code for witnesses and diagrams.
+ * This module only explains violations. The verdict comes from the much faster search in
+ * `../linearizability`.
  */
 import type { Datum } from "@gossip-glomers/history";
 import { identityOf, identityText } from "../datum/identity.ts";
@@ -60,7 +61,7 @@ const REGISTER: Model<Value, ModelOperation<string, Arguments, unknown>> = {
  * Returns a few contradictory operations, in invocation order. The contradiction holds no matter which other
  * operations took effect. Returns null if the latest operations contain no such subset.
  *
- * @param blocked the history is not linearizable once this operation completes
+ * @param blocked the operation whose completion makes the history non-linearizable
  */
 export function findRegisterWitness(
   ops: readonly ClientRegisterOp[],
@@ -83,9 +84,9 @@ export function findRegisterWitness(
 }
 
 /**
- * Collapses the operations before `start` into a single operation that can write any of their values. Updates
- * that are still running at `start` may also take effect later. The result allows every order that the
- * original allowed, so any remaining contradiction is real.
+ * Replaces all operations before `start` with one summary operation. The summary can write any value that
+ * they wrote. Updates still running at `start` may also take effect later. This simplification rules out no
+ * valid order, so any contradiction that remains also exists in the full history.
  */
 function summarizeBefore(start: number, entries: readonly RegisterEntry[]): readonly ModelEntry[] {
   const earlier = entries.filter(({ invokedAt }) => invokedAt < start);

@@ -43,7 +43,10 @@ export interface TransactionAnalysis {
   readonly reported: Anomalies;
   /** The names of the anomalies that Elle prohibits under the requested models. */
   readonly prohibited: ReadonlySet<string>;
-  /** For Maelstrom's verdict only: the requested models under which Elle passes every history. */
+  /**
+   * The requested models that Elle does not really check: it passes every history. Set only for Maelstrom's
+   * verdict.
+   */
   readonly uncheckedModels: readonly string[];
   /** A violation that Elle does not find. */
   readonly violated: ViolatedModel | null;
@@ -101,7 +104,8 @@ function checkTransactions(workload: Workload, run: Run, options: TransactionOpt
   let definition = prefersMaelstrom(task, decision, maelstrom)
     ? maelstrom
     : ownVerdict(task, decision, found);
-  // Skip this check for bare histories, whose clients need not follow Maelstrom's protocol.
+  // Skip the altered-reply check for a standalone history file, because its clients may not follow
+  // Maelstrom's protocol.
   if (definition.valid !== false && options.isBareHistory !== true) {
     definition = judgeAlteredReplies(task, found) ?? definition;
   }
@@ -119,8 +123,8 @@ function isValidForMaelstromToo(decision: Decision, models: readonly string[]): 
 
 /** Whether to use Maelstrom's verdict as our own. */
 function prefersMaelstrom(task: Task, decision: Decision, { analysis }: TransactionVerdict): boolean {
-  // Our checks judge the requested steps. If a reply reports different steps, the history must also be valid
-  // as reported, which Elle checks.
+  // Our checks use the steps in each request, but a reply may list different steps. The history must then
+  // also be valid with the reply's steps. We rely on Elle to check that.
   const hasAlteredReply = task.transactions.some(
     ({ status, steps, requestedSteps }) => status === "ok" && steps !== requestedSteps,
   );
@@ -128,8 +132,8 @@ function prefersMaelstrom(task: Task, decision: Decision, { analysis }: Transact
   if (![...analysis.reported.keys()].some((kind) => task.prohibited.has(kind))) return false;
   if (decision.valid === true && !hasAlteredReply) return false;
   if (decision.valid === false && !hasWitness(analysis)) return false;
-  // Use Elle's anomaly only if Elle is sound on this history. The anomaly then confirms our violation or
-  // settles an undecided check.
+  // Elle found an anomaly that would confirm our violation or settle an undecided check. Trust the anomaly
+  // only if Elle is sound on this history.
   return isElleSound(task.transactions);
 }
 
@@ -221,7 +225,7 @@ function unknownModelVerdict(models: readonly string[]): TransactionVerdict {
   return uncheckable({ kind: "unknown-consistency-model", operations: [], models });
 }
 
-/** Where its checker throws, Maelstrom writes `{:valid? :unknown, :error …}`. */
+/** Builds the verdict that Maelstrom writes when its checker throws: `{:valid? :unknown, :error …}`. */
 function uncheckable(reason: UncheckableReason): TransactionVerdict {
   return { valid: "unknown", result: { error: reason.kind }, analysis: { kind: "uncheckable", reason } };
 }

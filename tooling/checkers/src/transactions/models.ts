@@ -11,7 +11,7 @@ import type { ClientOrder, Guarantee, IsolationLevel } from "./isolation/guarant
  * complete.
  */
 export interface ModelBounds {
-  /** Null if the model implies none of the guarantees. */
+  /** Null if the model is too weak to imply any `Guarantee`. */
   readonly necessary: Guarantee | null;
   readonly sufficient: Guarantee;
 }
@@ -25,7 +25,10 @@ function between(necessary: IsolationLevel, sufficient: IsolationLevel): ModelBo
   return { necessary: { level: necessary, order: "none" }, sufficient: { level: sufficient, order: "none" } };
 }
 
-/** Each session guarantee follows from causal consistency, and says nothing about isolation. */
+/**
+ * The bounds for session guarantees, such as read-your-writes. Causal consistency implies them all, but they
+ * imply no isolation level.
+ */
 const SESSION_GUARANTEE: ModelBounds = { necessary: null, sufficient: { level: "causal", order: "process" } };
 
 /** By Elle's canonical names. */

@@ -3,10 +3,13 @@ import { type Arrival, pickSampleValues, traceValueRoutes } from "@gossip-glomer
 import { groupBy, type Run, type SendEvent } from "@gossip-glomers/history";
 import type { Grade } from "./grade.ts";
 
-/** The most messages to show. The limits and their explanation already take a third of the terminal. */
+/**
+ * The maximum number of messages to show. Space is tight, because explaining the limits already fills a third
+ * of the terminal.
+ */
 const MAX_CARRIERS = 7;
 
-/** Returns the ids of the messages, or none if the run has no value that we can follow to all nodes. */
+/** Returns the ids of the messages to show. The list is empty if we cannot trace any value to all nodes. */
 export function listLimitWitness(run: Run, nodeCount: number, missed: Grade["missed"]): readonly number[] {
   const measures = new Set(missed.map(({ measure }) => measure));
   const routes = traceValueRoutes(run);
@@ -22,7 +25,7 @@ export function listLimitWitness(run: Run, nodeCount: number, missed: Grade["mis
   return [...request, ...listBusiestNodesCarriers(routes.carriersOf(sample.value))].map(({ id }) => id);
 }
 
-/** Follows the senders back from the last arrival to the client. */
+/** Returns the chain of messages that carried the value from the client to the last node reached. */
 function listPathToLast(arrivals: readonly Arrival[]): readonly SendEvent[] {
   const path: SendEvent[] = [];
   let message = arrivals.at(-1)?.message;

@@ -148,7 +148,10 @@ export class OptionReader {
     return this.#raw[toAttributeName(flag)] === true;
   }
 
-  /** Returns the flag, long or short, with which the user last gave an option, or null if they did not. */
+  /**
+   * Returns how the user last spelled an option, such as `-w` or `--workload`. Returns null if the option is
+   * absent.
+   */
   spelling(flag: string): string | null {
     const entry = this.#entries.find(({ flags }) => getLongFlag(flags) === flag);
     const shortFlag = entry?.flags.match(/^-\w(?=,)/)?.[0];

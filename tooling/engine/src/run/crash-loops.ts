@@ -1,7 +1,7 @@
 /**
- * In virtual time, handles nodes that keep retrying a request whose handler always throws. Such a loop looks
- * like a wait for a lock (polls.ts). But it may run in the background, and then no client times out to show
- * that the loop is stuck.
+ * Handles crash loops in virtual time. In a crash loop, a node keeps retrying a request, and the handler
+ * throws every time. This resembles polling for a lock (polls.ts). However, the loop may run in the
+ * background, so we cannot rely on a client timeout to detect it.
  *
  * A `crash` error alone does not prove a bug. A handler may throw until its node is ready, and Go's library
  * sends that code for any plain error, such as "locked". So the loop fails the run only when it reaches the
@@ -33,8 +33,8 @@ const CRASH_CODE = 13;
 const BACKOFF_SHARE = 0.1;
 
 /**
- * The length of a typical official test, including recovery. An extra test may end before its loops reach the
- * message limit, so we extrapolate the message count to this length.
+ * The duration of a typical official test, including recovery. An extra test may be too short for a retry
+ * loop to reach the message limit. We therefore scale its message count up to this duration.
  */
 const OFFICIAL_TEST_NS: Nanoseconds = 30_000 * NS_PER_MS;
 
@@ -54,8 +54,8 @@ interface Outage {
 
 interface Host {
   /**
-   * The round-trip time that we use to estimate message counts. It assumes at least the default latency, to
-   * keep the estimate realistic in runs without latency.
+   * The round-trip time for estimating message counts. If the run's latency is below the default, we use the
+   * default to keep the estimate realistic.
    */
   readonly roundTrip: Nanoseconds;
   /** `roundTrip` minus the network's actual round-trip time. */
@@ -85,7 +85,9 @@ export class CrashLoops {
     return this.#slowedTypes.size > 0;
   }
 
-  /** Stops tracking loops that pause by themselves, because those are cheap to simulate. */
+  /**
+   * Stops tracking the loops when the nodes pause. A loop that sleeps between retries is cheap to simulate.
+   */
   notePause(): void {
     const isEmpty = this.#openLoops.size === 0 && this.#outagesByType.size === 0;
     if (isEmpty || this.isBackingOff) return;
@@ -93,7 +95,7 @@ export class CrashLoops {
     this.#outagesByType.clear();
   }
 
-  /** Records that a fault is active, because a correct handler may throw for as long as it lasts. */
+  /** Records that a fault is active. Even a correct handler may keep throwing until the fault ends. */
   noteFault(at: Nanoseconds): void {
     this.#lastFaultAt = at;
   }
@@ -113,7 +115,7 @@ export class CrashLoops {
     if (outage.repeats > this.#host.getMaxRepeats()) this.#slowedTypes.add(type);
   }
 
-  /** Lets the backoff delay deliveries. */
+  /** Hooks into message delivery, so that the backoff can delay error replies. */
   attach({ clock, network }: Pick<SimulationConfig, "clock" | "network">): void {
     network.gateDeliveries(({ id, src, dest }, deliver) => {
       if (this.isBackingOff && isClient(src)) this.#lastAskedAt.set(dest, clock.now());
@@ -193,8 +195,8 @@ export class CrashLoops {
 
     outage.probe ??= loop;
     const { request, failedAt } = outage.probe;
-    // If the probe's message was lost, make this loop the probe. A stalled probe cannot show whether the
-    // other loops would keep retrying.
+    // If the probe is stuck waiting for a lost message, make this loop the new probe. A stuck probe cannot
+    // show whether the other loops would keep retrying.
     if (failedAt === null && isStale(request.at)) outage.probe = loop;
 
     if (loop === outage.probe) {

@@ -3,8 +3,8 @@
  * a spin lock on lin-kv. Repeated polls are not a storm, because they stop once another node acts, for
  * example by releasing the lock.
  *
- * Polls count as futile only if a client times out during the burst. Timeouts that overlap a fault are
- * ignored, because the fault may have blocked the other node.
+ * We consider the polling futile only if a client times out during the burst. We ignore timeouts that overlap
+ * a fault, because the fault may have blocked the lock holder or whichever node must act.
  */
 import {
   bodyField,
@@ -27,8 +27,8 @@ export class Polls {
   /** The sender and the `msg_id` of each poll that has no reply yet. */
   readonly #open = new Set<string>();
   /**
-   * The receiver and content of each request. A node that sends what it has received is forwarding, not
-   * polling.
+   * The requests that each node has received, stored as receiver and content. If a node later sends the same
+   * content, we treat that message as forwarded rather than as a poll.
    */
   readonly #received = new Set<string>();
   /** For each active fault, the name of the nemesis operation that will stop it. */

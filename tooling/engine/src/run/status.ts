@@ -2,7 +2,10 @@
 import type { Validity } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
 
-/** A run has `crashed` if it could not be completed, or if a node exited by itself. Maelstrom judges neither. */
+/**
+ * `crashed` means that the run could not finish, or that a node exited by itself. Maelstrom gives no verdict
+ * in either case.
+ */
 export type Status = "valid" | "invalid" | "unknown" | "crashed";
 
 export function decideStatus(valid: Validity, { nodeFaults }: Run): Status {

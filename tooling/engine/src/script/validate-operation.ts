@@ -1,4 +1,7 @@
-/** Checks that a scripted operation's value has the shape of an example. Error messages show that example. */
+/**
+ * Validates a scripted operation by comparing the shape of its value with an example value. Error messages
+ * quote the example.
+ */
 import { type Datum, isVector, Keyword, printEdn, readEdn } from "@gossip-glomers/history";
 import { InvalidValue } from "../options/parsers.ts";
 

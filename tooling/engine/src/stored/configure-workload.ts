@@ -52,7 +52,8 @@ function forbidStaleReads(workload: Workload): Workload {
 
 function configureBank({ trace, history }: StoredRun, total: number | null): ConfiguredWorkload {
   if (total !== null) return { workload: defineBank(total), assumed: [] };
-  // Our own runs always start with the bank example's total.
+  // Infer the total only if there is no trace. Our own runs have a trace, and always use the bank example's
+  // total.
   const inferred = trace === null ? inferTotal(history) : null;
   if (inferred === null) return { workload: bank, assumed: [] };
   const assumption = { headline: phrase("assumed-total", inferred), because: [phrase("advice-set-total")] };
@@ -86,8 +87,9 @@ function buildQueue(models: readonly string[]): Workload {
 }
 
 /**
- * Wraps the example's queue model, which recognises only the error name `empty`, and cannot say which element
- * was lost.
+ * Adapts the example queue model to Jepsen histories. Renames empty-queue errors to `empty`, the only name
+ * that the model recognises. Checks for lost elements first, because the model cannot say which element was
+ * lost.
  */
 function adaptToJepsen(checkModel: Checker): Checker {
   const renameError = (op: Operation): Operation =>
@@ -101,8 +103,8 @@ function adaptToJepsen(checkModel: Checker): Checker {
 }
 
 /**
- * Warns that we assumed the default consistency model. Warns only if the model affects the verdict, and
- * Jepsen tests often use a different model.
+ * Warns that we assumed the default consistency model. The warning appears only if the assumption affects the
+ * verdict, and only for workloads that Jepsen often checks against another model.
  */
 export function noteDefaultModel(
   workload: Workload,

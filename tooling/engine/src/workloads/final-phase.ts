@@ -18,8 +18,8 @@ import {
 import type { WorkloadOptions } from "./workload-options.ts";
 
 /**
- * The minimum retry time, so that with a short `--recovery`, a single 5 s timeout does not mark a node as
- * dead.
+ * Clients retry for at least this long, even with a short `--recovery`. Otherwise a single 5 s timeout could
+ * mark a node as dead.
  */
 const MIN_PATIENCE_SECONDS = 10;
 
@@ -99,7 +99,7 @@ export function mapNodes<T>({ nodes, concurrency }: FinalOptions, transform: (cl
   return Array.from({ length: Math.min(nodes.length, concurrency) }, (_, client) => transform(client));
 }
 
-/** Creates a final phase in which every client has the same single question. */
+/** Creates a final phase in which every client performs just one operation, `op`. */
 export function askEveryClient(op: OpSpec): FinalPhase {
   return {
     listStages: (options) => [

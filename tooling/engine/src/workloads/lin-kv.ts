@@ -25,8 +25,8 @@ const MAX_PROCESSES_PER_KEY = 20;
 /** Values are 0 … 4, few enough for a cas to succeed now and then. */
 const VALUE_COUNT = 5;
 /**
- * With `--own-keys`, reads are rare, because a read through another node may take ownership of the key away
- * from the writer's node.
+ * The fraction of operations that are reads under `--own-keys`. We keep it low, because a node that serves a
+ * read may take over the key from the writer's node.
  */
 const OWN_KEYS_READ_SHARE = 0.2;
 
@@ -63,8 +63,8 @@ export function createLinKvWorkload({
 }
 
 /**
- * Whether a correct store could return this error. Most cas operations are normally refused, and in an
- * unlucky run all are. A write must never be refused.
+ * Whether a correct store could return this error. A correct store rejects most cas operations, or even all
+ * of them in an unlucky run. It never rejects a write.
  */
 export function isLinKvRefusal(completion: Operation): boolean {
   const error = readErrorName(completion);
@@ -109,9 +109,9 @@ function listKeys(history: readonly Operation[]): readonly Datum[] {
 /**
  * Splits the threads into groups of 2n, each with its own key. n threads read, and n write and cas.
  *
- * Readers are threads 0 … n − 1 of the whole test, not of their group. So with more than 2n threads, the keys of the
- * other groups are never read, and some bugs go unnoticed (MAELSTROM.md 10.6). We keep this, so that both
- * tools run the same test.
+ * In Maelstrom, only threads 0 … n − 1 of the whole test read, so only the first group has readers. The other
+ * groups' keys are never read, and some bugs go unnoticed (MAELSTROM.md 10.6). We copy this flaw, so that
+ * both tools run the same test.
  *
  * @throws {RangeError} if the threads cannot be divided into groups
  */
@@ -154,8 +154,8 @@ interface OwnKeysState {
   /** The keys with an update in flight. */
   readonly busyKeys: readonly Json[];
   /**
-   * Keys move here from `uncertainKeys` when an update succeeds. A thread other than the owner should then
-   * read them.
+   * The keys that are waiting for a read by a thread other than their owner. A key moves here from
+   * `uncertainKeys` when an update succeeds.
    */
   readonly keysToVerify: readonly Json[];
   /** Each thread's current key. A thread has no entry while it uses its first key. */

@@ -15,7 +15,7 @@ export interface WorkloadOptions {
   readonly keyCount: number | null;
   readonly maxTxnLength: number;
   readonly maxWritesPerKey: number;
-  /** The share of assigns among kafka's operations. Defaults to that of the latest Maelstrom. */
+  /** The fraction of kafka operations that are `assign`. The default matches the latest Maelstrom. */
   readonly assignShare?: number | null;
   /** Whether each client of lin-kv updates a key of its own. */
   readonly ownKeys?: boolean;

@@ -1,6 +1,9 @@
 type Scheduler = (task: () => void) => void;
 
-/** The most tasks that one message runs. Other events of the thread wait until these are done. */
+/**
+ * The maximum number of tasks per `MessageChannel` message. The thread handles no other events during a
+ * batch.
+ */
 const TASKS_PER_MESSAGE = 64;
 
 /**

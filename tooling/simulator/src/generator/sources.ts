@@ -27,7 +27,8 @@ export function unfold<State>(
   next: (state: State, context: Context, thread: Thread) => readonly [OpSpec, State] | null,
   observe: (state: State, event: GeneratorEvent) => State = (unchanged) => unchanged,
 ): Generator {
-  // An unchanged state keeps the same generator, so that enclosing combinators need not be copied.
+  // Reuse this generator if the state is unchanged. The combinators that wrap it then avoid copying
+  // themselves.
   const withState = (nextState: State): Generator =>
     Object.is(nextState, state) ? self : unfold(nextState, next, observe);
   const self: Generator = {
@@ -51,7 +52,10 @@ export function repeat(createOp: (context: Context) => OpSpec): Generator {
   return unfold(null, (_, context) => [createOp(context), null]);
 }
 
-/** An operation for a fixed thread and time. `at` counts from the first poll of `atTimes`. */
+/**
+ * An operation for a fixed thread and time. `at` is relative to when the `atTimes` generator is first asked
+ * for an operation.
+ */
 export interface ScheduledOp {
   readonly at: Nanoseconds;
   readonly thread: Thread;
@@ -63,8 +67,8 @@ export function atTimes(ops: readonly ScheduledOp[]): Generator {
   const self: Generator = {
     op({ time }) {
       const absolute = ops.map((op) => ({ ...op, at: time + op.at }));
-      // Return a pending step first to fix the start time. The caller always keeps a pending step, but may
-      // discard an `invoke` step.
+      // Lock in the start time by returning a `pending` step first. The caller always keeps a `pending` step.
+      // It may discard an `invoke` step, and the start time would then be lost.
       return pending(followSchedule(absolute.sort((a, b) => a.at - b.at)), time);
     },
     update: () => self,

@@ -28,7 +28,7 @@ export type DiskCall = Exclude<CrashPoint["event"], "send">;
 /** A running node. It stays attached to the network under its name until it is killed. */
 export interface HostedNode {
   readonly name: string;
-  /** Whether the node is known to run on our library, which writes its messages for it. */
+  /** Whether the node is known to use our library. If so, the library writes the node's messages. */
   readonly usesLibrary?: boolean;
   /** A suspicious property of the node's program, shown as a hint if the node fails to initialise. */
   readonly programWarning?: string;
@@ -47,7 +47,9 @@ export interface HostedNode {
    * Only a host in virtual time can do this.
    */
   halt?(): void;
-  /** Called at the end of a complete run, while the node's logs and faults are still recorded. */
+  /**
+   * Lets the host examine the node after a complete run. Logs and faults reported here still get recorded.
+   */
   inspect?(): void;
   /**
    * Kills the node, even if it is paused, and resolves when it and all its children are gone. Its messages

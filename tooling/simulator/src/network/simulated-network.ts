@@ -38,7 +38,7 @@ import {
 import type { PinMatcher } from "./pinned-network.ts";
 import { RoundTrips } from "./round-trips.ts";
 
-/** The latency cap that `calm` converges to. It is far below any election timeout. */
+/** After `calm()`, the latency gradually drops to this cap. The cap is far below any election timeout. */
 const CALM_LATENCY_MS = 10;
 
 /** The fault that blocks a link. Partitions and one-way faults start and heal independently. */
@@ -101,7 +101,10 @@ export class SimulatedNetwork {
   readonly #baseline: Baseline | undefined;
   readonly #pins: PinMatcher | undefined;
   readonly #fifoOrder: FifoOrder | null;
-  /** Null if the latency is above 0, because round trips then take time anyway. */
+  /**
+   * Slows down long series of round trips, so that the clock advances on a zero-latency network. Null if
+   * there is latency.
+   */
   readonly #roundTrips: RoundTrips | null;
   readonly #mailboxes = new Map<string, Mailbox>();
   /** Addresses that were detached. */
@@ -113,7 +116,9 @@ export class SimulatedNetwork {
     partition: new Map(),
     "one-way": new Map(),
   };
-  /** Samples the faults of a message. Null while the network is not impaired. */
+  /**
+   * Randomly decides whether to drop, duplicate or delay a message. Null while the network is not impaired.
+   */
   #sampleDelays: ((message: OutgoingMessage) => Delays) | null = null;
   /**
    * Keeps scripted link faults separate from random delays (stragglers.ts), because they start and end
@@ -194,8 +199,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Detaches all addresses and discards all messages in flight, without trace events. A wall clock keeps
-   * running after a run, and would otherwise go on delivering them.
+   * Detaches all addresses and discards all messages in flight, without trace events. In real time, the clock
+   * keeps running after the run ends, so the messages would otherwise still be delivered.
    */
   close(): void {
     for (const address of [...this.#mailboxes.keys()]) this.detach(address);
@@ -271,7 +276,10 @@ export class SimulatedNetwork {
     this.#sampleDelays = impairment && this.#followBaseline(createDelaySampler(impairment, random, nodes));
   }
 
-  /** Replaces the link faults of `cause`. They apply to messages sent from now on, on top of any impairment. */
+  /**
+   * Replaces all link faults registered under `cause`. The new faults apply to messages sent from now on, in
+   * addition to any impairment.
+   */
   setLinkFaults(faults: readonly LinkFault[], cause: "links" | "straggle" = "links"): void {
     this.#linkFaultsByCause.set(cause, faults);
     this.#linkFaults = [...this.#linkFaultsByCause.values()].flat();

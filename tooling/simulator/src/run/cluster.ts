@@ -74,7 +74,7 @@ export class Cluster {
   readonly #clients = new Set<{ close(): void }>();
   #isShuttingDown = false;
 
-  /** @param maxDown - the most nodes that `halt` and `kill` may leave down or restarting at once */
+  /** @param maxDown - `halt` and `kill` spare further nodes while this many are down or restarting */
   constructor(
     context: ClusterContext,
     host: Host,
@@ -131,8 +131,8 @@ export class Cluster {
   }
 
   /**
-   * Stops a node in the middle of a step, and returns whether it could. `crash` must follow. A node that is
-   * restarting is spared, because the nemesis waits for its reply to `init`.
+   * Stops a node in the middle of a step. Returns true on success, and the caller must then call `crash`.
+   * Never halts a restarting node, because the nemesis is waiting for that node's reply to `init`.
    */
   halt(node: string, point: CrashPoint): boolean {
     const hosted = this.#ready.get(node);
@@ -147,7 +147,7 @@ export class Cluster {
     return this.#haltedAt.has(node);
   }
 
-  /** Kills those of `nodes` that are alive, and returns where each was stopped and what its disk has lost. */
+  /** Kills the given nodes if they are alive. Returns each killed node's crash point and lost disk writes. */
   async crash(nodes: readonly string[], losesPower: boolean): Promise<ReadonlyMap<string, Crash>> {
     const crashes = new Map<string, Crash>();
     for (const node of await this.kill(nodes)) {
@@ -246,7 +246,10 @@ export class Cluster {
     this.#ready.set(node, hosted);
   }
 
-  /** A node counts as down from its halt until it has been set up again, since it may still be recovering. */
+  /**
+   * Whether `#maxDown` allows taking this node down. A halted node counts as down until its setup finishes
+   * again, because it may still be recovering.
+   */
   #mayGoDown(node: string): boolean {
     const downCount = this.#context.nodes.length - this.#ready.size;
     return !this.#ready.has(node) || downCount < this.#maxDown;
@@ -312,9 +315,9 @@ export class Cluster {
   /**
    * Waits for `work`, but fails as soon as the node exits, without waiting for a timeout.
    *
-   * The recorder keeps only the latest waiter of a node, so calls for one node must not overlap. If `work`
-   * wins, the waiter stays registered. A later exit then rejects `exit`, which is harmless: the race has
-   * handled it.
+   * Calls for the same node must not overlap, because the recorder keeps only one exit listener per node. If
+   * `work` finishes first, the listener stays registered, and `exit` may reject later. That rejection is
+   * harmless, because `Promise.race` has attached a handler.
    */
   #failOnExit<T>(node: string, when: string, work: T | Promise<T>): Promise<T> {
     const exit = this.#recorder.waitForExit(node).then(async (fault): Promise<never> => {

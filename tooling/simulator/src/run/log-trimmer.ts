@@ -9,7 +9,7 @@ const MEGABYTE = 2 ** 20;
 /** The size limit for all nodes' logs together. */
 const DEFAULT_MAX_BYTES = 16 * MEGABYTE;
 
-/** How much of the start and the end of each node's log is kept, whatever other nodes have printed. */
+/** We always keep this many bytes at both ends of each node's log, however much other nodes print. */
 const KEPT_BYTES_PER_END = 64 * 1024;
 
 /** The approximate memory that a log event takes, even if its line is empty. */
@@ -43,8 +43,9 @@ export class LogTrimmer {
   }
 
   /**
-   * Adds a line. Returns whether the node's log has lost any lines since the node started.
-   * @param thrown - discarded if the line is buffered, because a buffered line loses its timestamp
+   * Adds a line. Returns whether any of the node's lines have been trimmed since the node started.
+   * @param thrown - the exception that the line reports. Buffered lines omit it, because they lose their
+   * timestamps.
    */
   add(node: string, line: string, thrown?: ThrownException): boolean {
     const log = getOrAdd(this.#logs, node, () => new NodeLog());

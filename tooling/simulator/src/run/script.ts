@@ -1,6 +1,6 @@
 /**
- * Scripts: faults and operations at fixed times. A script describes a run without a seed, so that the run can
- * be shrunk, and repeated in real time.
+ * A script lists faults and operations at fixed times. It does not depend on a seed, so we can shrink a
+ * scripted run or repeat it in real time.
  */
 import {
   type ClockSkew,
@@ -29,8 +29,8 @@ export interface ScriptedFault {
   /** `cut` is a partition. `lose`, `repeat` and `delay` drop, duplicate and delay the messages on a link. */
   readonly verb: "kill" | "power-loss" | "pause" | "clock" | "cut" | "lose" | "repeat" | "delay";
   /**
-   * Nodes or, for network faults, directed links such as `n0->n1`. In a network fault, a node
-   * stands for its links to and from all nodes that are not listed.
+   * The affected nodes. A network fault affects the links between these nodes and all other nodes, in both
+   * directions. It may also list directed links, such as `n0->n1`.
    */
   readonly targets: readonly string[];
   /** The extra delay of a `delay` fault, or of the copies that a `repeat` makes. */

@@ -25,7 +25,7 @@ export interface DecidedPart extends Decision {
   readonly hasPartMoved?: true;
 }
 
-/** The report on the run that the part's verdict refers to. */
+/** The report on the run that decided the part's verdict. */
 export interface Report extends Result {
   /** The explanation of a failure. Empty if there is none. */
   readonly text: string;
@@ -34,7 +34,7 @@ export interface Report extends Result {
    * the original run.
    */
   readonly lead?: Headline;
-  /** Why the failed extra test applies to this challenge, or empty. */
+  /** If an extra test failed, explains why this challenge requires passing it. May be empty. */
   readonly basis: string;
   /** Whether the explanation omits the fix, so that only the challenge's hints reveal it. */
   readonly withholdsRemedy?: boolean;

@@ -27,7 +27,9 @@ export function writeBuildId(folder: string): void {
   writeFileSync(join(folder, FILE_NAME), `${hash.digest("hex").slice(0, ID_DIGITS)}\n`);
 }
 
-/** Returns undefined if the bundle has no build id, as when the `judge` task built it. */
+/**
+ * Returns undefined if the bundle has no build id. For example, the `judge` build task does not write one.
+ */
 export function readBuildId(folder: string): string | undefined {
   try {
     return readFileSync(join(folder, FILE_NAME), "utf8").trim();

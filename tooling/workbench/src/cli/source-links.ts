@@ -4,7 +4,10 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { stripVTControlCharacters } from "node:util";
 
-/** The first alternative skips a colour code, whose final letter would otherwise begin a path. */
+/**
+ * The first alternative consumes colour codes. Otherwise a code's final `m` could match as the start of a
+ * path.
+ */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with ESC
 const SOURCE_PLACE = /\u001b\[\d+m|(?<=^|[\s("]|\u001b\[\d+m)([\p{L}\d_@+./-]+\.(?:go|[cm]?[jt]s)):\d+/gu;
 
@@ -19,7 +22,8 @@ export function linkSourcePlaces(text: string, directory: string): string {
   const mentioned = [...new Set(stripVTControlCharacters(text).match(SOURCE_PATH))];
   return text.replace(SOURCE_PLACE, (place, file: string | undefined) => {
     if (file === undefined) return place;
-    // A listing abbreviates a path after its first mention, so also try longer paths with this suffix.
+    // Code listings shorten repeated paths, so `main.go` may mean `node/main.go`. Also try every mentioned
+    // path that ends in `file`.
     const meanings = [file, ...mentioned.filter((longer) => longer.endsWith(`/${file}`))];
     const [path, ...others] = new Set(meanings.map((name) => resolve(directory, name)).filter(existsSync));
     if (path === undefined || others.length > 0) return place;

@@ -132,8 +132,8 @@ export async function checkCommand(
 interface FoundRun {
   readonly path: string;
   /**
-   * True if this run stored no history, while other runs in its folder did. Such a run does not affect the
-   * exit code, because nearly every store contains a few from the user's first attempts.
+   * True if this run stored no history, but other runs in its folder did. The exit code ignores such aborted
+   * runs, because the user's first attempts leave a few in nearly every store.
    */
   readonly isIncidental: boolean;
 }

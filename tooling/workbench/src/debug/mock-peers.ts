@@ -21,7 +21,7 @@ export type NextStep =
 /** A recorded output that the node did not repeat exactly. */
 export interface Difference {
   readonly expected: Output;
-  /** The node's output on the same topic, or null if there was none. */
+  /** The replayed output with the same `topicKey`, or null if there was none. */
   readonly actual: Output | null;
 }
 
@@ -104,7 +104,7 @@ export class MockPeers {
     }
   }
 
-  /** Moves on, after the input was sent or the wait was given up. */
+  /** Moves to the next step. Call this after sending the input, or to stop waiting for an output. */
   advance(): void {
     this.#position += 1;
   }
@@ -116,7 +116,7 @@ export class MockPeers {
       .map((expected) => ({ expected, actual: this.#findMatch(expected) ?? null }));
   }
 
-  /** The replay's outputs on topics that the recording does not have. */
+  /** The replayed outputs whose `topicKey` never appears in the recording. */
   get additions(): readonly Output[] {
     return this.#observed.filter(({ topicKey }) => !this.#topics.has(topicKey));
   }

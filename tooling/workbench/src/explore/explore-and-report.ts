@@ -51,8 +51,8 @@ export async function exploreAndReport(
   const parsed = parseTestArguments(options.testArguments, program.subject.args, undefined, workload);
   for (const note of noteIgnoredPreemption(parsed.preemptMs !== null, subject))
     output.printError(`note: ${note}`);
-  // Disable preemption by default. It depends on the time, so states that the search treats as equal could
-  // behave differently.
+  // Disable preemption by default, because it depends on the clock. With preemption, two states could look
+  // equal to the search but behave differently.
   const preemptMs = parsed.preemptMs ?? (isPreemptible(subject) ? 0 : null);
   const scenario = withSubjectDefaults({
     subject,
@@ -65,8 +65,9 @@ export async function exploreAndReport(
   const start = performance.now();
   const elapsedSeconds = (): number => (performance.now() - start) / 1000;
 
-  // Run the default order first, and stop early if exploring is pointless. A scenario that is too short for a
-  // verdict is too short in every order, and a guest that crashed may exhaust its time limit in every run.
+  // Run the default message order first, and stop early if exploring is pointless. If this run is too short
+  // for a verdict, every other order will be too. If the guest crashes, every further run may use up its
+  // whole time limit.
   const baseline = await runTest(scenario, { signal });
   const hasCrashed = baseline.outcome.kind === "crashed";
   const advice = adviseLateStart(baseline);

@@ -44,7 +44,7 @@ export function describeEvidence(evidence: Evidence | null, source?: string): st
 /**
  * Explains why the program was chosen, and names any implicit build tool or interpreter. May be empty.
  *
- * @param isForJson - keeps the released wording of `doctor --json`
+ * @param isForJson - uses the older wording, so that the output of `doctor --json` stays stable
  */
 export function explainChoice(program: ChosenProgram, isForJson = false): string {
   const { origin, configLine, guess, entry, subject, build } = program;
@@ -81,9 +81,9 @@ export function announceProgram(program: ChosenProgram, context: Context): void 
 }
 
 /**
- * Returns the file name of a node from `glomers new`, because that choice needs no explanation. Returns null
- * for any other program. Also returns null if we skipped another candidate, or took arguments from the user's
- * command.
+ * If the program came from `glomers new`, returns just its file name. Returns null if the choice needs
+ * explaining: the program came from elsewhere, we skipped another candidate, or we took arguments from the
+ * user's command.
  */
 function nameTemplateNode({ guess }: ChosenProgram): string | null {
   if (!guess?.isTemplate || guess.evidence?.kind === "command") return null;

@@ -7,7 +7,10 @@ import { addStepSource, type Finding, findLabelledMessage } from "@gossip-glomer
 import { hasEndedInStorm, hasFailed, type RunOutcome, type RunResult } from "@gossip-glomers/engine";
 import type { Run, TraceEvent } from "@gossip-glomers/history";
 
-/** A report may show every message of a small run, and repeating this many events takes almost no time. */
+/**
+ * Runs with at most this many events are replayed in full. The replay is nearly instant, and the report may
+ * show every message.
+ */
 const MAX_SMALL_RUN_EVENTS = 2_000;
 
 /**

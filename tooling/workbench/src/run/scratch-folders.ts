@@ -3,7 +3,7 @@
  * folder mirrors the file system's root, and contains the nodes' working directory and home at their usual
  * paths.
  *
- * Invariant: no link in it leads to a file of the user's, because a write would follow that link.
+ * Invariant: a scratch folder never links to a user's file, because a node could write through the link.
  */
 import { constants, copyFileSync, existsSync, linkSync, mkdirSync } from "node:fs";
 import { homedir } from "node:os";
@@ -13,7 +13,7 @@ import { trySymlink } from "@gossip-glomers/history/store";
 import type { RunFolders } from "@gossip-glomers/simulator/node";
 import type { Executable, FileCopy } from "../program/executable.ts";
 
-/** The variables that name a folder of the user's, in which a program or its runtime may keep files. */
+/** Environment variables that point to the user's folders. A program or its runtime may store files there. */
 const FOLDER_VARIABLES = /^(HOME|XDG_\w+_HOME|INIT_CWD|OLDPWD|DENO_DIR|BUN_INSTALL)$/;
 
 export function enterScratchFolders(program: Executable, folders: RunFolders): Executable {
@@ -62,8 +62,8 @@ function linkCompilerCache(root: string): void {
 }
 
 /**
- * Hard-links the placeholder files into the scratch folder. A read then updates the original placeholder's
- * access time, and that time survives the folder's deletion.
+ * Hard-links the placeholder files into the scratch folder. We detect reads by a placeholder's access time.
+ * Hard links share that time, so we can still check it after deleting the scratch folder.
  */
 function linkPlaceholders({ placeholders }: FileCopy, root: string): void {
   for (const [file, placeholder] of placeholders ?? []) {
@@ -79,7 +79,7 @@ function copyFiles({ files, folders }: FileCopy, root: string): void {
     try {
       copyFileSync(file, join(root, file), constants.COPYFILE_FICLONE);
     } catch {
-      // The file is gone or unreadable, so the nodes could not read the original either.
+      // Skip a missing or unreadable file. The nodes could not have read the original either.
     }
   }
 }

@@ -12,8 +12,8 @@ import { getScript } from "./changes.ts";
 const VALUE_STEP = 10;
 
 /**
- * Deltas are powers of two, so that a sum reveals which adds it includes. More than this many would be hard
- * to read.
+ * The maximum number of counter deltas to rewrite. Deltas become powers of two, so that a sum reveals which
+ * adds it includes. Higher powers would be hard to read.
  */
 const MAX_DELTAS = 12;
 

@@ -3,12 +3,12 @@
 /** No test runner's default patterns match this name, so the file does not join the project's own tests. */
 export const REGRESSION_TEST_FILE = "bug.mjs";
 
-/** The accepted probability that every run passes although the bug is still there. */
+/** The acceptable probability that the regression test misses the bug in all of its runs. */
 const MISS_PROBABILITY = 0.001;
 
 /**
- * Preemption points move with every edit. Running more seeds would not help, because a shrunk run has so few
- * operations that a seed rarely preempts the right line.
+ * Every edit moves the preemption points, so the test may pass despite the bug. More seeds would not help. A
+ * shrunk run has few operations, so a seed rarely preempts the right line.
  */
 const PREEMPTION_CAVEAT = "Any edit moves the pauses, so a pass proves little. Confirm a fix with a sweep.";
 

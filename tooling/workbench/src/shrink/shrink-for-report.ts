@@ -1,7 +1,7 @@
 /**
- * Spends a few seconds shrinking a failure with no proven cause, so that the report can show a whole run. If
- * the failure also occurs without faults, we use a fault-free run. Otherwise the reader might blame the
- * faults.
+ * If a failure has no proven cause, spends a few seconds shrinking it, so that the report can show a whole
+ * run. If the failure also occurs without faults, we show a fault-free run, so that the reader does not blame
+ * the faults.
  *
  * The budget counts work rather than time, so a seed gives the same report on all but very slow machines.
  */
@@ -39,8 +39,8 @@ interface Surroundings {
 }
 
 /**
- * Stores the small run within the folder of the original, so that `store/latest` stays as it is. Returns null if the
- * failure needs no small run, or if none was found.
+ * Shrinks the run, and stores the result inside the original run's folder so that `store/latest` does not
+ * change. Returns null if shrinking is unnecessary or finds no smaller run.
  */
 export async function shrinkForReport(
   found: CompletedRun,
@@ -73,8 +73,8 @@ async function shrinkAndExplain(
 }
 
 /**
- * Reruns the test without faults. We cannot reuse the experiment that set `failsWithoutFaults`, because it
- * copied the original run's latencies, which no command can reproduce.
+ * Reruns the test without faults. An earlier experiment already did this to set `failsWithoutFaults`, but it
+ * copied the original run's latencies. No command can reproduce that experiment, so we need a new run.
  */
 async function repeatWithoutFaults(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
   if (found.failsWithoutFaults !== true) return null;
@@ -93,7 +93,8 @@ async function findSmallRun(
     return showsSameFailure(found.outcome, outcome);
   }
   const trials = new Trials(judgeTrial, found, BUDGET, { signal, mutesOutput: true });
-  // Other seeds rarely help much, so try them only if the run is too large even for the HTML report.
+  // Let the shrinker try other seeds only if the run is too large even for the HTML report. Other seeds
+  // rarely help much.
   const { run } = await shrink(found, trials, (candidate) => fits(candidate, "full-report"));
   const isSmaller = hasShrunk(
     measureRun(getRun(found.outcome), found.options),
@@ -107,8 +108,8 @@ async function findSmallRun(
 
 function needsSmallRun(found: CompletedRun): boolean {
   const first = findLeadingError(found.outcome);
-  // If the error points to a line of code, readers will not blame the faults, so a fault-free run is
-  // unnecessary.
+  // A fault-free run keeps readers from blaming the faults. We can skip it if the error already points to a
+  // line of code.
   const showsFault =
     first !== null && first.story.failedAt === undefined && involvesFault(getRun(found.outcome), first.story);
   return (showsFault && found.failsWithoutFaults === true) || lacksCause(found);

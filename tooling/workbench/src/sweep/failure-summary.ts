@@ -11,8 +11,8 @@ import { type FailureRecord, readFailureRecord } from "../shrink/failure-record.
 interface StoredFailure extends FailureRecord {
   readonly folder: string;
   /**
-   * The replay command, updated for this release. `again` keeps the stored text, because it is compared with
-   * `shrunkFrom`.
+   * The replay command, updated for this release. We leave the original command in `again`, because it must
+   * still match a shrunk run's `shrunkFrom`.
    */
   readonly command: string;
 }

@@ -102,7 +102,8 @@ export async function runSweep(
   const swarm = new Swarm(range, workload);
   const survival = new NetworkSurvival();
   const drawCase = (seed: number): SeedCase => ({
-    // Never redraw a run with brief faults, because a cluster may survive them even if long ones stop it.
+    // `survival` avoids network settings that stalled the cluster in earlier runs. Bypass it for brief
+    // faults, because a cluster may survive brief faults even if long faults stall it.
     options: swarm.hasBriefFaults(seed)
       ? swarm.draw(seed)
       : survival.choose(seed, (attempt) => swarm.draw(seed, attempt)),
@@ -117,8 +118,8 @@ export async function runSweep(
     if (interruption.cause !== null) return;
     const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;
     if (service !== null) {
-      // Do not learn from moving-cut runs, in which few operations succeed on any network, or from
-      // runs with brief faults, which say nothing about long ones.
+      // Exclude two kinds of run from the survival statistics. With `movingCut`, few operations succeed on
+      // any network. With `briefFaults`, we learn nothing about surviving long faults.
       const { movingCut, briefFaults } = result.options;
       if (!movingCut && !briefFaults) survival.add(result.options, isDead(service));
       tally.addService(service);

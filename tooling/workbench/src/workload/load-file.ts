@@ -37,7 +37,8 @@ import { Sources } from "./sources.ts";
 const API_SPECIFIERS: readonly string[] = ["glomers/workload", "@gossip-glomers/workbench/workload"];
 
 /**
- * @param onEndlessLoop - is called if the file's code gets stuck, now or later; null leaves it unwatched
+ * @param onEndlessLoop - called if the file's code gets stuck, during loading or later. Pass null to disable
+ * this check.
  * @throws {OptionError} if there is no such file, or it does not export a valid workload
  */
 export function loadWorkloadFile(
@@ -134,7 +135,8 @@ class ModuleLoader {
   }
 
   #explainSyntaxError(path: string, error: SyntaxError): WorkloadError {
-    // Sucrase gives the position in `loc` and at the end of its message, and V8 in the stack's first line.
+    // Sucrase puts the error's position in `loc` and at the end of the message. V8 puts it in the stack's
+    // first line.
     const line = Number(Object(error).loc?.line ?? /^.*:(\d+)\n/.exec(error.stack ?? "")?.[1] ?? 1);
     const location = this.#sources.locateCompiledLine(path, line) ?? this.#sources.locateLine(path, 1);
     return createWorkloadError(() => location, {

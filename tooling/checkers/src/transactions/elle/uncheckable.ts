@@ -1,6 +1,6 @@
 /**
- * Histories from which no order of transactions can be inferred, so that no verdict can be given. Maelstrom's
- * checker throws on them, and the workload is `unknown` (MAELSTROM.md 17.1).
+ * A history is uncheckable if we cannot infer a transaction order from it. Maelstrom's checker throws on such
+ * a history, and the workload's verdict is `unknown` (MAELSTROM.md 17.1).
  */
 import type { Datum, Operation } from "@gossip-glomers/history";
 

@@ -12,7 +12,7 @@ import type { WorkMeter } from "./work-meter.ts";
  * node.
  */
 export class PredecessorLists {
-  /** The predecessors of node `v` are `predecessors[offsets[v]]` up to, but excluding, `offsets[v + 1]`. */
+  /** The predecessors of node `v` are `predecessors.subarray(offsets[v], offsets[v + 1])`. */
   readonly offsets: Int32Array;
   predecessors: Int32Array = new Int32Array(64);
   nodeCount = 0;
@@ -66,7 +66,7 @@ export function sortTopologically(graph: PredecessorLists, preferred: Iterable<n
   const nextEdge = offsets.slice();
   const order = new Int32Array(nodeCount);
   let placedCount = 0;
-  // An explicit stack, because a chain of dependencies can be as long as the history.
+  // Avoid recursion, because a dependency chain can be as long as the history.
   const stack: number[] = [];
 
   /** @returns a node on a cycle, or null after placing `root` and its ancestors */
@@ -99,7 +99,8 @@ export function sortTopologically(graph: PredecessorLists, preferred: Iterable<n
 }
 
 function shortestCycleThrough(graph: PredecessorLists, node: number): readonly number[] {
-  // A graph with a cycle has no topological order. With every position at 0, the search prunes nothing.
+  // The search normally prunes by topological position, but a cyclic graph has no topological order. Set
+  // every position to 0 to disable pruning.
   const search = new AncestorSearch(graph, new Int32Array(graph.nodeCount), null);
   search.run([...graph.predecessors.subarray(graph.offsets[node], graph.offsets[node + 1])], 0, node);
   return [...search.pathFrom(node).nodes, node];
@@ -202,7 +203,7 @@ export class OrderedGraph<Label> {
   readonly #search: AncestorSearch<Label>;
   readonly #meter: WorkMeter;
 
-  /** @param order a topological order of `graph`, which this object takes over */
+  /** @param order a topological order of `graph`. This object keeps and mutates the array. */
   constructor(graph: PredecessorLists, order: Int32Array, meter: WorkMeter) {
     this.#order = order;
     this.positions = new Int32Array(order.length);
@@ -237,7 +238,8 @@ export class OrderedGraph<Label> {
     const moved = this.#search.run(sources, first).sort((a, b) => this.positionOf(a) - this.positionOf(b));
     const last = this.positionOf(moved.at(-1) ?? to);
     this.#meter.spend(last - first);
-    // Shift the other nodes between `first` and `last` back, then fill the gap in front of them.
+    // Make room for `moved` by shifting the other nodes in the range towards `last`. Then insert `moved` at
+    // `first`.
     let free = last;
     for (let position = last; position >= first; position--) {
       const node = this.#order[position] ?? 0;

@@ -22,12 +22,13 @@ export interface RealTimeFacts {
   /** A file in the program's folder that was written during the part. */
   readonly writtenFile?: string | undefined;
   /**
-   * Whether a file was both read and written during the part, and we cannot hide that file from later runs.
+   * Whether the nodes both read and wrote a file during this part. Counts only files that we cannot hide from
+   * later runs.
    */
   readonly hasUsedFile?: boolean;
   /**
-   * Whether an earlier run may have left behind a file that we cannot hide. Set only if we can test this
-   * suspicion by repeating a short run.
+   * Whether the nodes may see a leftover file from an earlier run, because we cannot hide the file. Set only
+   * if repeating a short run can test this suspicion.
    */
   readonly mayCarryFile?: boolean;
 }
@@ -51,8 +52,8 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
   };
   if (evidence.problem === null) return signs;
 
-  // If a node uses no files and stops replying, do not blame a concurrent cluster. That cluster could cause a
-  // port conflict, but then the node would not have started.
+  // If a node uses no files and stops replying, a concurrent cluster is not to blame. Another cluster could
+  // take the node's port, but then the node would have failed at startup.
   const isOwnSilence = evidence.hasFallenSilent === true && writtenFile === undefined && !hasUsedFile;
   const mayTimeCure =
     !evidence.isProven && !evidence.hasFallenSilent && judged !== null && hasAnsweredRequest(judged.run);
@@ -60,7 +61,8 @@ export function readRealTimeSigns(part: Part, attempt: ExaminedAttempt, facts: R
     ...signs,
     hasDelayedMessages: run.outcome.kind === "judged" && run.outcome.hasDelayedMessages === true,
     mayNeedLongerRecovery: isShort && mayTimeCure,
-    // Other parts keep writing files, so do not try to hide old files until this part runs alone.
+    // Reporting a file triggers a retry with old files hidden. Postpone that retry until this part runs
+    // alone, because other parts keep writing files.
     writtenFile: overlap === "other parts" ? undefined : writtenFile,
     hasOverlapped: signs.hasOverlapped && !isOwnSilence,
     mayCarryFile,
@@ -80,7 +82,7 @@ function doubtProcessRun(signs: Signs, { run }: ExaminedAttempt, overlap: Overla
   // overlap with simulated runs can only cause a delay.
   const hasOverlapped =
     overlap === "other parts" || (overlap !== "none" && (!signs.isProven || mayBeDelayed));
-  // Blame CPU load for a failed setup if the starting nodes starved each other.
+  // If the nodes competed for CPU during startup, attribute the failed setup to machine load.
   if (signs.hasSetupFailed && !signs.isProven && wasStartCrowded(machineLoad))
     return { ...signs, hasOverlapped, wait: "the nodes' start kept every processor busy" };
   const wait =
@@ -91,8 +93,8 @@ function doubtProcessRun(signs: Signs, { run }: ExaminedAttempt, overlap: Overla
 
 /**
  * Whether a short delay may have caused the failure by triggering a node's RPC timeout. A timeout can explain
- * an exit or a wrong answer, but not malformed output. In a run with a partition, nodes must tolerate slow
- * peers, so only a slow service call excuses a failure.
+ * an exit or a wrong answer, but not malformed output. If the run has a partition, we consider only calls to
+ * services, because nodes must then tolerate slow peers anyway.
  */
 function mayFollowShortDelay({ outcome, options }: ExaminedAttempt["run"]): boolean {
   const hasPartition = outcome.events.some((event) => event.kind === "op" && event.op.process === "nemesis");

@@ -61,7 +61,7 @@ function readPayload(message: Message, side: "request" | "reply", operation: Ope
   throw new MalformedOperationError(operation, sketchValue(message, fields));
 }
 
-/** Returns the name of the error with which an operation failed, if the message declares it. */
+/** Returns a failed operation's error name, or undefined if `errors` does not declare that name. */
 export function findDeclaredError(
   { errors }: { readonly errors: { has(name: string): boolean } },
   completion: Operation,

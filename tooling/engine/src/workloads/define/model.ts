@@ -45,8 +45,9 @@ function adaptLeadsTo(
   locate: Locate,
 ): (state: unknown, read: MessageOperation) => boolean {
   const caller = new UserFunction(locate, ["model", "leadsTo"]);
-  // `output` is undefined if the read got an error. A false result lets the search merge states. Require
-  // exactly `false`, so that a forgotten `return` cannot change a verdict.
+  // `output` is undefined if the read got an error. When `leadsTo` returns false, the search may merge
+  // states. Compare strictly with `false`, so that a forgotten `return` in the user's function cannot change
+  // a verdict.
   return (state, { output }) => output === undefined || caller.watch(() => leadsTo(state, output)) !== false;
 }
 

@@ -71,7 +71,7 @@ export function simulatedGlobals(
 /** A timeout or an interval. It has the methods of Node's handle, and converts to a browser's numeric id. */
 export class SimulatedTimer {
   readonly #id: number;
-  /** Sets the timer, in place of any earlier setting. */
+  /** Starts the timer, cancelling any pending timeout first. */
   readonly #arm: () => void;
   readonly #disarm: () => void;
   #isClosed = false;
@@ -94,7 +94,7 @@ export class SimulatedTimer {
     return this;
   }
 
-  /** A node runs until it is killed, so this flag has no effect. */
+  /** `ref` and `unref` have no real effect, because a simulated node runs until it is killed. */
   hasRef(): boolean {
     return this.#hasRef;
   }

@@ -30,8 +30,8 @@ export interface ProcessHostOptions {
   /** The nodes' working directory. Without `folders`, the default is the system's temporary directory. */
   readonly cwd?: string;
   /**
-   * Whether to start a symbolic link without resolving it, like a shell. By default we resolve the link, like
-   * Maelstrom. Python needs the unresolved path to find its virtual environment.
+   * If true, runs a symlinked program under the link's path, as a shell does. Python needs that path to find
+   * its virtual environment. By default we resolve the link first, as Maelstrom does.
    */
   readonly keepsName?: boolean;
   /** The nodes' environment. Defaults to that of this process. */
@@ -152,7 +152,7 @@ class NodeProcess implements HostedNode {
     this.#process = piped;
     this.pid = pid;
     this.#context = context;
-    // Writing fails if the node has died, which `#awaitExit` reports.
+    // Ignore write errors. They mean that the node has died, and `#awaitExit` reports that.
     piped.stdin.on("error", () => {});
     this.#stdout = this.#read("stdout", piped.stdout, (line) => this.#handleStdoutLine(line));
     const stderr = this.#read("stderr", piped.stderr, (line) => context.events.log(this.name, line));
@@ -194,7 +194,7 @@ class NodeProcess implements HostedNode {
 
   async #kill(): Promise<void> {
     this.#context.network.detach(this.name);
-    // A stream that is paused by the rate limit would never reach its end.
+    // The rate limit may have paused these streams. Resume them, or they would never end.
     this.#process.stdout.resume();
     this.#process.stderr.resume();
     await killGroup(this.pid);

@@ -36,7 +36,7 @@ export function identifyProgram(program: string): { language: TemplateName | nul
     .slice(0, MAX_PROGRAM_DEPTH + 1)
     .entries()) {
     const language = findTemplateLanguage(folder);
-    // Accept any depth for the library template, whose program may be `dist/bin.js`.
+    // Skip the depth check for the library template, because its program may be nested, as in `dist/bin.js`.
     if (language === "library") return { language, folder };
     if (language !== null && index <= depth) return { language: byExtension ?? language, folder };
   }

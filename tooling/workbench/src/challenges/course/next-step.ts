@@ -64,7 +64,7 @@ function listLoopWords(part: Part, { output }: Surroundings): readonly string[] 
   return ["challenges", part.id, ...(output.interactive ? ["--watch"] : [])];
 }
 
-/** How to begin a part. `folder` is an absolute path. */
+/** What the user must do to start working on a part. `folder` is an absolute path. */
 export type Step = { readonly part: Part } & (
   | { readonly kind: "stay"; readonly words: readonly string[] }
   | { readonly kind: "enter"; readonly folder: string }
@@ -99,7 +99,7 @@ export interface NextStep {
   readonly command: string;
 }
 
-/** The words of the command line that the next command repeats. */
+/** The arguments that we copy from the current command into the suggested next command. */
 export interface SharedWords {
   /** `--store` with its value, unless it is the default. */
   readonly store: readonly string[];
@@ -136,8 +136,8 @@ export function planStep(
 }
 
 /**
- * Returns the last of the consecutive parts whose limits `metrics` misses, starting at `part` and staying
- * within its workload. For example, given 3d, returns 3e if the node misses the limits of 3e too.
+ * Walks through the workload's parts after `part` for as long as `metrics` misses their limits. Returns the
+ * last part reached. For example, given 3d, returns 3e if the node misses the limits of 3e too.
  */
 export function findLastMissedPart(part: Part, metrics: Metrics): Part {
   const next = findNextPart(part);
@@ -163,7 +163,10 @@ export function toOfficialPart({ id }: Part): Part {
   return part;
 }
 
-/** Returns the options of the next part's command, or null if this folder has no program for it. */
+/**
+ * Returns the command-line options for running `next`. Returns null if this folder has no program for that
+ * part.
+ */
 function listNextWords(
   passed: Part,
   next: Part,
@@ -175,8 +178,8 @@ function listNextWords(
   const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
   const isSameWorkload = getWorkload(next) === getWorkload(passed);
   if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
-  // Omit the flags if glomers already remembers this program. With the flags, glomers would also save the
-  // program for the next part. The undo command that we printed earlier would not cover that part.
+  // Omit `--bin` or `--module` if glomers already remembers this program. Passing the flag would save the
+  // program for the next part too. We have already printed an undo command, and it would miss that new entry.
   const isRemembered = isSameProgram && own.origin === "remembered" && isDeepStrictEqual(own.entry, entry);
   const needsOptions = own === null || (origin === "named" && !isRemembered);
   const finalArgs = needsOptions ? entry.args : args;

@@ -71,7 +71,10 @@ function describePart({ id }: Part, choice: ChosenProgram | NoChoice): Omit<Tabl
   return { ids: [id], program: `${shown.join(" or ")}?`, reason };
 }
 
-/** Mentions a program that is named after the part, because it may have handlers that we do not recognise. */
+/**
+ * Suggests a program whose name matches the part. We found no handlers in it, but may simply not recognise
+ * them.
+ */
 function offerNamesake({ ranked }: NoChoice): string {
   const namesake = ranked.find((program) => program.candidate.isNode && isNamedForGoal(program));
   if (namesake === undefined) return "";

@@ -56,7 +56,7 @@ async function compileGuest(program: BuiltProgram, isVirtualOnly: boolean): Prom
     if (!needsRealTime(error) && program.guess?.isTemplate && program.language?.failsPartsOfBrokenTemplate)
       return;
     if (isVirtualOnly || !needsRealTime(error)) throw error;
-    // Every part will move to real time, so check that the process builds.
+    // The program needs real time for every part, so check now that it builds as a process.
     await program.loadProcess();
   }
 }

@@ -60,7 +60,10 @@ export async function runPrograms(
   return outcomes;
 }
 
-/** Predicts the clock, for scheduling only. The retry rules make the actual move to real time. */
+/**
+ * This prediction is used only for scheduling. The retry rules decide whether a run actually moves to real
+ * time.
+ */
 async function willRunInRealTime(
   { program: { subject } }: Assignment,
   isVirtualOnly: boolean,
@@ -74,7 +77,10 @@ async function willRunInRealTime(
   );
 }
 
-/** The targets are for solutions. The user's program must meet only the official limits. */
+/**
+ * This project's performance targets apply only to our own solutions. A user's program just has to meet the
+ * official limits.
+ */
 function omitTargets({ program, parts }: Assignment): Assignment {
   return { program, parts: program.origin === "solutions" ? parts : parts.map(withoutTargets) };
 }
@@ -98,7 +104,7 @@ function planBatches(
   assignments: readonly Assignment[],
   inRealTime: readonly Assignment[],
 ): readonly (readonly Assignment[])[] {
-  // Solutions have no build, and all have the same clock.
+  // Our solutions can share one batch, because they need no build and all use the same kind of clock.
   if (assignments[0]?.program.origin === "solutions") return [assignments];
   const inVirtualTime = assignments.filter((assignment) => !inRealTime.includes(assignment));
   const batches: Assignment[][] = [];
@@ -161,8 +167,8 @@ function tabulateProgram(
 }
 
 /**
- * Returns how the program failed to start as a node. Returns null if the program's files show that it is a
- * node, or if it started successfully in any part.
+ * Detects that we picked a program that does not start as a node, and returns the reason. Returns null if its
+ * files identify it as a node, or if it started successfully in any part.
  */
 function findFalseStart(
   program: BuiltProgram,

@@ -8,15 +8,15 @@ import type { Placeholders } from "../../run/placeholders.ts";
 
 export interface UncopiedFile {
   readonly path: string;
-  /** False if there is no evidence either way. */
+  /** True if the nodes tried to read the file. False if we cannot tell. */
   readonly isNeeded: boolean;
 }
 
 const MISSING_FILE = /ENOENT|no such file/i;
 
 /**
- * Returns an uncopied file that the nodes may have needed. Returns null if there is none, so that their
- * failure stands.
+ * Returns an uncopied file that the nodes may have needed. Null means that the incomplete copy cannot explain
+ * the failure.
  *
  * @param errors - the nodes' logs, and the texts of their error replies
  */

@@ -1,4 +1,4 @@
-/** Asks Git which files it tracks. A pattern in `.gitignore` does not apply to those. */
+/** Lists the files that Git tracks. `.gitignore` does not apply to tracked files. */
 import { spawnSync } from "node:child_process";
 import { statSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Finds the paths and words that source text may refer to, in any language. A false positive only costs a
- * rerun.
+ * Finds the paths and words that source text may refer to, in any language. False positives are safe: at
+ * worst, we rerun a test unnecessarily.
  */
 
 export interface Mentions {
@@ -12,7 +12,10 @@ export interface Mentions {
 }
 
 const BARE_PATH = /[\p{L}\d_@./-]+/gu;
-/** Matches unquoted paths. It requires a dot or slash, so that we do not copy every word of a source file. */
+/**
+ * Matches unquoted paths. A path must contain a dot or slash, or we would collect every word in a source
+ * file.
+ */
 const DOTTED_PATH = /(?<![\p{L}\d_@./-])[\p{L}\d_@-]*[./][\p{L}\d_@./-]*/gu;
 const QUOTED_PATH = /["'`][\p{L}\d_@./ -]+(?=["'`])/gu;
 const PARENT_PATH = /["'/]\.\.\/?["']|sys\.path|LOAD_PATH/;

@@ -34,7 +34,9 @@ export interface Digests {
    * Rust program passes in real time, this digest lets the pass count in virtual time too.
    */
   readonly processDigest: string | null;
-  /** Covers the program's own code. With `namedDigest`, it decides whether `--list` marks a pass as outdated. */
+  /**
+   * A hash of the program's own code. `--list` uses this hash and `namedDigest` to mark passes as outdated.
+   */
   readonly codeDigest: string;
   /** A hash of the files mentioned in the code or the command. Null if some inputs are unknown. */
   readonly namedDigest: string | null;
@@ -49,7 +51,10 @@ export interface InputSnapshot extends Digests {
    * repository.
    */
   readonly digestAllCode: () => Digests;
-  /** The code digests as releases before a22059f72 computed them. Empty unless a stored pass needs them. */
+  /**
+   * The code digests in the legacy formats from before release a22059f72. Computed only when needed for
+   * comparison with a stored pass.
+   */
   readonly olderDigests: ReadonlyMap<string, string>;
   /** Passes may be stored under other names for the same program. These are the snapshots for those names. */
   readonly aliases?: readonly InputSnapshot[];

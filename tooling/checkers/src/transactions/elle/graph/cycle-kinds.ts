@@ -40,7 +40,7 @@ export interface CycleProof extends Subgraph {
   /** For example, `PL-1-cycle-exists`. */
   readonly kind: CycleName;
   readonly model: string;
-  /** The smallest such component. */
+  /** The vertices of the smallest component that violates `model`. */
   readonly vertices: readonly number[];
 }
 
@@ -63,8 +63,8 @@ export interface CycleReport {
 }
 
 /**
- * The variants of each cycle kind: the order edges allowed besides data dependencies, and the suffix of the
- * variant's name.
+ * Each cycle kind has three variants, such as G0, G0-process and G0-realtime. `order` is the edge type that a
+ * variant may use in addition to data dependencies.
  */
 const VARIANTS = [
   { suffix: "", order: 0 },
@@ -81,7 +81,7 @@ const SEARCHES: { readonly [kind: string]: (search: CycleSearch, order: number) 
   "G2-item": (search, order) => search.findCycleThroughRw(DATA | order),
 };
 
-/** Models that prohibit every cycle of a subgraph. Weaker models come first. */
+/** For each model, the subgraph that must be acyclic. Weaker models come first. */
 const ACYCLIC_SUBGRAPHS: readonly (Subgraph & { readonly model: string })[] = [
   { model: "PL-1", relations: WW },
   { model: "PL-2", relations: WW | WR },
@@ -159,7 +159,8 @@ function hasRelation(graph: Graph, relation: number): boolean {
 }
 
 function relationsAlong(graph: Graph, cycle: Cycle): readonly number[] {
-  // A cycle of length one is a self-read. Its edge cannot be looked up, because components omit self-loops.
+  // A cycle of length one is a transaction that reads its own write. Hard-code the wr edge, because `graph`
+  // omits self-loops.
   if (cycle.length === 1) return [WR];
   return cycle.map((vertex, i) => relationsBetween(graph, vertex, cycle[(i + 1) % cycle.length] ?? vertex));
 }

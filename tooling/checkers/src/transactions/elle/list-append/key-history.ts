@@ -30,7 +30,7 @@ interface ListAccesses {
   readonly key: Datum;
   /** All appends, committed or not, by their element. */
   readonly appends: Map<Identity, Append>;
-  /** The reads of transactions that committed or may have. */
+  /** The reads by committed or indeterminate transactions. */
   readonly reads: ListRead[];
 }
 
@@ -74,8 +74,8 @@ export function groupByKey(transactions: readonly Transaction[]): ReadonlyMap<Id
 function addAppend({ appends }: ListAccesses, transaction: Transaction, step: MicroOperation): void {
   const element = identityOf(step.value);
   const earlier = appends.get(element)?.transaction;
-  // Like Elle, reject a duplicate append only if both transactions requested it. If only the replies contain
-  // the duplicate, keep the later append.
+  // Like Elle, throw on a duplicate append only if it appears in both transactions' requests. If it appears
+  // only in their replies, keep the later append.
   if (earlier !== undefined && wasRequested(earlier, step) && wasRequested(transaction, step)) {
     throw new UncheckableHistory({
       kind: "duplicate-append",
@@ -92,7 +92,8 @@ function wasRequested({ requestedSteps }: Transaction, { keyIdentity, value }: M
 }
 
 function addRead({ reads }: ListAccesses, transaction: Transaction, step: MicroOperation): void {
-  // Skip nil reads in an indeterminate transaction, which are usually just the request's placeholders.
+  // Skip nil reads in an indeterminate transaction. The nil is usually the request's placeholder rather than
+  // a result.
   if (step.value === null && transaction.status !== "ok") return;
   const elements = step.value ?? [];
   if (!isVector(elements)) {

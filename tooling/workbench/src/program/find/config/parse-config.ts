@@ -10,8 +10,8 @@ export const ROOT_KEYS: readonly string[] = ["parts", "solutions", "$schema"];
 export const ENTRY_KEYS: readonly string[] = ["module", "bin", "build", "args", "env"];
 
 /**
- * Maps likely wrong keys to the right ones, where the spelling is too different for edit distance to find
- * them.
+ * Maps common wrong keys to the intended keys. These pairs differ too much for edit distance to suggest the
+ * fix.
  */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ["rows", "parts"],
@@ -35,7 +35,8 @@ class Mistake extends Error {
 }
 
 /**
- * Returns null if the file came from `--json > glomers.json`, and so is empty or contains a test result.
+ * Returns null if the file is empty or contains a test result. Both happen when the user redirects output
+ * with `--json > glomers.json`.
  *
  * @throws {OptionError} with the line of the first mistake
  */

@@ -10,7 +10,10 @@ import { canReply, mentionsProtocol, readCodeSigns } from "./code-signs.ts";
 
 const MODULE_DECLARATION = /\bmod\s+\w+\s*;|\binclude!/;
 
-/** A path that may lead into the crate's library or a dependency, as opposed to `std::io` or `String::new`. */
+/**
+ * Matches Rust paths that may refer to the crate's library or a dependency. Does not match `std::io` or
+ * `String::new`.
+ */
 const OUTWARD_PATH = /(?<![\w:])(::)?(?!std::)[a-z_]\w*::|\buse\s+(?!std\b)|\bextern crate\b/;
 
 export function findCargoPrograms(tree: SourceTree): readonly Candidate[] {
@@ -41,8 +44,8 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
     const hasModules = MODULE_DECLARATION.test(text);
     const usesOtherCode = hasModules || OUTWARD_PATH.test(text);
     const signs = readCodeSigns({ path: entry, text }, usesOtherCode ? modules : []);
-    // If the crate has several binaries, take the workloads from the entry file alone, because their shared
-    // library declares the messages for all of them.
+    // If the crate has several binaries, detect each binary's workloads from its entry file alone. The shared
+    // library would mislead us, because it declares every binary's messages.
     const isShownByEntry = binaries.length > 1 && !hasModules && signs.entryWorkloads.length > 0;
     // Check that `--module ENTRY` finds this binary. The lookup fails if the manifest declares an entry file
     // outside the crate's folder.
@@ -50,8 +53,8 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
     return {
       ...signs,
       workloads: isShownByEntry ? signs.entryWorkloads : signs.workloads,
-      // Look for the protocol in the whole workspace. This crate may never spell out `init_ok`, which Serde
-      // derives from `InitOk`, and another crate may define the message envelope.
+      // Search the whole workspace for signs of the protocol. This crate may lack the text `init_ok`, because
+      // Serde derives it from `InitOk`. The message envelope may also be defined in another crate.
       isNode: signs.isNode || workspaceHasProtocol,
       canReply: signs.canReply || (usesOtherCode && canReply(workspaceFiles)),
       entry,

@@ -84,7 +84,7 @@ const TOPICS: readonly Topic[] = [
 /** Matches a range of parts, such as `3c-e` or `3c-3e`. Both mean 3c, 3d and 3e. */
 const PART_RANGE = /(?<!\d[a-e]-)([356])([a-e])(?:-|–|[-_]to[-_])\1?([a-e])(?![a-z]|-\d?[a-e]\b)/gi;
 
-/** `3c` and `3bc`, also after a word: `ch3c`. */
+/** Matches a part ID in a name such as `3c`, `3bc` or `ch3c`. */
 const PART_ID = /\b0?([1-6]) ?([a-e]+)\b/;
 
 /**

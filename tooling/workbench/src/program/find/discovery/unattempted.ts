@@ -13,16 +13,17 @@ export function isUnattempted(contents: FolderContents, goal: Goal): boolean {
   if (best === undefined || findFinalLetterBefore(ranked, goal) === null) return false;
   if (isNamedByTask(contents, goal)) return false;
   if (best.evidence === null || best.isDoubtful) return true;
-  // We generated the command in a template's README, so it does not show the user's progress.
+  // A template's README contains a command that we generated. That command says nothing about the user's
+  // progress.
   if (contents.templates.has(best.candidate.entry)) return false;
-  // If a program's name implies no particular part, the program may solve any of them. An example is `kafka`
-  // next to `kafka-single-node`.
+  // A program may solve any part unless its name specifies one. For example, `kafka-single-node` solves only
+  // 5a, but `kafka` may solve any kafka part.
   return best.letters !== "";
 }
 
 /**
- * Whether the part appears only in a task name, such as the rule `test-3e: test-3d`, and has no dedicated
- * command or program.
+ * Whether the part has a task but no command or program of its own. For example, the Makefile rule
+ * `test-3e: test-3d` only reuses the command for 3d.
  */
 export function isNamedByTask({ taskNames, commands, candidates }: FolderContents, goal: Goal): boolean {
   const namesPart = (name: string): boolean => rateClaim(readClaim(name), goal) === "this part";
