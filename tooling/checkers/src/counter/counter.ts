@@ -1,9 +1,9 @@
 /**
  * The two verdicts on g-counter and pn-counter.
  *
- * Our verdict follows the definition in reads.ts. Maelstrom's (MAELSTROM.md 10.5) requires only that each
- * final read is the sum of all acknowledged adds and some of those that ended with `:info`. It ignores
- * earlier reads and open adds, and is valid if there is no final read.
+ * Our verdict follows the definition in reads.ts. Maelstrom (MAELSTROM.md 10.5) checks only the final reads.
+ * Each must equal the sum of all acknowledged adds plus some subset of the `:info` adds. Maelstrom ignores
+ * adds that never completed, and accepts a history with no final read.
  */
 import {
   type Call,
@@ -51,7 +51,7 @@ export interface CounterAnalysis {
    * even if it was not requested.
    */
   readonly forbidsStaleReads: boolean;
-  /** Whether at least one read was checked for missing acknowledged adds. */
+  /** Whether we checked that at least one read includes all acknowledged adds. */
   readonly isChecked: boolean;
   /** True for our verdict. False for Maelstrom's, which ignores `impossible` and `isChecked`. */
   readonly isByDefinition: boolean;

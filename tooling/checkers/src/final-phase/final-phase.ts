@@ -1,11 +1,13 @@
 /**
  * Judges the final phase of `--final-phase`: once all faults are over, every node must answer.
  *
- * Errors and timeouts are consistent with any history, so no safety checker detects a dead node. Weak models
- * also let a node return stale data forever. Both are liveness problems, which a finite run can only detect
- * with a deadline. Clients repeat each request (a "question") until they get an acceptable reply, and a node
- * fails if any client goes without one for `patience`. The workload's checker decides whether replies are
- * consistent with the history.
+ * No safety checker detects a dead node, because errors and timeouts are consistent with any history. Weak
+ * consistency models also let a node return stale data forever. Both are liveness problems, and a finite run
+ * needs a deadline to detect them.
+ *
+ * Each client retries its request (a "question") until it gets an acceptable reply. A node fails if any
+ * client is still waiting after `patience` has elapsed. The workload's checker separately decides whether the
+ * replies are consistent with the history.
  */
 import {
   type Datum,
@@ -71,7 +73,7 @@ export interface FinalPhaseOptions extends FinalPhaseRules {
 
 /** A request that got no acceptable reply from a node within `patience`. */
 export interface OpenQuestion extends FailedAttempts {
-  /** Undefined if the last attempt got no answer at all. */
+  /** The data missing from the last attempt's reply. Undefined if that attempt got no answer. */
   readonly omission?: Omission | undefined;
 }
 
@@ -145,7 +147,10 @@ function addNodes(run: Run, calls: readonly CompletedCall[]): readonly NodeCall[
   return nodeCalls;
 }
 
-/** Returns the client's number. A retired process is replaced by `process + concurrency`. */
+/**
+ * Maps a process id to its client's number. A client's process id grows by `concurrency` whenever its process
+ * is retired.
+ */
 export function findClient({ process }: Operation, concurrency: number): number {
   return Number(process) % concurrency;
 }

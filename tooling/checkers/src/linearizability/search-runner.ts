@@ -8,7 +8,7 @@ const MONITOR_INTERVAL_STEPS = 4096;
 export type SearchStatus = "reached-goal" | "exhausted" | "paused";
 
 export interface ResumableSearch {
-  /** The work done so far. A step is about one configuration. */
+  /** The work done so far. Visiting one configuration costs roughly one step. */
   readonly steps: number;
   /** Continues until the search ends or `steps` reaches `maxSteps`. */
   run(maxSteps: number): SearchStatus;

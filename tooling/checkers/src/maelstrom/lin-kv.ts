@@ -30,7 +30,7 @@ export interface LinearizabilityAnalysis {
   readonly kind: "linearizability";
   /** The run with a key in every value. For a history without keys, this makes a copy on first use. */
   readonly keyedRun: () => Run;
-  /** The result for each key under the selected kind of verdict. */
+  /** The result for each key: Maelstrom's if `maelstromCompat` is set, otherwise ours. */
   readonly registers: readonly RegisterResult[];
   /** The results of the same keys under Maelstrom's verdict. */
   readonly maelstromRegisters: readonly RegisterResult[];
@@ -105,9 +105,9 @@ function resultRecord(registers: readonly RegisterResult[], isKeyed: boolean): D
 }
 
 /**
- * In Knossos's format, `op` is the first completion that no order explains, and `previous-ok` is the
- * successful one before it. `configs` are possible states at that point, and `final-paths` show how each of
- * them fails.
+ * Formats a result like Knossos. `op` is the first completion that cannot be linearized. `previous-ok` is the
+ * last successful completion before `op`. `configs` lists possible states at that point, and `final-paths`
+ * shows why `op` is illegal in each state.
  */
 function knossosRecord(register: RegisterResult, isKeyed: boolean): DatumRecord {
   const { valid, firstUnlinearizable, ops, configurations, reached } = register;

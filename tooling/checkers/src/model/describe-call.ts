@@ -22,8 +22,8 @@ export function describeCall(
   op: AnyOperation,
   isReadOnly = false,
 ): DescribedCall {
-  // Note whether the model's `parse` changed the values. If so, a single field such as `{value: 1}` is only a
-  // wrapper, and prints as `1`. Otherwise its key is part of the data.
+  // The model's `parse` may wrap a value in an object. If `parse` changed the values, we therefore print
+  // `{value: 1}` as `1`. Otherwise the key is part of the data, so we keep it.
   const isParsed = op.input !== recorded.input || op.output !== recorded.output;
   const text = printCall(op.f, op.input, isParsed);
   return { invocation, completion, text, outcome: describeOutcome(recorded, op, isParsed), isReadOnly };

@@ -58,8 +58,8 @@ const OPS_PER_STEP = 8;
 const MAX_FURTHEST_STATES = 100;
 
 /**
- * The `stateKey` of all states that lead to no read. It cannot collide with a state id, which is never
- * negative.
+ * The `stateKey` shared by all states that no read can observe. State ids are never negative, so it cannot
+ * collide with them.
  */
 const UNOBSERVABLE = -1;
 
@@ -128,7 +128,10 @@ export class ModelSearch implements ResumableSearch {
   readonly #usageCounts: UsageCounts;
   /** The visited configurations by hash. Those with equal hashes are chained through `nextInCache`. */
   readonly #cache = new Map<number, Configuration>();
-  /** How often each set of linearized operations was visited, by hash. A collision only changes the order. */
+  /**
+   * The visit count for each set of linearized operations, keyed by hash. A hash collision affects only the
+   * search order.
+   */
   readonly #visitCounts = new Map<number, number>();
   /** A priority queue: a stack of branches for each priority. */
   readonly #branches = new Map<number, Branch[]>();
@@ -304,10 +307,13 @@ export class ModelSearch implements ResumableSearch {
     return entry.isReadOnly && this.#machine.successors(state, entry).length > 0;
   }
 
-  /** Whether the state leads to any of the reads that could be linearized next. */
+  /**
+   * Whether this state can lead to the result of an upcoming read. Considers only the reads that could be
+   * linearized next.
+   */
   #isObservable(state: InternedState, invoked: number, pending: readonly ModelEntry[]): boolean {
     if (!this.#machine.hasLookahead) return true;
-    // Only reads invoked before the earliest read completes can be linearized next.
+    // A read cannot be linearized next if it was invoked after another remaining read completed.
     let firstReadCompletion = Number.POSITIVE_INFINITY;
     for (let position = 0; ; position++) {
       // The pending operations come first, and then those that are not invoked yet.

@@ -24,11 +24,11 @@ export type DeliveryGuarantee = (typeof DELIVERY_GUARANTEES)[number];
 export interface MissingElement {
   readonly value: Datum;
   readonly enqueue: CompletedCall;
-  /** A drain or a dequeue that began after the acknowledgement, and left the queue empty. */
+  /** The drain or dequeue that left the queue empty. It began after `enqueue` was acknowledged. */
   readonly emptiedBy: Call | undefined;
 }
 
-/** The first delivery of an element that no enqueue accounts for. */
+/** A delivery without a matching enqueue. Only the first is reported for each element. */
 export interface UnexpectedElement {
   readonly kind: "value-nobody-sent" | "read-before-sent" | "failed-but-read" | "duplicate-delivery";
   readonly value: Datum;
@@ -43,7 +43,10 @@ export interface UnexpectedElement {
 export interface QueueAnalysis {
   readonly kind: "queue";
   readonly lost: readonly MissingElement[];
-  /** Elements that may still be in the queue, or may have gone to a drain of unknown outcome. */
+  /**
+   * Undelivered elements that we cannot prove lost. They may still be queued, or an indeterminate drain may
+   * have taken them.
+   */
   readonly undrained: readonly MissingElement[];
   readonly unexpected: readonly UnexpectedElement[];
 }

@@ -14,7 +14,7 @@ import type { Validity } from "../verdict.ts";
 import { ElementMap } from "./element-map.ts";
 import { isAdd, type SetRead } from "./timeline.ts";
 
-/** A value that was read in error, with the first offending read. */
+/** A value that a read should not have returned, and the first such read. */
 export interface UnexpectedValue {
   readonly kind: "value-nobody-sent" | "read-before-sent" | "failed-but-read" | "duplicate-in-read";
   readonly value: Datum;
@@ -22,10 +22,10 @@ export interface UnexpectedValue {
   readonly add: Call | undefined;
 }
 
-/** The operations that show an element to be missing from a final read. */
+/** The evidence that a final read is missing an element. */
 export interface Absence {
   readonly add: Call;
-  /** The first completion that shows the element to be in the set. */
+  /** The first acknowledged add or read that proves the element is in the set. */
   readonly known: Operation;
   /** The last final read that lacks the element. */
   readonly lastAbsent: SetRead;
@@ -39,7 +39,7 @@ export interface Convergence {
   readonly missing: ReadonlyMap<Identity, Absence>;
   /** The violations of safety, one for each value. */
   readonly impossible: readonly UnexpectedValue[];
-  /** Elements that one read lists twice. As a set, that read is still right. */
+  /** Elements that appear twice in one read. Duplicates do not make the read invalid. */
   readonly duplicates: readonly UnexpectedValue[];
 }
 
@@ -109,8 +109,8 @@ export function checkConvergence(
 }
 
 /**
- * Finds elements on which the final reads disagree. Considers only elements that were unknown until the final
- * reads began.
+ * Finds elements that some final reads contain and others lack. Skips elements that were already known to be
+ * in the set when the final reads began.
  */
 function findDisagreements(
   elements: ElementMap<Element>,
@@ -152,7 +152,7 @@ function markKnown(element: Element, completion: Operation): void {
   if (element.known === null || completion.index < element.known.index) element.known = completion;
 }
 
-/** Returns undefined if the read may contain the value that `add` added. */
+/** Returns why the read must not contain the added value, or undefined if the value is allowed. */
 function findViolation(read: SetRead, add: Call | undefined): UnexpectedValue["kind"] | undefined {
   if (add === undefined) return "value-nobody-sent";
   if (read.completion.index < add.invocation.index) return "read-before-sent";

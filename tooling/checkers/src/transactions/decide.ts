@@ -26,8 +26,8 @@ export interface UndecidedModel {
 }
 
 /**
- * The result is unknown. We can confirm the requested model only by checking `strongerModel`, and the history
- * failed that check.
+ * We have no exact check for the requested model, only a check for `strongerModel`. The history failed that
+ * stronger check, so the result is unknown.
  */
 interface NoCompleteCheck {
   readonly reason: "no-complete-check";
@@ -90,7 +90,7 @@ function decideModel(
   const { necessary, sufficient } = bounds;
   const upper = check(sufficient);
   if (upper.valid === true) return null;
-  // No model allows a read of a value that was never written.
+  // A garbage read (of a value that was never written) violates every model, however weak.
   if (upper.valid === false && (necessary === sufficient || upper.violation.kind === "garbage-read")) {
     return { model, guarantee: sufficient, violation: upper.violation };
   }
@@ -105,8 +105,8 @@ function decideModel(
 }
 
 /**
- * Picks a weaker guarantee to check when the first check was inconclusive. Violating it also violates the
- * model.
+ * Picks a weaker guarantee to check when the first check was inconclusive. A history that violates the weaker
+ * guarantee also violates the model.
  */
 function weakerGuarantee(
   { necessary, sufficient }: ModelBounds,

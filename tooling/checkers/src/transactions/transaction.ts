@@ -57,7 +57,7 @@ export function hasValue(step: MicroOperation, value: Datum): boolean {
   return step.value.some((element) => isSameDatum(element, value));
 }
 
-/** The elements of a list, or the value of a register as a list of one. Nil has no elements. */
+/** Converts a value to a list: `[1 2]` is unchanged, `3` becomes `[3]`, and nil becomes `[]`. */
 export function elementsOf(value: Datum): readonly Datum[] {
   if (isVector(value)) return value;
   return value === null ? [] : [value];
@@ -84,7 +84,7 @@ export function completedBefore(a: Transaction, b: Transaction): boolean {
   return a.status !== "info" && a.completion.index < b.invocation.index;
 }
 
-/** A step of a request, and what the reply has in its place. */
+/** A requested step that the reply changed or omitted. */
 interface AlteredStep {
   readonly requested: MicroOperation;
   readonly returned: MicroOperation | undefined;
@@ -125,7 +125,8 @@ export function readTransactions(
   history: readonly Operation[],
   writeFunction: WriteFunction,
 ): CallHistory<Transaction> {
-  // Filling in one object, instead of copying a call, saves 60 MB in a million transactions.
+  // Create the transactions directly instead of copying them from calls. This saves 60 MB per million
+  // transactions.
   const paired = pairOperations<Mutable<Transaction>>(history, (id, invocation) => ({
     id,
     status: "info",
@@ -200,7 +201,7 @@ function readSteps(operation: Operation, writeFunction: WriteFunction): readonly
   });
 }
 
-/** EDN has a keyword where JSON has a string. */
+/** Unwraps a function name: EDN writes `:r`, while JSON writes `"r"`. */
 function functionName(f: Datum | undefined): Datum | undefined {
   return f instanceof Keyword ? f.name : f;
 }

@@ -169,7 +169,7 @@ export function countUnstoredAdds(run: Run): number {
 interface SeqKvTraffic {
   /** The write and cas requests. */
   readonly writes: { readonly node: string; readonly sentAt: Nanoseconds }[];
-  /** The successful replies that were delivered, to requests of any type. */
+  /** The successful replies that nodes received from seq-kv, for any request type. */
   readonly replies: {
     readonly node: string;
     readonly requestSentAt: Nanoseconds;
@@ -196,7 +196,8 @@ function collectSeqKvTraffic(run: Run): SeqKvTraffic {
 }
 
 /**
- * Counts the types of anomaly against read atomic and causal consistency. Returns null if that is undecided.
+ * Counts the anomaly types that violate the read atomic or causal model. Returns null if the check is
+ * inconclusive.
  *
  * These are the strongest models that a totally available system can provide (Bailis et al., "Highly Available
  * Transactions", VLDB 2013). The causal model is that of Cerone, Bernardi and Gotsman 2015.

@@ -40,8 +40,8 @@ interface ExaminedRun extends Pick<RunResult, "valid" | "run"> {
 }
 
 /**
- * The node name for a sample that covers the real Maelstrom and all its nodes, whose processes we cannot tell
- * apart.
+ * A wildcard node name for load samples from the real Maelstrom. We cannot tell its processes apart, so one
+ * sample covers Maelstrom and all its nodes.
  */
 export const ANY_NODE = "*";
 
@@ -89,7 +89,7 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
 
 /**
  * Returns a CPU wait that can explain a setup timeout. Considers only the last few seconds before the
- * timeout. If a node was idle in those seconds, it had caught up with any earlier wait.
+ * timeout. Earlier waits are no excuse: a node that ended up idle had already made up the lost time.
  */
 export function excuseStart(load: MachineLoad | null): Wait | null {
   if (load === null) return null;
@@ -201,7 +201,10 @@ function excuseTimeout(samples: readonly LoadSample[], measure: Measure): Wait |
   return wait.waitedMs > Math.max(timeoutMs * NEGLIGIBLE_FRACTION, NEGLIGIBLE_MS) ? wait : null;
 }
 
-/** Slides a window over the samples. It covers whole samples, so it is somewhat longer than `lengthMs`. */
+/**
+ * Finds the time window with the most CPU waiting. Windows contain whole samples, so they are somewhat longer
+ * than `lengthMs`.
+ */
 function findLongestWait(samples: readonly LoadSample[], lengthMs: number, measure: Measure): Wait {
   let longest: Wait = { waitedMs: 0, withinMs: lengthMs };
   for (let start = 0; start < samples.length; start++) {

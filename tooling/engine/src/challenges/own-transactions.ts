@@ -1,6 +1,7 @@
 /**
- * Detects nodes that need a service for their transactions. No partition cuts a service off, so such nodes reach
- * the official availability without being totally available (Bailis et al., "Highly Available Transactions", 2013).
+ * Detects nodes that need a service for their transactions. Partitions never cut off a service, so these
+ * nodes pass the official availability check. However, they are not totally available (Bailis et al., "Highly
+ * Available Transactions", 2013).
  *
  *     c1 → n0       txn
  *     n0 → seq-kv   cas
@@ -26,7 +27,7 @@ import {
 const MIN_TRANSACTION_COUNT = 10;
 
 export interface ServiceDependency {
-  /** The first transaction, and the reply for which it waited. */
+  /** The first writing transaction's request. The node waited for `serviceReply` before replying. */
   readonly request: SendEvent;
   readonly serviceReply: SendEvent;
   /** The number of acknowledged transactions with a write. */
@@ -34,8 +35,8 @@ export interface ServiceDependency {
 }
 
 /**
- * Reports a dependency if every acknowledged writing transaction waited for a service. Otherwise returns
- * null.
+ * Returns a dependency if the nodes waited for a service before acknowledging every transaction with a write.
+ * Otherwise returns null.
  */
 export function findServiceDependency(run: Run, { clock, options }: TraceHeader): ServiceDependency | null {
   // Skip real-time runs without latency. There, a service may answer before the node replies to its client,

@@ -125,7 +125,10 @@ export function addLoggedErrors(reason: string, run: Run): string {
   ].join("\n");
 }
 
-/** Returns a signature that is equal for runs that crash for the same reason, on whichever node. */
+/**
+ * Returns a signature for the crash. Crashes with the same cause get the same signature, even on different
+ * nodes.
+ */
 export function identifyCrash(thrown: unknown, run: Run): string {
   if (!(thrown instanceof SetupError)) return thrown instanceof Error ? thrown.name : "error";
   const findings = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
@@ -147,8 +150,8 @@ export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
 }
 
 /**
- * Finds a duplicate reply that made the run ignore the node's later output. Such a node only appears to be
- * silent.
+ * Finds the duplicate reply that got a node muted. The run ignores a muted node's output, so the node only
+ * appears to be silent.
  */
 function findMutingReply(run: Run, node: string): Finding | undefined {
   const hasLateReply = run.nodeFaults.some(

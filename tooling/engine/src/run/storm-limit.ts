@@ -1,16 +1,17 @@
 /**
- * Ends a run whose nodes send messages without end. The run is judged as far as it got, like one that the user
- * interrupted, so that the report shows the message that circulates.
+ * Stops a run if its nodes send messages endlessly (a *storm*). We still judge the partial run, as after a
+ * user's interrupt, so that the report shows the circulating message.
  *
  * We limit repeated messages that trigger each other. In virtual time, these form a *burst*: a series of
- * messages without a pause. Without latency, a burst happens at one instant. Otherwise, its messages are at
- * most one hop apart. Real time always has pauses, so there we use circulation-experiment.ts instead. We also
- * limit total traffic in real time, because the trace would fill the memory.
+ * messages without a pause. At zero latency, a burst happens at one instant. Otherwise, its messages are at
+ * most one hop apart. A request that is forwarded in a loop counts as a repeat, even if each hop changes its
+ * fields.
  *
- * In virtual time, a request that is forwarded in a loop is a repeat even if each hop changes its fields.
+ * Real time always has pauses, so there we use circulation-experiment.ts instead. We also limit total traffic
+ * in real time, because the trace would fill the memory.
  *
- * A correct node may repeat itself too, while it waits for a lock. polls.ts tells such messages apart, and
- * crash-loops.ts deals with a wait for a handler that only throws.
+ * A correct node may also repeat messages while it waits for a lock. polls.ts recognises such polling.
+ * crash-loops.ts handles nodes that wait for a handler that always throws.
  */
 import {
   involvesClient,
@@ -32,12 +33,12 @@ import { RepeatGate } from "./repeat-gate.ts";
 /** With their deliveries and logs, this many messages take several hundred megabytes. */
 const MAX_MESSAGES = 500_000;
 
-/** Flooding every value to all of 25 nodes costs about 600 messages per operation. */
+/** Leaves room for flooding: sending every value to all 25 nodes costs about 600 messages per operation. */
 const MAX_MESSAGES_PER_OPERATION = 1_000;
 
 /**
- * Keeps heartbeats from counting as a storm. In a long run with few operations, they can exceed both limits
- * above, but they stay far below this rate.
+ * Traffic below this rate is always allowed. In a long run with few operations, heartbeats alone can exceed
+ * both limits above, but they stay far below this rate.
  */
 const MAX_MESSAGES_PER_SECOND = 2_000;
 
@@ -94,7 +95,10 @@ export class StormLimit implements TraceSink {
   #messages = 0;
   /** The messages between nodes, in the whole run, that are not replies. */
   #requests = 0;
-  /** The run's total of node-to-node messages that were repeats within their burst. Excludes polls. */
+  /**
+   * Counts node-to-node messages that repeated an earlier message in the same burst. Covers the whole run,
+   * and excludes polls.
+   */
   #circulating = 0;
   #lastSentAt: Nanoseconds = 0;
   #burstStart: Nanoseconds = 0;
@@ -111,8 +115,8 @@ export class StormLimit implements TraceSink {
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
   /**
-   * Like `#repeats`, but ignores service messages. A node may store every repeat in a service. Those writes
-   * all differ, and would keep resetting the count.
+   * Like `#repeats`, but ignores service messages. A node may write each repeated message to a service. Each
+   * write looks like a new message, and would reset the count.
    */
   #repeatsBetweenNodes = new Repeats();
 
@@ -147,7 +151,7 @@ export class StormLimit implements TraceSink {
     return this.#circulating > this.#messages / 2;
   }
 
-  /** Whether an experiment has delayed messages, and has not found a storm. */
+  /** Whether the circulation experiment held back messages without finding a storm. */
   get hasDelayedMessages(): boolean {
     return this.#gate?.hasHeldMessages === true && !this.signal.aborted;
   }
@@ -156,14 +160,17 @@ export class StormLimit implements TraceSink {
     this.#controller.abort(reason);
   }
 
-  /** Lets the limit hold messages back. Call `close` when the run has ended. */
+  /**
+   * Connects to the simulation, so that this class can delay messages. Call `close` when the run has ended.
+   */
   attach({ clock, network, nodes, host }: Simulation): void {
     this.#host = host;
     if (!this.#isRealTime) {
       this.#crashLoops.attach({ clock, network });
       return;
     }
-    // Skip the experiment on a slow network. This matches virtual time, where every slow hop ends a burst.
+    // Skip the circulation experiment on a slow network. Virtual time does not detect such loops either,
+    // because every slow hop ends a burst.
     if (this.#latencyMs > EXTRA_TEST_LATENCY_MS) return;
     const gate = new RepeatGate(clock, {
       isComparing: () => this.#messages > UNCOMPARED_MESSAGES,
@@ -194,8 +201,9 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Whether the latest message is in a forwarding loop and counts as a repeat. A single loop is allowed while
-   * the clock advances. It may be a token ring, a correct design with constant traffic.
+   * Whether the latest message counts as a repeat because it is being forwarded in a loop. We tolerate a
+   * single loop as long as the clock advances, because a correct token ring also circulates messages
+   * constantly.
    */
   #isLooping({ at }: SendEvent): boolean {
     return this.#loops.catchUp() && (this.#loops.hasConcurrentLoops || at === this.#burstStart);
@@ -238,7 +246,9 @@ export class StormLimit implements TraceSink {
     }
   }
 
-  /** Compares a message with the earlier ones of its burst. Returns whether it repeats a poll. */
+  /**
+   * Counts the message as a repeat if the burst already contains it. Returns whether it is a repeated poll.
+   */
   #countRepeat(event: SendEvent, isLooping = false): boolean {
     const content = printWithoutIds(event);
     const fingerprint = `${event.src} ${event.dest} ${content}`;
@@ -253,8 +263,8 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Whether the gap before a message ends the burst. A reply always gets one hop of slack: when a node waits
-   * for long, its round trips take time even at zero latency.
+   * Whether the gap before a message ends the burst. A reply may always follow a gap of up to one hop. This
+   * applies even at zero latency, because round trips start to take time once a node has waited long.
    */
   #followsPause(event: SendEvent): boolean {
     const gap = event.at - this.#lastSentAt;
@@ -293,8 +303,8 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Returns how many messages, including replies, nodes may need to catch up after a partition. These may be
-   * identical without being a storm: a node may forward each "add 1" that its peers missed.
+   * Estimates the number of requests and replies needed to catch up after a partition. Identical messages are
+   * legitimate here: a node may forward each "add 1" that its peers missed.
    */
   #countBacklogMessages(): number {
     const maxRequests = this.#operations * this.#nodeCount * BACKLOG_PER_OPERATION_AND_NODE;

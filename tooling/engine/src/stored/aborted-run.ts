@@ -50,8 +50,8 @@ export function explainAbortedRun(stored: StoredRun, log: RunLog | null, config:
   const mistakes = operations === null ? findSetupMistakes(run) : findMistakes(run, config);
   const errors = mistakes.filter(({ severity }) => severity === "error");
   const warnings = mistakes.filter(({ severity }) => severity === "warning");
-  // Report the cause first. Node errors normally come first, because they led to whatever stopped Maelstrom,
-  // such as a timeout. A node's exit is a separate bug, so it goes before the errors.
+  // Report causes before effects. Errors in the nodes normally come first, because they caused Maelstrom's
+  // crash (a timeout, for example). If a node exited, the exit is a separate bug and comes first instead.
   const isEffect = errors.length > 0 && crash?.kind !== "node-exited";
   const unfinished =
     crash === null
@@ -67,7 +67,10 @@ function countOperations(log: RunLog | null): DatumRecord {
   return { count: invoke, "ok-count": ok, "fail-count": fail, "info-count": invoke - ok - fail };
 }
 
-/** Returns null unless the log has operations that form a history of the workload. */
+/**
+ * Rebuilds a run from the logged operations. Returns null unless they form a well-formed history for the
+ * workload.
+ */
 function recoverOperations(
   log: RunLog | null,
   nodeFaults: readonly NodeFaultEvent[],

@@ -35,7 +35,10 @@ function findThrowingChecker(result: Datum | undefined, path: readonly string[])
   return null;
 }
 
-/** Older versions store a printed stack trace, and newer ones a map whose `:via` is the chain of causes. */
+/**
+ * Parses a checker's exception. Older Jepsen versions store a printed stack trace. Newer versions store a map
+ * that lists the causes under `:via`.
+ */
 function readException(error: Datum | undefined): string | null {
   if (typeof error === "string") return /^\s+at /m.test(error) ? error : null;
   const causes = isRecord(error) ? (itemsOf(error.via) ?? []).filter(isRecord) : [];

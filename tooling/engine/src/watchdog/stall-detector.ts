@@ -1,8 +1,8 @@
 /**
- * Decides that code is stuck: it has worked for too long without progress.
+ * Detects stuck code: code that has done too much work without making progress.
  *
- * Work is what the code itself has consumed, such as its thread's CPU time or its loop iterations. The wall
- * clock would also count a suspended process or a busy machine against it.
+ * Work is measured in the code's own resource use, such as thread CPU time or loop iterations. With
+ * wall-clock time, code would also look stuck in a suspended process or on a busy machine.
  */
 export class StallDetector {
   readonly #workLimit: number;

@@ -1,7 +1,8 @@
 /**
- * The final phase of the transactional workloads. Each node reads every key. Two rounds follow in the idle
- * cluster, in which each node writes one key and then reads the keys of all nodes. The first round uses new
- * keys, to avoid conflicts with earlier writes. In the second, each node overwrites the next node's key.
+ * The final phase of the transactional workloads. First, each node reads every key. Then two rounds run on
+ * the idle cluster. In a round, each node writes one key, and then reads all the keys written in that round.
+ * The first round uses new keys, to avoid conflicts with earlier writes. In the second round, each node
+ * overwrites the next node's key.
  */
 import { type FinalPhaseRules, findDivergedKeys, inspectFinalReads } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, keyword, type Operation } from "@gossip-glomers/history";
@@ -51,7 +52,7 @@ function listRound(write: string, options: FinalOptions, round: number): readonl
     const keys = listNewKeys(history);
     return mapNodes(options, (client): readonly Ask[] => {
       const key = keys[(client + round) % keys.length] ?? null;
-      // Each attempt has a value of its own, because checkers identify a write by its value.
+      // Write a unique value on each attempt, because checkers identify a write by its value.
       return [
         ({ length }) => ({ f: "txn", value: [[keyword(write), key, 1 + round + ROUND_COUNT * length]] }),
       ];

@@ -1,6 +1,6 @@
 /**
- * A workload is a value: the operations that clients perform, and the checker that judges them. Maelstrom's
- * ten (`maelstrom.ts`), the examples and a user's file (`define/`) all have this type.
+ * A workload defines the operations that clients perform, and the checker that judges them. This type covers
+ * Maelstrom's ten workloads (`maelstrom.ts`), the examples, and user-defined workloads (`define/`).
  */
 import type { Checker } from "@gossip-glomers/checkers";
 import type { Datum, Operation, ReplyContract } from "@gossip-glomers/history";
@@ -14,14 +14,16 @@ export interface Workload {
   readonly name: string;
   /** The functions (`:f`) that its histories may contain. */
   readonly functions: readonly string[];
-  /** Creates the simulator's part: generators of operations, and clients that turn them into requests. */
+  /** Creates the simulator's operation generators, and the clients that turn operations into requests. */
   createClients(options: WorkloadOptions): Clients;
   createChecker(options: Pick<WorkloadOptions, "consistencyModels">): Checker;
-  /** Whether that checker requires linearizability. */
+  /** Whether the workload's checker requires linearizability. */
   readonly checksLinearizability: boolean;
   /** With `--final-phase`, this replaces the final operations of `createClients`. */
   readonly finalPhase: FinalPhase;
-  /** For `--probe-recovery`. A workload without one always gets the full recovery. */
+  /**
+   * Lets `--probe-recovery` end the recovery period early. Without a probe, the run waits the full period.
+   */
   readonly probeRecovery?: RecoveryProbe;
   /**
    * Validates an operation of a script.
@@ -29,8 +31,8 @@ export interface Workload {
    */
   validateOperation(f: string, value: Datum): void;
   /**
-   * Lists a few operations that make two nodes conflict when sent to the nodes in turn. They use script
-   * notation, such as `add 1`.
+   * Lists a few operations in script notation, such as `add 1`. Sending them to two nodes alternately causes
+   * a conflict.
    */
   listConflictingOperations(nodeCount: number): readonly string[];
   /**

@@ -9,7 +9,10 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Scheduled } from "./clock.ts";
 import { type Deadline, DeadlineHeap } from "./deadline-heap.ts";
 
-/** Cancelled timers may outnumber pending ones by this many, so that a small heap is never compacted. */
+/**
+ * Compact the heap only once cancelled timers outnumber pending timers by more than this. Small heaps are
+ * then never compacted.
+ */
 const COMPACTION_SLACK = 64;
 
 class QueuedTimer implements Deadline, Scheduled {

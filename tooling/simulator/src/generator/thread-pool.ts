@@ -9,7 +9,10 @@ export class ThreadPool {
   readonly #concurrency: number;
   readonly #processes: Map<Thread, Process>;
   readonly #cursor: Cursor | null;
-  /** Least recently used first. Replaced on every change, because `threads.ts` memoizes by identity. */
+  /**
+   * The free threads, least recently used first. Never mutate this array, because `threads.ts` memoizes by
+   * array identity.
+   */
   #free: readonly Thread[];
 
   /** Creates the nemesis thread and client threads 0 … `concurrency` − 1. Thread i starts as process i. */

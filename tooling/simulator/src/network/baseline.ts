@@ -1,11 +1,11 @@
 /**
- * Gives a repeated run the random draws of the run that it is compared with, its baseline. The technique is
- * known as common random numbers.
+ * Makes a rerun reuse the random draws of the original run (the *baseline*), so that the two runs are
+ * comparable. The technique is known as common random numbers.
  *
- * Messages draw their latencies and faults in send order. If a fault is removed, nodes send different
- * messages, such as fewer retries, which would shift the draws of all later messages. The rerun could then
- * pass by luck. So it makes the baseline's draws in advance, and gives each to the message sent at the same
- * time on the same link. Other messages get new draws, and so does the second copy of a duplicate.
+ * Messages draw their latencies and faults in send order. Removing a fault changes what the nodes send: they
+ * may retry less, for example. All later messages would get different draws, and the rerun could pass by
+ * luck. We therefore compute the baseline's draws in advance. Each draw goes to the message sent at the same
+ * time on the same link. All other messages get new draws, including the second copy of a duplicate.
  */
 import { getOrAdd, involvesClient, type Nanoseconds, type TraceEvent } from "@gossip-glomers/history";
 import type { Envelope, Route } from "./message.ts";
@@ -16,7 +16,7 @@ export interface BaselineSend extends Omit<Envelope, "body"> {
 }
 
 export interface Baseline {
-  /** In the order of sending. The baseline must have had the same seed and the same latency. */
+  /** The baseline's messages, in send order. Both runs must use the same seed and latency. */
   readonly sends: readonly BaselineSend[];
   /** Returns the current time, measured from the same origin as the timestamps in `sends`. */
   readonly now: () => Nanoseconds;
@@ -35,9 +35,9 @@ export function listBaselineSends(events: Iterable<TraceEvent>): readonly Baseli
 }
 
 /**
- * Wraps a sampler from which nothing has been drawn yet.
+ * Wraps `sample` to replay the baseline's draws. `sample` must not have been called yet.
  *
- * @param firstId - the id of the first message that the sampler applies to, which is the same in both runs
+ * @param firstId - the id of the first message that uses the sampler. It is the same in both runs.
  */
 export function replayDraws<Draw>(
   sample: (route: Route) => Draw,

@@ -37,7 +37,10 @@ export interface SimulationConfig {
    * partitions.
    */
   readonly faults?: { readonly kinds: readonly FaultKind[]; readonly interval: Nanoseconds };
-  /** Whether random faults wait for an event, and hit the node that made it. See aimed-faults.ts. */
+  /**
+   * Whether each random fault waits for an event on some node, and then targets that node. See
+   * aimed-faults.ts.
+   */
   readonly isAimed?: boolean;
   /** Whether random partitions follow each other without a pause. See moving-cut.ts. */
   readonly isCutMoving?: boolean;
@@ -56,7 +59,7 @@ export interface SimulationConfig {
   readonly maxTriggerWait?: Nanoseconds;
   /** The quiet period before the final operations. Defaults to Maelstrom's 10 s. */
   readonly recovery?: Nanoseconds;
-  /** Ends the recovery early, once it returns true. */
+  /** The recovery period ends early once this probe returns true. */
   readonly recoveryProbe?: RecoveryProbe;
   /**
    * Replaces the workload's final operations. The stages run in sequence. Setting this also lowers the
@@ -79,8 +82,8 @@ export interface SimulationConfig {
   readonly endsAtFatalMistake?: boolean;
   readonly observer?: Observer;
   /**
-   * A barrier before the first operation, so that parallel runs are not timed while others still start their
-   * nodes.
+   * Awaited before the first operation. Parallel runs use this barrier so that timing begins only after every
+   * run has started its nodes.
    */
   readonly ready?: () => Promise<void>;
 }

@@ -18,9 +18,9 @@ import type { NodeEvent } from "./triggers.ts";
 const GRACE_PERIODS_MS = [0, 0, 50, 50, 150, 400];
 
 /**
- * Heuristics for detecting a new leader. Each run uses only one. If they were combined, the earliest sign
- * would always isolate a candidate before it became leader. `beginsMainType` is listed most often, because it
- * marks the moment when a leader starts.
+ * Heuristics for detecting a new leader. Each run picks one at random. If we combined them, the earliest to
+ * fire would always isolate a candidate before it became leader. `beginsMainType` is repeated to make it
+ * likelier, because it marks the moment when a leader starts.
  */
 const SIGNS: readonly (keyof TakeoverSigns)[] = [
   "becomesBusiest",
@@ -31,7 +31,7 @@ const SIGNS: readonly (keyof TakeoverSigns)[] = [
   "beginsMainType",
 ];
 
-/** Moves the cut until the triggers are cleared. */
+/** Keeps moving the partition to each new leader until `triggers` is cleared. */
 export function moveCut({ triggers, nodes, interval, random }: AimOptions): void {
   const { start, stop } = NEMESIS_OPERATIONS.partition;
   const traffic = new Traffic(nodes);
@@ -55,8 +55,8 @@ export function moveCut({ triggers, nodes, interval, random }: AimOptions): void
     movedAt ??= at;
     if (at <= movedAt || cutOff.includes(node)) return;
 
-    // Use the first interval to observe normal traffic. After that, also move the partition if an interval
-    // passes without a new leader.
+    // During the first interval, only observe normal traffic. After that, move the partition when a new
+    // leader appears, or when a whole interval passes without one.
     const isOverdue = at - movedAt >= interval && traffic.isMainType(kind.type);
     if (isOverdue || (takesOver && cutOff.length > 0)) moveTo(event);
   }

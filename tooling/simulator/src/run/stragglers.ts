@@ -21,7 +21,7 @@ export interface StraggleOptions {
 /** Longer than the usual timeouts of elections, leases and retries. */
 const MAX_DELAY_NS = seconds(4);
 
-/** A link that stalls this briefly holds back a message or two. */
+/** Just long enough to hold back one or two messages on a link. */
 const BRIEF_STALL_NS = milliseconds(20);
 
 interface Stall {

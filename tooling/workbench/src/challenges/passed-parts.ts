@@ -21,15 +21,15 @@ import { toProcess } from "../program/runtimes/detect.ts";
 const FILE_NAME = "passed.json";
 
 /**
- * Cannot clash with a program's key, which is a relative path. Older releases ignore the entry, because its
- * value is not a list.
+ * The key for failures in `passed.json`. Program keys are relative paths, so they cannot clash with it. Older
+ * releases ignore the entry, because its value is not a list.
  */
 const FAILURES_KEY = "/failed";
 
-/** Marks a pass whose `code` is the `codeDigest` of a snapshot. */
+/** The current `digestMethod`: `Pass.code` holds the snapshot's `codeDigest`. */
 const DIGEST_METHOD = "reachable-inputs";
 
-/** Marks a pass of release a22059f72, whose digests are those of `digestAllCode`. */
+/** The `digestMethod` that release a22059f72 stored. `digestAllCode` reproduces its digests. */
 const ALL_CODE_METHOD = "inputs";
 
 export interface Pass {
@@ -43,7 +43,9 @@ export interface Pass {
   readonly digestMethod: string | null;
   readonly args: readonly string[];
   readonly env?: Subject["env"];
-  /** The snapshot's `digest`. A pass without one is listed, but `--changed` runs its part again. */
+  /**
+   * The snapshot's `digest`. If it is missing, the part is still listed as passed, but `--changed` reruns it.
+   */
   readonly inputs?: string | undefined;
   /** The snapshot's `namedDigest`. */
   readonly namedInputs?: string | undefined;
@@ -110,8 +112,8 @@ export async function addOlderDigests(
 }
 
 /**
- * Snapshots each alias that has stored passes. A command line and a module have different inputs, so a pass
- * must be compared under its original name.
+ * Snapshots each alias of the program that has stored passes. A program's inputs depend on whether it runs as
+ * a command line or a module. Each pass must therefore be compared with its own alias's snapshot.
  */
 async function snapshotAliases(place: ProgramPlace): Promise<readonly InputSnapshot[]> {
   const { directory, store } = place;
@@ -119,8 +121,8 @@ async function snapshotAliases(place: ProgramPlace): Promise<readonly InputSnaps
   const stored = listAliases(place.subject, directory).filter((subject) =>
     passesByProgram.has(getKey({ ...place, subject })),
   );
-  // Placeholders are enough for the environment and version, because only `--changed` compares them. It
-  // ignores an alias's passes, because they used the other clock (real or virtual time).
+  // Use dummy values for the environment and version. Only `--changed` compares them, and `--changed` ignores
+  // passes stored under an alias. (Those passes used the other clock, real or virtual.)
   const context = { directory, env: {}, version: "" };
   const snapshots = await Promise.all(stored.map((subject) => snapshotInputs(subject, store, context)));
   return snapshots.filter((snapshot) => snapshot !== null);
@@ -137,8 +139,8 @@ export function classifyPasses(passes: readonly Pass[], snapshot: InputSnapshot 
 }
 
 /**
- * A pass stays current while the program's code, and the data files that this code names, are unchanged. Other files,
- * such as a new report in its folder, do not matter.
+ * Whether a pass still applies. It becomes outdated when the code changes, or a data file named in the code
+ * changes. Other files, such as a new report, do not matter.
  */
 function isCurrent(pass: Pass, snapshot: InputSnapshot): boolean {
   if (hasSameInputs(pass, snapshot) || isCurrentUnderAlias(pass, snapshot)) return true;
@@ -252,7 +254,10 @@ function isFromSnapshot({ digestMethod }: Pass | Failure): boolean {
   return digestMethod === DIGEST_METHOD || digestMethod === ALL_CODE_METHOD;
 }
 
-/** Returns the snapshot's digests for the stored result's `digestMethod`, so that the two can be compared. */
+/**
+ * Returns the snapshot's digests, computed with the same method as the stored result so that they are
+ * comparable.
+ */
 function selectDigests({ digestMethod }: Pass | Failure, snapshot: InputSnapshot): Digests {
   return digestMethod === ALL_CODE_METHOD ? snapshot.digestAllCode() : snapshot;
 }

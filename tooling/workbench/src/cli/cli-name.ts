@@ -40,8 +40,8 @@ export function getCliNameIn(folder: string, { directory, entryPoint, env }: Sur
 }
 
 /**
- * Replaces `glomers` in a help text's usage line and examples. After a `cd` example, uses that folder's CLI
- * name until the next blank line.
+ * Replaces `glomers` with the CLI name in a help text's usage line and examples. Examples that follow a `cd`
+ * get the name that works in that folder, up to the next blank line.
  */
 export function applyCliName(help: string, surroundings: Surroundings): string {
   const lines: string[] = [];

@@ -35,8 +35,8 @@ export function guardStream(stream: { write: Write }): (command: string) => void
 }
 
 /**
- * Keeps only the first character and the last two of the final line. That is enough to detect a workflow
- * command split across writes.
+ * Shortens the last line to its first character and its last two characters. That is enough to detect a
+ * workflow command split across writes.
  */
 function abridgeLastLine(text: string): string {
   const start = Math.max(text.lastIndexOf("\n"), text.lastIndexOf("\r")) + 1;

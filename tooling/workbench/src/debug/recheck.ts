@@ -3,8 +3,8 @@
  *
  * Comparing outputs is not enough. Identical output can be correct: if a node forgot to forward a value, the
  * fixed node writes the same lines up to that point. Different output can still be wrong: a clock-based id
- * changes, but is again a duplicate. So we splice the new outputs into the recorded run, and check the run
- * again.
+ * changes in the replay, but may still be a duplicate. We therefore splice the new outputs into the recorded
+ * run, and check the spliced run. The possible cases are:
  *
  *     the recorded run          the spliced run           the node's outputs   result
  *     has no usable finding     is not built              repeat the mistake   the recorded mistake
@@ -28,7 +28,7 @@ import { spliceReplay } from "./splice.ts";
 import { requireWorkload } from "./stored-run.ts";
 import type { TranscriptLine } from "./transcript.ts";
 
-/** A mistake of the original kind, as it occurred in the replay. */
+/** A mistake in the replay, of the same kind as the recorded mistake. */
 export interface Reproduction {
   readonly target: ReplayTarget;
   /** The new finding's headline, or null if the node repeated the same wrong line. */
@@ -61,14 +61,14 @@ export async function recheckReplay(
   const finding = findFindingFor(node, findingsOfKind(kind, runOfEvents(spliced), checked), nodes);
   if (finding === null) return null;
 
-  // Ignore the new mistake if it is outside the replayed part of the run. A transcript begins at the node's
-  // `init`, so different start times mean that the node restarted in between.
+  // Ignore the new mistake if it is outside the replayed part of the run. Each transcript begins at an
+  // `init`. If the two transcripts start at different times, a restart separates the mistake from the replay.
   const newTarget = findReplayTarget(node, spliced, [finding]);
   if (newTarget.transcript[0]?.at !== replayed[0]?.at) return null;
   return exactRepeat ?? { target: newTarget, headline: finding.story.headline };
 }
 
-/** Whether the node's mistake is a broken invariant, which only the user's code could check again. */
+/** Whether the node's mistake is a broken invariant. We cannot recheck invariants without the user's code. */
 export function isBlamedByInvariant(node: string, { findings, header }: CheckedRun): boolean {
   const finding = findFindingFor(node, findings, header?.nodes ?? []) ?? findings[0];
   return finding?.kind === "broken-invariant";
@@ -87,7 +87,7 @@ function buildSplicedTrace(
   replayed: readonly TranscriptLine[],
   peers: MockPeers,
 ): Promise<readonly TraceEvent[]> {
-  // Only the workload's client is used, to interpret replies, so the run's own options are not needed.
+  // Default options are enough, because we use the workload's client only to interpret replies.
   const workload = requireWorkload(checked).createClients(parseRunOptions([]));
   const { run } = checked;
   const requests = replayed.filter((line) => line.kind === "input").map(({ message }) => message);
@@ -96,8 +96,8 @@ function buildSplicedTrace(
 }
 
 /**
- * Whether the node repeated the wrong line. If its mistake was an omission, all outputs up to the end of the
- * target's transcript must match instead.
+ * Whether the replay produced the same wrong output. An omission has no wrong output. It counts as repeated
+ * if all outputs are unchanged up to the end of the target's transcript.
  */
 export function repeatsMistake(
   { wrongOutput, transcript }: ReplayTarget,

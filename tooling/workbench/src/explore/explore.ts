@@ -24,7 +24,10 @@ interface FinishedRun {
 /** The run to explore. Its script gives the clients' operations. */
 export interface ExploreTarget<Run> {
   readonly options: TestOptions;
-  /** Runs the test in this thread. No abort signal is passed: a pruned run would never remove its listener. */
+  /**
+   * Runs the test in this thread. Takes no abort signal, because each pruned run would leak a listener on the
+   * signal.
+   */
   runSchedule(hooks: ScheduleHooks): Promise<Run>;
 }
 

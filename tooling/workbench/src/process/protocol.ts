@@ -12,7 +12,7 @@ export type ChildMessage<Note, Result> =
   { readonly kind: "note"; readonly note: Note } | { readonly kind: "result"; readonly result: Result };
 
 /**
- * Starts `glomers` as the child process that runs watch rounds. It must be the first argument, followed by
- * the command to repeat.
+ * Makes `glomers` act as the child process for watch mode. This flag must be the first argument, followed by
+ * the command to rerun.
  */
 export const RUNNER_FLAG = "--run-for-watch";

@@ -29,7 +29,10 @@ export interface FileCopy {
   readonly omitted: readonly string[];
   /** Maps a large file to the path of its placeholder, if any. */
   readonly placeholders?: ReadonlyMap<string, string>;
-  /** The argument that names the program's script. Set if the process should run the copied script. */
+  /**
+   * The command-line argument that holds the script's path. Set if the process should run the script's copy
+   * instead of the original.
+   */
   readonly script?: string | undefined;
 }
 

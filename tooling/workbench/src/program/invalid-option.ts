@@ -11,7 +11,8 @@ export function createInvalidOptionError(
 }
 
 /**
- * Reports compile and load errors directly, without blaming `--module`, which the user may not have typed.
+ * Converts a module's error to an `OptionError`. Compile and load errors do not mention `--module`, because
+ * the user may not have typed that flag.
  */
 export function createModuleError(file: string, error: InvalidValue, directory: string): OptionError {
   if (error instanceof CompileError) return new OptionError(error.describe(directory), { cause: error });

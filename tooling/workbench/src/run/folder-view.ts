@@ -31,9 +31,9 @@ const STDOUT_AND_STDERR = [1, 2];
 /**
  * Returns the absolute paths of the files in a command's working directory that have changed since `sinceMs`.
  *
- * @param store - the absolute path of the folder of runs, which is skipped
- * @param outputDescriptors - the descriptors of our own output, which is skipped in case the user redirected
- * it into the folder
+ * @param store - the absolute path of the stored runs. The search skips this folder.
+ * @param outputDescriptors - our own output's file descriptors. The search skips these files, in case the
+ * user redirected our output into the directory.
  */
 export function listWrittenFiles(
   subject: TestSubject,
@@ -66,7 +66,7 @@ export function listWrittenFiles(
   return search(subject.cwd, 0);
 }
 
-/** Calls `use` with the same program, in a view of its folder that lacks some files. */
+/** Calls `use` with a subject that runs in a temporary mirror of its folder, without `hiddenFiles`. */
 export async function withHiddenFiles<Result>(
   subject: TestSubject,
   hiddenFiles: readonly string[],

@@ -26,14 +26,14 @@ import { findCitedTimes, findCompletions, findFailureTime, getRun } from "./extr
 export type Edit = (options: TestOptions) => TestOptions;
 
 /**
- * The report may cite a late occurrence of the failure, so also try ending the run earlier. Together, these
- * trials cost less than one full run.
+ * Earlier end times to try, as fractions of the failure time. They help when the report cites a late
+ * occurrence of the failure. Together, these trials cost less than one full run.
  */
 const END_FRACTIONS = [1 / 16, 1 / 8, 1 / 4, 1 / 2];
 
 /**
- * The fractions of operations to keep, apart from those that the finding cites. We keep the latest
- * operations, because a failure often depends on what happened just before it.
+ * Besides the operations that the finding cites, try keeping these fractions of the remaining operations. We
+ * keep the latest, because a failure often depends on what happened just before it.
  */
 const KEPT_FRACTIONS = [0, 1 / 16, 1 / 4];
 
@@ -44,13 +44,13 @@ export function listTimeCuts(run: CompletedRun): readonly Edit[] {
   return [...END_FRACTIONS, 1, 5 / 4].map((fraction) => cutTime(run, fraction));
 }
 
-/** Ends the run at a fraction of the time until its failure. */
+/** Ends the run early. For example, a `fraction` of 1/2 ends it halfway to the failure. */
 export function cutTime(run: CompletedRun, fraction: number): Edit {
   const failedAt = Math.min(findFailureTime(run), run.options.timeLimitSeconds * 1e9) + 1;
   return (options) => withEndAt(options, Math.ceil(fraction * failedAt));
 }
 
-/** Keeps the operations that the finding cites, and at most the last few of the others. */
+/** Lists edits that remove all or most operations not cited by the finding, earliest first. */
 export function listWitnessEdits(run: CompletedRun): readonly Edit[] {
   const { others } = partitionOperations(run);
   return KEPT_FRACTIONS.map((kept) =>
@@ -58,7 +58,10 @@ export function listWitnessEdits(run: CompletedRun): readonly Edit[] {
   );
 }
 
-/** Removes the randomness of the network and of preemption: all of it, and then one kind at a time. */
+/**
+ * Lists edits that turn off network randomness and preemption: first everything at once, then one setting at
+ * a time.
+ */
 export function listNetworkEdits(): readonly Edit[] {
   const withConstantLatency: Edit = (options) => withLatency(options, options.latencyMs);
   const resets: readonly Partial<TestOptions>[] = [
@@ -116,7 +119,7 @@ function interleaveLevels(levelsByKind: readonly (readonly (readonly Edit[])[])[
   return edits;
 }
 
-/** Removes all link faults during which no message was sent on their links. */
+/** Removes idle link faults. A fault is idle if its links carried no messages while it was active. */
 export function removeIdleFaults({ outcome, options }: CompletedRun): Edit {
   const messagesByLink = groupBy([...getRun(outcome).messages.values()], formatLink);
   const hasTraffic = (fault: ScriptedFault): boolean =>
@@ -129,8 +132,8 @@ export function removeIdleFaults({ outcome, options }: CompletedRun): Edit {
 }
 
 /**
- * Removes only faults. First tries the link faults that were active while no operation was in progress, because
- * those mostly affect background traffic, such as heartbeats.
+ * Lists edits that remove faults. The first edit removes the link faults that overlap no client operation.
+ * Those faults mostly affect background traffic, such as heartbeats.
  */
 export function listFaultRemovals({ outcome, options }: CompletedRun): readonly Edit[] {
   const { faults } = getScript(options);
@@ -196,9 +199,9 @@ export function partitionOperations(
 }
 
 /**
- * Lists edits that merge link faults with the same verb, by chunk size. A stalled node produces one script
- * line per link, and `listScriptedNetworks` produces one per message. Even if none of these lines can be removed, a
- * single merged line may reproduce the failure.
+ * Lists edits that merge link faults with the same verb, grouped by chunk size. A script can contain many
+ * such faults: one per link of a stalled node, or one per message from `listScriptedNetworks`. Even when
+ * every fault is needed, a single merged fault may reproduce the failure.
  */
 function listMergeLevels(faults: readonly ScriptedFault[]): readonly (readonly (readonly Edit[])[])[] {
   const onLinks = faults.filter(({ verb, targets }) => LINK_VERBS.has(verb) && targets.every(isLink));

@@ -21,7 +21,10 @@ const ORIGINAL_RUN_SHARE = 0.9;
 /** The number of small failing runs to simplify. */
 const MAX_STARTING_RUNS = 8;
 
-/** Skip other starting points for a run this small, such as two requests to one node. */
+/**
+ * Skip other starting points once a run has at most this many nodes, operations and faults in total. One node
+ * with two requests is an example.
+ */
 const TRIVIAL_PART_COUNT = 3;
 
 /**
@@ -79,7 +82,7 @@ export async function shrink(
   return { run: smallest, failures: null };
 }
 
-/** Whether the run has a final phase whose own check passed. */
+/** Whether the final phase ran and passed its check. The failure may then occur without that phase. */
 function mayFailWithoutFinalPhase({ outcome }: CompletedRun): boolean {
   const finalPhase = outcome.results["final-phase"];
   return isRecord(finalPhase) && finalPhase["valid?"] === true;

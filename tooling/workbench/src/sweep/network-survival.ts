@@ -43,7 +43,7 @@ export class NetworkSurvival {
     }
   }
 
-  /** Returns the first of the seed's draws that is accepted. */
+  /** Draws runs for the seed until rejection sampling accepts one. */
   choose<Run extends Network>(seed: number, draw: (attempt: number) => Run): Run {
     const random = Random.fromSeed(seed).split("acceptance");
     for (let attempt = 0; ; attempt++) {
@@ -52,7 +52,7 @@ export class NetworkSurvival {
     }
   }
 
-  /** The settings with which most runs were dead, the deadliest first. */
+  /** Lists the settings that made most of their runs dead, lowest survival rate first. */
   listDeadlySettings(): readonly SettingRecord[] {
     const deadly = [...this.#records.values()].filter((record) => estimateSurvival(record) < 0.5);
     return deadly.sort((a, b) => estimateSurvival(a) - estimateSurvival(b));
@@ -67,16 +67,16 @@ export class NetworkSurvival {
 }
 
 /**
- * Counts one extra surviving run as a prior. Otherwise a single dead run would rule out every setting that it
- * used.
+ * Estimates a setting's survival rate, adding one imaginary surviving run as a prior. Otherwise a single dead
+ * run would rule out all of its settings.
  */
 function estimateSurvival({ runs, deadRuns }: SettingRecord): number {
   return 1 - deadRuns / (runs + 1);
 }
 
 /**
- * Returns a setting only if the run combines several kinds of outage. We never penalize a single kind of
- * outage, because the sweep must test every kind.
+ * Treats a combination of several outage kinds as one setting. Returns no setting for a single kind: the
+ * sweep must test every kind, so none may be penalized.
  */
 function listOutageSettings({ nemesis, faults, nemesisIntervalSeconds }: Network): readonly string[] {
   const outages = [...nemesis, ...faults].filter((kind) => kind !== "clock");

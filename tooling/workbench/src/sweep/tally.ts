@@ -33,7 +33,7 @@ export class Tally {
   #deadRuns = 0;
 
   /**
-   * Counts a run. Figures are kept only for valid runs, since a broken run's say nothing about efficiency.
+   * Counts a run. Keeps its metrics only if it is valid, because a broken run says nothing about efficiency.
    */
   add(status: Status, figures: ReportedMetrics, duration: Nanoseconds): void {
     this.#counts.set(status, this.count(status) + 1);
@@ -118,9 +118,9 @@ export interface Spread {
 }
 
 /**
- * `312 of 2000 seeds   18.2 runs/s   311 valid, 1 invalid, 0 unknown`
+ * Formats the progress line: `312 of 2000 seeds   18.2 runs/s   311 valid, 1 invalid, 0 unknown`
  *
- * @param unavailable - the runs that are over, but get their verdict only at the end of the sweep
+ * @param unavailable - the number of finished runs that get their verdict only when the sweep ends
  */
 export function sweepProgressLine(tally: Tally, seeds: number, elapsedMs: number, unavailable = 0): string {
   const runs = tally.runs + unavailable;
@@ -129,9 +129,10 @@ export function sweepProgressLine(tally: Tally, seeds: number, elapsedMs: number
 }
 
 /**
- * Says how much the runs have tested. Empty if there were no faults and no dead runs.
+ * Describes how often operations succeeded, to show how much the sweep tested. Empty if there were no faults
+ * and no dead runs.
  *
- * @param excusedCount - the runs that count as valid although a type of operation never succeeded
+ * @param excusedCount - the number of valid runs in which one operation type never succeeded
  */
 export function serviceText(tally: Tally, deadly: readonly SettingRecord[], excusedCount: number): string {
   const { attempted, succeeded } = tally.duringFaults;
@@ -143,7 +144,7 @@ export function serviceText(tally: Tally, deadly: readonly SettingRecord[], excu
       `Under a tenth of the operations succeeded in ${pluralize(tally.deadRuns, "run")}. Such a run tests little.`,
     );
   }
-  // If the program is dead on every network, none of them is to blame.
+  // If every run was dead, the network settings are not the cause, so omit them.
   if (tally.deadRuns < tally.runs) {
     for (const { setting, runs, deadRuns } of deadly)
       lines.push(`  with ${setting}: ${deadRuns} of ${runs} runs`);

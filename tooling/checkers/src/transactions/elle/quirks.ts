@@ -1,8 +1,8 @@
 /**
  * Recognises the histories on which Elle may be wrong.
  *
- * Elle rarely reports a false anomaly, so its analysis can be skipped for nearly every valid history. This
- * file lists the exceptions, and a test checks the list against random histories.
+ * If our checker finds a history valid, Elle nearly always agrees, so we can skip Elle's analysis. This file
+ * lists the exceptions. A test checks the list against random histories.
  */
 import { getOrAdd, isVector } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../datum/identity.ts";

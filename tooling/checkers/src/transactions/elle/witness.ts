@@ -1,5 +1,6 @@
 /**
- * The anomalies that Elle's analysis finds: Elle's record of each, and the operations that demonstrate it.
+ * Types for the anomalies that Elle finds. Each anomaly has a record in Elle's format, and a witness: the
+ * operations that demonstrate it.
  */
 import { type Datum, type DatumRecord, EdnSymbol, getOrAdd, keyword } from "@gossip-glomers/history";
 import type { ElleAnomalyName } from "../../anomaly-names.ts";
@@ -101,7 +102,7 @@ export interface WitnessGroup {
 /** Elle's placeholder in a record for elements or transactions that it does not know. */
 export const ELLIPSIS: Datum = new EdnSymbol("...");
 
-/** An anomaly gets an entry only if it has a case. */
+/** Adds cases to `anomalies`. Creates no entry if `cases` is empty. */
 export function addCases(anomalies: Anomalies, kind: ElleAnomalyName, cases: readonly AnomalyCase[]): void {
   // Spreading the cases into one call of push would overflow the stack on long histories.
   for (const anomalyCase of cases) getOrAdd(anomalies, kind, () => []).push(anomalyCase);

@@ -3,7 +3,8 @@
  * finds every violation that can be detected without ordering the transactions.
  *
  * An indeterminate (`:info`) transaction counts as committed if and only if a committed transaction read one
- * of its writes. Counting any others as committed could only add constraints.
+ * of its writes. Treating the rest as uncommitted is safe, because committing them could only add
+ * constraints.
  */
 import { type Datum, isVector } from "@gossip-glomers/history";
 import { identityOf, isSameDatum } from "../../datum/identity.ts";
@@ -83,7 +84,8 @@ export class ReadsFrom {
     for (const transaction of this.#committed) {
       for (const access of this.accessesOf(transaction)) {
         if (access.kind !== "read") continue;
-        // Skip nil reads in an indeterminate transaction, which are usually just the request's placeholders.
+        // Skip nil reads in an indeterminate transaction. The nil is usually the request's placeholder, not a
+        // result.
         if (transaction.status === "info" && access.step.value === null) continue;
         const violation = isList ? this.#resolveListRead(access) : this.#resolveRegisterRead(access);
         if (violation !== null) return violation;
@@ -341,7 +343,10 @@ function latestWriteBefore(read: Read, candidates: readonly Write[]): Write | un
   return undefined;
 }
 
-/** Guesses that equal elements of a list are in the order in which their appends were invoked. */
+/**
+ * Guesses which append wrote each copy of a repeated element. Assumes that the appends took effect in
+ * invocation order.
+ */
 function guessRepeatedAppends(key: Key, elements: readonly Datum[], appends: Write[]): void {
   const nextCandidates = new Map<readonly Write[], number>();
   for (const [position, element] of elements.entries()) {

@@ -16,7 +16,7 @@ import { ATTEMPT_TABLE, applyRule, type Conclusion, type Rule } from "./table.ts
 export type Attempts<A extends Attempt> = readonly [A, ...A[]];
 
 export interface Settlement<A extends Attempt> {
-  /** The attempt that counts. */
+  /** The attempt whose result becomes the run's result. */
   readonly counted: A;
   /** The attempt to make next. The other fields are final once this is null. */
   readonly next: { readonly cause: Cause; readonly conditions: Conditions } | null;
@@ -114,16 +114,16 @@ function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A>
 }
 
 /**
- * Whether the whole part moves to real time after one run has moved. Only the first and simplest run can move
- * the part. Exceeding the budget never moves it.
+ * Whether the whole part switches to real time after one of its runs has switched. This happens only for the
+ * first (simplest) run, and never for an exceeded budget.
  */
 export function doesPartMove(cause: RealTimeNeed["cause"] | "crash", isFirstRun: boolean): boolean {
   return isFirstRun && cause !== "budget";
 }
 
 /**
- * Returns the initial conditions of a part's next run. If a retry disabled a real-time shortcut, such as the
- * short recovery, it stays disabled.
+ * Returns the initial conditions of a part's next run. A retry may have disabled a real-time shortcut, such
+ * as the short recovery period. That shortcut stays disabled in the next run.
  *
  * @param start - the initial conditions of the previous run
  */

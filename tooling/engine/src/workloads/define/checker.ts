@@ -56,8 +56,8 @@ function adaptCanIgnore(
 }
 
 /**
- * Removes an operation's error if it is declared only for other message types. A `Model` has one list of
- * errors for all types, and would otherwise treat that error as a regular answer.
+ * Clears errors that the workload declares only for a different message type. A `Model` shares one error list
+ * across all types, so it would accept such an error as a regular answer.
  */
 function withoutUndeclaredErrors(run: Run, messages: Messages): Run {
   const names = new Set([...messages.values()].flatMap(({ errors }) => [...errors.keys()]));
@@ -83,8 +83,8 @@ function findViolations(
 ): readonly InvariantViolation[] {
   const caller = new UserFunction(locate, ["invariant"]);
   const collect = (): unknown => {
-    // Pass a copy, which the invariant may sort. Iterate the result here, so that a generator runs inside the
-    // guard.
+    // Pass a copy, because the invariant may sort the calls. If the invariant is a generator, consume it
+    // here, so that its body runs inside `caller.call`.
     const returned = invariant([...calls]);
     return isIterable(returned) ? [...returned] : returned;
   };

@@ -33,8 +33,8 @@ export interface Payload {
 }
 
 /**
- * Lists the request and reply fields. A shared field, such as `txn`, appears once, and holds the reply's
- * value in a completion.
+ * Lists the field names of the request and the reply, without duplicates. If both have a field, such as
+ * `txn`, a completion holds the reply's value.
  */
 function listFieldNames({ request, reply }: Message): readonly string[] {
   return Object.keys({ ...request, ...reply });
@@ -52,7 +52,7 @@ export function encodeValue(message: Message, payload: ExactRecord): Datum {
   return names.length === 1 ? (entries[0]?.[1] ?? null) : recordOf(entries);
 }
 
-/** An object's keys become keywords only if EDN can print them as such. */
+/** Converts JSON to EDN. An object's keys become keywords only if they are all valid keyword names. */
 function toDatum(json: ExactJson): Datum {
   if (isExactList(json)) return json.map(toDatum);
   if (!isExactRecord(json)) return json;
@@ -63,7 +63,10 @@ function toDatum(json: ExactJson): Datum {
   return entries.every(([key]) => /^[a-z][\w-]*$/i.test(key)) ? recordOf(entries) : new Map(entries);
 }
 
-/** Reads the request from an invocation's value, or the reply from a completion's. Null if it does not fit. */
+/**
+ * Decodes a request from an invocation's value, or a reply from a completion's value. Returns null if the
+ * value does not match the schema.
+ */
 export function decodeValue(message: Message, side: "request" | "reply", value: Datum): Payload | null {
   return decodeJson(message, side, toJson(value));
 }

@@ -6,7 +6,7 @@ import { createSeededCrypto } from "./seeded-crypto.ts";
 import type { SimulatedGlobals } from "./simulated-globals.ts";
 import { createTimerPromises, type TimerPromises } from "./timer-promises.ts";
 
-/** By the module's name, without `node:`. */
+/** The simulated modules, keyed by name without the `node:` prefix. */
 export interface SimulatedModules {
   readonly crypto: object;
   readonly perf_hooks: object;

@@ -21,7 +21,7 @@ export async function rememberIfNamed(
 ): Promise<void> {
   const hasNewBuild = context.argv.some((word) => /^--build(=|$)/.test(word));
   if (program.origin !== "named" && !hasNewBuild) return;
-  // Do not remember a program that fails to load, or the next command would fail too, even without naming it.
+  // Do not remember a program that fails to load. The next command would pick it by default and fail too.
   if (program.language !== null && !(await canLoad(program))) return;
   await rememberProgram({ program, parts: selectPartsToRemember(program, parts, context) }, context);
 }

@@ -29,7 +29,9 @@ export function describeProgress(solved: readonly Part[]): string {
   return `Progress: ${solved.length} of ${COURSE.length} parts solved.`;
 }
 
-/** Renders the ending, shown after a pass once all later parts are solved. */
+/**
+ * Renders the course's closing text. It appears when a part passes and all later parts are already solved.
+ */
 export function renderEnding(solved: readonly Part[], context: Installation): readonly string[] {
   const { output } = context;
   const openIds = COURSE.filter((part) => !solved.includes(part)).map(({ id }) => id);
@@ -44,7 +46,8 @@ export function renderEnding(solved: readonly Part[], context: Installation): re
 }
 
 /**
- * Shows how to run a node made from our library template on Maelstrom. Returns no lines for other programs.
+ * Renders the commands for running a node on Maelstrom. Returns no lines unless the node uses our library
+ * template.
  *
  * @param program - the absolute path of the node that has passed the part
  */

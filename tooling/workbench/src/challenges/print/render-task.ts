@@ -59,8 +59,8 @@ export function buildHintCommand({ id }: Part, number = 1): string {
 /**
  * Renders everything that the user needs to solve an official part.
  *
- * @param startCommand - the command that creates or enters the part's node project, if this folder has no
- * node
+ * @param startCommand - the command that creates or enters a project for this part. Set only if the current
+ * folder has no node.
  */
 export function renderTask(
   part: Part,

@@ -34,7 +34,7 @@ interface Settings {
 }
 
 export interface ProcessRun extends Runner {
-  /** Starts the run in parallel with the simulated runs, so that it seldom adds to the wait. */
+  /** Starts the process run alongside the simulated runs, so that the user rarely has to wait for it. */
   startEarly(earlier: readonly ExecutedRun[], conditions: Conditions): void;
 }
 
@@ -145,9 +145,9 @@ export function createProcessRun(settings: Settings): ProcessRun {
   }
 
   /**
-   * Whether the process did worse than a simulation of the same run. Even a correct node may need more than
-   * the shortened recovery period. A retry with the full period is worthwhile only if the simulation did
-   * better.
+   * Whether the process did worse than a simulation of the same run. Only then is a retry with the full
+   * recovery period worthwhile. Failing to recover proves nothing by itself: even a correct node may need
+   * more than the shortened period.
    */
   async function isLagging({ run: { outcome } }: MadeAttempt): Promise<boolean> {
     const pace = await simulator.start(planned, { recoverySeconds: PACE_RECOVERY_SECONDS, hasBudget: true });
@@ -193,7 +193,10 @@ export function mayChangeMachine(runs: readonly ExecutedRun[]): boolean {
   return runs.some(({ run }) => run.ioReach === "machine" || hasRefusedCall(run));
 }
 
-/** Returns a placeholder attempt for a process run that cannot start. It holds the last simulated run. */
+/**
+ * Returns a placeholder attempt when the process cannot start. The placeholder reuses the data of the last
+ * simulated run.
+ */
 function createImpossibleAttempt(
   { planned, earlier }: Position,
   conditions: Conditions,

@@ -51,7 +51,7 @@ interface SchedulingOptions {
   readonly hasOtherParts?: boolean;
   /** Prints the verdicts as the lines of one table. */
   readonly isOverview?: boolean;
-  /** Makes a part's lines wait for those of the parts before it. */
+  /** Buffers each part's output until all earlier parts have printed theirs. */
   readonly keepsOrder?: boolean;
 }
 
@@ -100,8 +100,9 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
       if (verdict.outcome === "passed" || falseStart !== null) return;
       const mark = verdict.outcome === "failed" ? red("✗") : yellow("?");
       const text = describeShortfalls(verdict);
-      // If there is only one part, its report will include the verdict. A terminal also shows the verdict in
-      // the status line, so only piped output needs a progress line.
+      // A single part needs no verdict line, because its report will include the verdict. Until then, a
+      // terminal shows the verdict in the status line. A pipe has no status line, so print a progress line
+      // there.
       if (!isOnlyReport) printLine(mark, text);
       else if (!output.interactive) print(renderForPipe(label, { text: `${mark} ${text}` }));
     }
@@ -180,7 +181,7 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
         await runPart(task, overlapsWith, takeAllJobs, printer?.print ?? printNow);
     } finally {
       printer?.end();
-      // An interrupted part may end while it is still in the queue.
+      // Do not await the lease: an interrupted part may still be queued for its slots.
       void lease.then((release) => release());
     }
   }

@@ -68,7 +68,7 @@ export function describeShortfall(part: Part, evidence: Evidence): Failure {
 }
 
 /**
- * Stores the run and returns a warning for each failure that did not recur.
+ * For each failure that did not recur, stores the failed run and returns a warning.
  *
  * @param final - the failure that decided the verdict, or null if the part passed
  */

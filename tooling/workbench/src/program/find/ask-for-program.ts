@@ -73,7 +73,7 @@ export function createNoChoiceError(problem: string, choice: NoChoice, command: 
   return new OptionError(lines.join("\n"));
 }
 
-/** Returns the indented line of `glomers.json` for the likeliest program, or else an example. */
+/** Suggests an indented `glomers.json` line for the most likely program. Falls back to a generic example. */
 export function suggestEntry(key: string, choice: NoChoice): string {
   const best = listOffers(choice).find(({ evidence }) => evidence !== null);
   const entry = best === undefined ? EXAMPLE : applyFlags(best.candidate.launch, best.args, NO_FLAGS).entry;

@@ -10,8 +10,8 @@ import { type FolderContents, findPrograms } from "./discovery/find-programs.ts"
 import { listRememberedPrograms, type RememberedProgram } from "./remembered.ts";
 
 /**
- * The programs in the working directory. Scans lazily and at most once, so naming a program can skip the
- * scan.
+ * The programs in the working directory. The directory is scanned once, on first use. If the user names a
+ * program, the scan may never run.
  */
 export class Folder {
   readonly #place: Pick<Context, "directory" | "env">;

@@ -18,7 +18,10 @@ import { findCodeRoot, type InputScope, runsCommand } from "./scope.ts";
 
 interface DigestMethod {
   readonly listFiles: (folder: string) => readonly string[];
-  /** Selects the files to search for other programs. The hash excludes those programs' entry files. */
+  /**
+   * Selects the files in which we look for other programs. We exclude those programs' entry files from the
+   * hash.
+   */
   readonly selectSearched: (files: readonly string[]) => readonly string[];
   /** Whether to hash a script's folder in addition to its package folder. */
   readonly listsScriptFolder: boolean;
@@ -38,7 +41,7 @@ const METHODS: Readonly<Record<string, DigestMethod>> = {
 const SKIPPED_FOLDERS =
   /^(node_modules|vendor|venv|__pycache__|deps|target|dist|dist-newstyle|_?build|out|obj|zig-out|store|tests?|__tests__|testdata)$/;
 
-/** Returns the digests by the names of their methods. */
+/** Returns the program's digest under each older method, keyed by method name. */
 export async function computeOlderDigests(scope: InputScope): Promise<ReadonlyMap<string, string>> {
   const root = await findCodeRoot(scope.subject, scope.path, scope.directory);
   const dependencies = await listDependencies(scope);
@@ -50,8 +53,8 @@ export async function computeOlderDigests(scope: InputScope): Promise<ReadonlyMa
 }
 
 /**
- * Lists extra folders to hash. For Go, these are the local modules. For a script, this is its folder, in case
- * `.gitignore` excludes it.
+ * Lists extra folders to hash: a Go program's local modules, or a script's own folder. The script's folder is
+ * listed explicitly because `.gitignore` may exclude it.
  */
 async function listDependencies({ subject, directory, path }: InputScope): Promise<readonly string[]> {
   const named = resolve(directory, subject.file);
@@ -83,8 +86,8 @@ function listProgramFiles(
     ({ entry, launch: { start } }) =>
       start.file === subject.file || [join(root, entry), resolve(root, start.file)].includes(path),
   );
-  // Exclude the other programs only if we identified this program. Otherwise, any candidate could be its
-  // source.
+  // Exclude other programs' files only if we know which candidate is the program under test. Otherwise we
+  // might exclude its own source.
   for (const other of own === undefined ? [] : candidates) {
     if (other === own || !other.isNode) continue;
     const entry = join(root, other.entry);

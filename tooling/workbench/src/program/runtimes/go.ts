@@ -21,7 +21,7 @@ import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtim
 /** After this long without output, a person at the terminal may think that the command hangs. */
 const SLOW_BUILD_MS = 5_000;
 
-/** Go's linker puts a build id this close to the start of an executable. */
+/** A Go executable has its build id within this many bytes of the start. */
 const HEADER_BYTES = 32_768;
 const BUILD_ID = /Go build ID: |Go\0\0[\w-]{20}\//;
 
@@ -39,8 +39,8 @@ export const GO: Runtime = {
   mayShareState: false,
   build,
   buildProcess,
-  // Recheck a pass in a real process only if the program used files or sockets. That needs a second build,
-  // and everything else behaves much the same in virtual time.
+  // Recheck a pass in a real process only if the program used files or sockets. The recheck costs a second
+  // build, and programs without such I/O behave much the same in virtual time.
   processRun: "after I/O",
   planConfirmation,
   findCodeRoot,

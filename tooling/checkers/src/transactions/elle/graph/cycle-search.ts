@@ -45,7 +45,10 @@ export class CycleSearch {
     this.#parent = new Int32Array(graph.length);
   }
 
-  /** A shortest cycle of edges in `relations`. If there is any, this finds one, whatever the budget. */
+  /**
+   * Finds a shortest cycle using only edges in `relations`. If cycles exist, it returns one even when the
+   * budget runs out.
+   */
   findCycle(relations: number): Cycle | null {
     const vertices = cyclicComponents(this.#graph, relations).flat();
     vertices.sort((a, b) => a - b);
@@ -88,10 +91,9 @@ export class CycleSearch {
     relations: number,
     accepts: (cycle: Cycle) => boolean = () => true,
   ): Cycle | null {
-    // Filter the candidates by strongly connected component. If both ends are in the same component, a path
-    // certainly exists. Otherwise one is possible only if `from` has the higher component number, because
-    // edges lead to lower numbers. Search the first `certain` candidate without a budget, so that it always
-    // yields a cycle.
+    // Use strongly connected components to skip hopeless candidates. A path is `certain` if both ends are in
+    // the same component. It is `possible` if `from` has the higher component number, because edges lead to
+    // lower numbers. The search for the first `certain` path ignores the budget, so it always yields a cycle.
     const component = stronglyConnected(this.#graph, relations);
     const distance = ({ from, to }: PathEnds): number => (component[from] ?? 0) - (component[to] ?? 0);
     const certain = candidates.filter((ends) => distance(ends) === 0);

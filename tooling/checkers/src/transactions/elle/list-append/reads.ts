@@ -64,7 +64,7 @@ function findDuplicateElements({ transaction: reader, step, elements }: ListRead
   return [readCase({ kind: "duplicate-element", reader, step, value }, { duplicates })];
 }
 
-/** Finds the two shortest distinct reads of which neither is a prefix of the other. */
+/** Finds the two shortest incompatible reads. Reads are incompatible if neither is a prefix of the other. */
 function findIncompatibleOrder({ key, reads }: ListHistory): readonly AnomalyCase[] {
   const distinctReads = new Map(reads.map((read) => [identityOf([...read.elements]), read]));
   const byLength = [...distinctReads.values()].sort((a, b) => a.elements.length - b.elements.length);

@@ -17,7 +17,7 @@ export interface OwnerCommand extends Claim {
   /** The program's arguments, after `--`. */
   readonly args: readonly string[];
   readonly variables: OwnerVariables;
-  /** Whether the command is commented out, which may mean a finished part or an abandoned program. */
+  /** Whether the command is commented out. The user may have finished that part, or abandoned the program. */
   readonly isComment: boolean;
   /** The words of the command and of the lines that lead up to it, such as a `cd` and a build. */
   readonly context: readonly string[];
@@ -67,7 +67,10 @@ export function listCommandFiles(tree: SourceTree, workflows: readonly string[])
   ];
 }
 
-/** Lists a file's runnable names: the file itself and its rules. Documentation files have none. */
+/**
+ * Lists the tasks that a user can run from a file: the file itself, and rules such as Makefile targets.
+ * Documentation files have no tasks.
+ */
 export function listTaskNames(file: string, text: string): readonly string[] {
   if (/\.(md|txt|org)$/i.test(file)) return [];
   const rules = text.split("\n").flatMap((line) => RULE.exec(line)?.[1] ?? []);
@@ -124,7 +127,10 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
   }));
 }
 
-/** Uses a name to distinguish parts with identical options, such as 3d and 3e, or 5b and 5c. */
+/**
+ * Keeps the part letters that a name's `claim` also suggests, if any. This distinguishes parts with identical
+ * options, such as 3d and 3e, or 5b and 5c.
+ */
 export function narrowLetters(letters: string, claim: Claim | null): string {
   const shared = [...letters].filter((letter) => claim?.letters.includes(letter));
   return shared.length === 0 ? letters : shared.join("");
