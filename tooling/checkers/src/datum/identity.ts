@@ -39,7 +39,7 @@ export function identityText(identity: Identity): string | null {
 export function isSameDatum(left: Datum | undefined, right: Datum | undefined): boolean {
   const a = left ?? null;
   const b = right ?? null;
-  // Nearly all data are primitives, for which this avoids computing identities.
+  // Fast path: nearly all values are primitives, and we can compare primitives without computing identities.
   if (a === b) return true;
   return typeof a === "object" && typeof b === "object" && identityOf(a) === identityOf(b);
 }

@@ -1,4 +1,7 @@
-/** In the final phase of kafka, a node must list an offset for each key whose commit it has acknowledged. */
+/**
+ * Detects lost commits in kafka's final phase. If a node acknowledged a commit for a key, the node must list
+ * an offset for that key.
+ */
 import { itemsOf } from "@gossip-glomers/history";
 import type { CompletedCall } from "../echo/echo.ts";
 import type { Omission } from "./final-phase.ts";

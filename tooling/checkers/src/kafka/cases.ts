@@ -1,4 +1,4 @@
-/** The shape that all anomalies of logs share. */
+/** The types and helpers that all kafka anomalies share. */
 import { type Datum, type DatumRecord, EdnSymbol, keyword, type Operation } from "@gossip-glomers/history";
 import type { LogAnomalyName } from "../anomaly-names.ts";
 import { type Identity, identityText } from "../datum/identity.ts";
@@ -7,7 +7,10 @@ import { type MessagesByKey, messagesOf } from "./messages.ts";
 
 /** One instance of an anomaly. */
 export interface LogCase {
-  /** Builds the case's entry in the result. It is lazy because only a few of thousands are listed. */
+  /**
+   * Builds this case's entry in the result. Entries are built on demand: there may be thousands of cases, and
+   * the result lists only a few.
+   */
   readonly record: () => DatumRecord;
   /** The measure by which Jepsen sorts cases of this type: a count, or a distance in the log. */
   readonly size: number;
@@ -53,8 +56,8 @@ export function findObserver(
   const writer = writerOf.get(key)?.get(value);
   if (writer !== undefined && containsMessage(writer.sends)) return [writer.operation];
   const readers = readersOf.get(key)?.get(value) ?? [];
-  // Scan the history as a last resort. If a message was sent twice, `writerOf` contains only the last send.
-  // This never happens with Maelstrom's clients.
+  // Scan the history as a last resort, because `writerOf` records only the last send of each message.
+  // Maelstrom's clients never send a message twice, so they never need the scan.
   const observer =
     readers.find(({ polls }) => containsMessage(polls)) ??
     completed.find(({ sends }) => containsMessage(sends));

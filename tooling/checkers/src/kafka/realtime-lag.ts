@@ -81,9 +81,11 @@ export function worstRealtimeLag(
 }
 
 /**
- * Finds the worst lag. Lag only grows while a consumer's position in a key stays the same, so each key is
- * measured just before its position changes, and at the end. Measuring every key at every poll would take
- * quadratic time for a consumer that subscribes once and keeps gaining keys.
+ * Finds the worst lag. Until a consumer advances in a key, its lag on that key can only grow. It is therefore
+ * enough to measure a key just before the position changes, and at the end.
+ *
+ * Measuring every key at every poll would take quadratic time if a consumer subscribes once and keeps gaining
+ * keys.
  */
 class LagSearch {
   readonly #analysis: LogAnalysis;
@@ -143,7 +145,7 @@ class LagSearch {
       }
     }
     if (consumer.latestPoll?.time !== time) consumer.latestPoll = { time, index };
-    // Default to the first poll that has a key, in case no poll lags.
+    // Initialize `#worst` from the first poll that has a key. This gives us a result even if every lag is 0.
     if (this.#worst !== null) return;
     const [key] = positions.keys();
     if (key !== undefined) this.#worst = { time, process, key, lag: 0, index, rank: 0 };

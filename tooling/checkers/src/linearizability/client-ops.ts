@@ -35,7 +35,7 @@ const OBSERVED_NIL: RegisterEffect = { expected: null, written: undefined };
  * Whether values are `[key value]`, as in Maelstrom. Otherwise the history has one register, as in Knossos.
  */
 export function hasKeys(history: readonly Operation[]): boolean {
-  // A keyless cas is also a pair, `[from to]`, so require a nested vector for a cas.
+  // A cas has a key only if its value is nested: `[key [from to]]`. A plain pair is just `[from to]`.
   return history.some(
     ({ process, f, value }) => process !== "nemesis" && isPair(value) && (f !== "cas" || isVector(value[1])),
   );

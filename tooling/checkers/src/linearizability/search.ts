@@ -30,7 +30,7 @@ import type { ResumableSearch, SearchStatus } from "./search-runner.ts";
 /** How many configurations to keep for the result. Knossos also reports ten. */
 const MAX_FURTHEST_CONFIGURATIONS = 10;
 
-/** Charge one step per this many cache comparisons, so that the step budget bounds time. */
+/** This many cache comparisons count as one search step, so that the step budget limits the running time. */
 const COMPARISONS_PER_STEP = 16;
 
 /**
@@ -69,7 +69,10 @@ interface CacheEntry<Op> {
 
 export class Search<Op> implements ResumableSearch {
   steps = 0;
-  /** Some of the configurations that got furthest through the history, measured by their deadline. */
+  /**
+   * A sample of the configurations that got furthest through the history. A later `deadline` means more
+   * progress.
+   */
   furthest: Configuration<Op>[] = [];
   #furthestDeadline = Number.NEGATIVE_INFINITY;
 
@@ -187,8 +190,8 @@ export class Search<Op> implements ResumableSearch {
   }
 
   /**
-   * Pushes moves so that they are tried in order, except that those which enable the most urgent operation go
-   * first.
+   * Schedules the moves to be tried in the given order. If the most urgent operation is blocked, moves that
+   * unblock it are tried first.
    */
   #pushMoves(from: Configuration<Op>, moves: Entry<Op>[]): void {
     const urgent = from.pending[0];
@@ -237,8 +240,8 @@ function coversCompletedOps<Op>(visited: Configuration<Op>, other: Configuration
   return (
     visited.value === other.value &&
     visited.invoked === other.invoked &&
-    // Require equal deadlines. Otherwise, the result of dropping an optional write would be skipped as
-    // dominated by its parent configuration.
+    // The deadlines must be equal. Dropping an optional write creates a child configuration. Without this
+    // check, the parent would dominate that child, and the search would skip the child.
     deadline(visited) === deadline(other) &&
     (other.needsObserver || !visited.needsObserver) &&
     visited.pending.length === other.pending.length &&
@@ -247,7 +250,10 @@ function coversCompletedOps<Op>(visited: Configuration<Op>, other: Configuration
   );
 }
 
-/** FNV-1a over the fields that must be equal for dominance, cut to 30 bits so that V8 does not box it. */
+/**
+ * Computes an FNV-1a hash of the fields that must match for one configuration to dominate another. Keeps only
+ * 30 bits, so that V8 does not box the result.
+ */
 function hash({ value, invoked, pending }: Configuration<unknown>): number {
   const prime = 0x01000193;
   let result = Math.imul(Math.imul(0x811c9dc5 ^ invoked, prime) ^ value, prime);

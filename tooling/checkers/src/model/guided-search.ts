@@ -29,8 +29,8 @@ export function createGuidedSearch(model: AnyModel, entries: readonly ModelEntry
   const seen = findSightings(entries, producers);
   if (seen.size === 0) return null;
 
-  // If we never saw an update's value, a lost reply may have contained it. Treat the first lost reply as its
-  // sighting.
+  // Some updates have a value that appears in no reply. A lost reply may have contained that value, so assume
+  // that the first lost reply did.
   const updates = new Set(producers.values());
   const firstLostReply = entries.find((entry) => !isCompleted(entry) && !updates.has(entry));
   const unseen: Sighting = {
@@ -46,8 +46,8 @@ export function createGuidedSearch(model: AnyModel, entries: readonly ModelEntry
     if (!updates.has(entry)) {
       guided.push(entry);
     } else if (isCompleted(entry) || sighting !== undefined) {
-      // Assume that an indeterminate update took effect before its value was seen, or never if the value was
-      // not seen.
+      // An indeterminate update may or may not have taken effect. If a reply contains its value, assume that
+      // it took effect before that reply. Otherwise, omit the update.
       const update = isCompleted(entry)
         ? entry
         : { ...entry, completedAt: sighting?.completedAt ?? entry.completedAt };

@@ -36,7 +36,7 @@ const STRING_CHARS_PER_STEP = 128;
 const NO_STATES: readonly InternedState[] = [];
 
 export class StateMachine {
-  /** The work done so far, in the search's steps. */
+  /** The work done so far, measured in search steps. */
   steps = 0;
   readonly initial: InternedState;
   /** Whether the search should use the model's `leadsTo`. */
@@ -98,7 +98,8 @@ export class StateMachine {
     try {
       return printValue(value);
     } catch {
-      // Fall back to the fingerprint, which every unprintable state must have.
+      // The state cannot be printed, so show its fingerprint. A model with such states must define
+      // `fingerprint`.
       return String(this.#fingerprint(value, null));
     }
   }

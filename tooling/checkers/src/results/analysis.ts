@@ -1,4 +1,3 @@
-/** The analyses of all checkers, as unions that `kind` discriminates. */
 import type { AvailabilityAnalysis } from "../availability/availability.ts";
 import type { CounterAnalysis } from "../counter/counter.ts";
 import type { EchoAnalysis } from "../echo/echo.ts";
@@ -28,13 +27,16 @@ export type WorkloadAnalysis =
   | UncheckableAnalysis
   | UniqueIdsAnalysis;
 
-/** Replaces the analysis if the checker found an operation that is invalid for its workload. */
+/**
+ * Returned instead of a normal analysis if the history contains an operation that is invalid for the
+ * workload.
+ */
 export interface MalformedAnalysis {
   readonly kind: "malformed-operation";
   readonly error: MalformedOperationError;
 }
 
-/** Replaces the analysis if the model or invariant has a bug. */
+/** Returned instead of a normal analysis if the model or invariant has a bug. */
 export interface ModelErrorAnalysis {
   readonly kind: "model-error";
   readonly error: ModelError;

@@ -38,8 +38,8 @@ export function anomalyName(violation: Violation): ViolationName {
   const isInferred = cycle.some((dependency) => "otherwise" in dependency);
   if (!isInferred) return classifyCycle(cycle.map(({ type }) => RELATIONS[type]));
   if (!cycle.every(hasEvidentOrder)) return "inferred-cycle";
-  // The patterns below assume that the rw edge comes first. witness.ts lists an inferred cycle's closing edge
-  // first, and picks an rw edge as the closing edge when possible.
+  // The patterns below expect the rw edge first. They rely on witness.ts: it closes an inferred cycle with an
+  // rw edge when possible, and lists that edge first.
   const types = cycle.map(({ type }) => type).join(" ");
   if (types === "rw process" || types === "rw realtime") return "stale-read";
   return types === "rw wr" ? "fractured-read" : "inferred-cycle";

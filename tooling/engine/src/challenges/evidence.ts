@@ -44,9 +44,12 @@ export interface Evidence extends LoadEvidence {
   readonly hasEndedEarly?: boolean;
   /** The requirement that an otherwise valid run violated. */
   readonly violation?: LabelledViolation;
-  /** Whether the problem is a data race, and no result was wrong. */
+  /** Whether the run failed only because of a data race. All results were correct in that case. */
   readonly isOnlyRace?: boolean;
-  /** Whether the problem is a bug regardless of any delays, such as a crash or a duplicate id. */
+  /**
+   * Whether the problem is certainly a bug, because delays cannot explain it. Examples are a crash and a
+   * duplicate id.
+   */
   readonly isProven?: boolean;
   /** Set if an extra test did not pass, but is not held against the program. Gives the reason. */
   readonly excuse?: Exclude<ExtraTestVerdict, "passed" | "failed"> | "needs more time";
@@ -75,7 +78,10 @@ const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: string } = {
   "broken handler": "invalid",
 };
 
-/** Adds a real-time run's CPU load to the evidence, and whether that load can explain the problem. */
+/**
+ * Adds a real-time run's CPU load to the evidence. Also records whether the load could have caused the
+ * problem.
+ */
 export function withLoad(evidence: Evidence, outcome: RunOutcome, machineLoad: MachineLoad | null): Evidence {
   if (evidence.problem === null || machineLoad === null) return { ...evidence, machineLoad };
   if (outcome.kind === "crashed") return { ...evidence, machineLoad, excusingWait: excuseStart(machineLoad) };

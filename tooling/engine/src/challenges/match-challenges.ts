@@ -23,7 +23,7 @@ export function matchParts(header: TraceHeader): readonly Part[] {
   // Fill in defaults for options that did not exist yet when the run was stored.
   const defaults = parseHeader("-w echo").options;
   const options = { ...defaults, ...header.options };
-  // Treat virtual time's default latency as Maelstrom's latency of 0.
+  // Maelstrom's default latency is 0, but virtual time has its own default. Treat the two defaults as equal.
   const isDefaultHop = options.latency === computeDefaultHopMs(Number(options.rate));
   if (header.clock === "virtual" && isDefaultHop) options.latency = 0;
   const runKey = toComparisonKey({ ...header, options });

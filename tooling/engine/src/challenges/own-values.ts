@@ -1,5 +1,6 @@
 /**
- * Detects broadcast nodes that keep their values in a service, which no partition cuts off.
+ * Detects broadcast nodes that store their values in a service. Such nodes bypass partitions, because
+ * services always stay reachable.
  *
  * The proof does not depend on how the nodes encode values. We use vector clocks (Fidge 1988, Mattern 1989)
  * to track which broadcasts could have reached each node through node-to-node messages. If a node returns any
@@ -26,16 +27,19 @@ export interface ValueFromService {
   readonly broadcast: SendEvent;
   readonly read: SendEvent | undefined;
   /**
-   * The last service reply that delivered the value to the reading node. Falls back to the last service reply
-   * that the node received.
+   * The last service reply to the reading node that contains the value. If no reply contains the value, this
+   * is the node's last service reply.
    */
   readonly serviceReply: SendEvent;
 }
 
-/** Counts the broadcasts that could have reached the clock's owner, by originating node. Never mutated. */
+/**
+ * Each node has a clock. The entry for n1 counts how many of n1's broadcasts could have reached that node.
+ * Clocks are immutable.
+ */
 type VectorClock = ReadonlyMap<string, number>;
 
-/** The `ordinal`-th broadcast that a node received, counted from 1. */
+/** A client's broadcast request. `ordinal` numbers the requests to each node, starting at 1. */
 interface Broadcast {
   readonly request: SendEvent;
   readonly ordinal: number;

@@ -1,8 +1,8 @@
 /**
- * Checks a user's invariants over the messages of a finished run, as runtime monitors: each sees the sends,
- * deliveries and restarts in order, until it reports a violation.
+ * Checks a user's invariants against a finished run. Each invariant is a runtime monitor: it receives the
+ * sends, deliveries and restarts in order, until it reports a violation.
  *
- * A violation becomes an event of the trace, so a stored run shows it without the user's code.
+ * We record violations as trace events, so that a stored run can show them without the user's code.
  */
 import {
   listCrashes,

@@ -213,7 +213,7 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
   if (options.finalPhase && options.concurrency < nodes.length) {
     notes.push("--final-phase checks only the nodes that have a client; use at least --concurrency 1n");
   }
-  // `--nodes 5` names one node, "5".
+  // The user may have meant `--nodes 5` as a count, but it creates one node named "5".
   const [firstNode = ""] = nodes;
   if (nodes.length === 1 && /^\d+$/.test(firstNode)) {
     notes.push(

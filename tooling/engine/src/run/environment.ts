@@ -20,7 +20,6 @@ export interface Environment {
 }
 
 export interface EnvironmentOptions {
-  /** The nodes' source of randomness. */
   readonly random: Random;
   /** In virtual time, the day on which the wall clock starts, as `YYYY-MM-DD`. */
   readonly startDate?: string | undefined;

@@ -20,7 +20,7 @@ export class RepeatGate {
   readonly #rules: Rules;
   /** The sender and the `msg_id` of each request that has no reply yet. */
   readonly #openRequests = new Set<string>();
-  /** The receiver and the content of each message. */
+  /** Records which node has received which message content, as "receiver content" strings. */
   readonly #received = new Set<string>();
   /** Numbers the distinct messages in the order of their arrival. */
   readonly #serialsByFingerprint = new Map<string, number>();
@@ -78,8 +78,8 @@ export class RepeatGate {
   }
 
   /**
-   * Tracks open requests, and returns whether the message answers one. Such a reply cannot sustain a message
-   * loop, unlike a reply to another reply.
+   * Tracks open requests, and returns whether the message answers one of them. Answering an open request
+   * cannot keep a message loop going. Answering a reply can.
    */
   #closesRequest(message: Envelope): boolean {
     const requestId = bodyField(message, "in_reply_to");

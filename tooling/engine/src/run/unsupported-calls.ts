@@ -20,8 +20,8 @@ interface UnsupportedCall {
 }
 
 /**
- * Finds a call that virtual time refused, and that may explain the failed setup or run. Returns null if there
- * is none.
+ * Looks for a possible cause of a failed setup or run: a call that virtual time does not support. Returns
+ * null if there is none.
  */
 export function findUnsupportedCall({ nodeFaults }: Run, failed: "setup" | "run"): UnsupportedCall | null {
   for (const { node, fault } of nodeFaults) {

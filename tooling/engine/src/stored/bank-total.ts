@@ -4,9 +4,8 @@ import { groupBy, type Operation } from "@gossip-glomers/history";
 
 export interface InferredTotal {
   readonly total: number;
-  /** The number of reads that have this total. */
+  /** The number of reads with this total. */
   readonly agreeingCount: number;
-  /** The number of reads considered. */
   readonly readCount: number;
   /** Whether only the reads before the first transfer were considered. */
   readonly isBeforeTransfers: boolean;

@@ -58,8 +58,8 @@ export function assertOptionsApply(run: StoredRun, workload: Workload | null, se
     "total",
     workload === bank ? null : "only -w bank has a total to set; a workload file has its own",
   );
-  // If glomers recorded the run, `--maelstrom-compat` applies even to workloads that Maelstrom lacks. The
-  // flag still decides whether protocol violations count.
+  // `--maelstrom-compat` also controls whether protocol violations count. It therefore applies to every run
+  // that glomers recorded, even if Maelstrom does not have the workload.
   const hasTwoVerdicts = isMaelstromWorkload(name) || run.trace !== null;
   refuseIf("maelstromCompat", hasTwoVerdicts ? null : `Maelstrom has no workload ${name}, and so no verdict`);
   refuseIf("consistencyModels", explainUnsupportedModels(run, workload, settings));

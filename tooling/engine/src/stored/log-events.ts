@@ -35,7 +35,10 @@ export function insertFaults(
   return faults.length === 0 ? events : [...events, ...faults].sort((a, b) => a.at - b.at);
 }
 
-/** Returns the operations that the log has, or none if one cannot be read. The log does not show their messages. */
+/**
+ * Returns the logged operations, or an empty list if any of them fails to parse. The log does not record the
+ * operations' messages.
+ */
 export function listLoggedOperations(log: RunLog): readonly OperationEvent[] {
   const nodes = listNodesInOrder(log);
   const events: OperationEvent[] = [];

@@ -12,7 +12,7 @@ export function toFindingsFile(findings: readonly Finding[]): SavedFile {
   return { path: FINDINGS_FILE, content: new TextEncoder().encode(`${JSON.stringify(findings)}\n`) };
 }
 
-/** Returns the stored findings, and a warning that says that they are the stored ones. */
+/** Returns the stored findings, plus a warning that the run was not checked again. */
 export function readStoredFindings(directory: string, files: Files): readonly Finding[] {
   const findings = readFindingsFile(joinPath(directory, FINDINGS_FILE), files);
   const notice = plainFinding("stored-verdict", "warning", {
@@ -22,7 +22,10 @@ export function readStoredFindings(directory: string, files: Files): readonly Fi
   return [...(findings ?? []), notice];
 }
 
-/** Returns null if the file is missing or malformed, because the verdict and messages are still useful. */
+/**
+ * Returns null if the file is missing or malformed. This is not an error, because the run's verdict and
+ * messages are useful even without findings.
+ */
 function readFindingsFile(path: string, files: Files): readonly Finding[] | null {
   try {
     const findings: unknown = JSON.parse(readUtf8(files, path));
@@ -115,7 +118,8 @@ const hasFindingShape = objectWith({
 });
 
 /**
- * Validates only the fields that reports read. Reports show the stored text, and never re-render its phrases.
+ * Validates only the fields that reports read. For example, phrases need no full check, because reports show
+ * the stored text instead of rendering it again.
  */
 export function isFinding(value: unknown): value is Finding {
   return hasFindingShape(value);

@@ -1,4 +1,4 @@
-/** The reasons for which a user's code counts as stuck, and their wording. */
+/** Lists the ways in which a user's code can be stuck, and provides an error message for each. */
 
 export type StopCause =
   | { readonly kind: "step" | "run" | "workload"; readonly seconds: number }
@@ -6,7 +6,10 @@ export type StopCause =
   | { readonly kind: "interrupted" }
   /** A step is stuck on the main thread, so only the user can stop it. */
   | { readonly kind: "blocked"; readonly seconds: number; readonly seed: number; readonly pid: number }
-  /** Instrumented code counts its own loop iterations and calls, and knows their lines. */
+  /**
+   * The last two causes come from instrumented code. It counts loop iterations and calls, and reports the
+   * line number.
+   */
   | { readonly kind: "loop"; readonly line: number; readonly iterations: number }
   | { readonly kind: "calls"; readonly line: number; readonly steps: number };
 

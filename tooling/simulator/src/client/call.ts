@@ -89,7 +89,8 @@ function findViolation(
 }
 
 /**
- * The only cast from data to types. It is sound because `Reply` is generated from the schema just checked.
+ * This is the only place where we cast untyped data. The cast is safe: the caller validated `body` against
+ * the schema, and `Reply` is generated from that schema.
  */
 function castToReply<Reply>(body: ExactRecord): Exact<Reply> {
   return body as Exact<Reply>;

@@ -41,7 +41,6 @@ export class VirtualClock implements Clock {
     return this.#now;
   }
 
-  /** The number of events run so far. */
   get eventCount(): number {
     return this.#eventCount;
   }
@@ -85,8 +84,8 @@ export class VirtualClock implements Clock {
         this.#macrotaskCount += 1;
         if (isSettled) return;
         for (let i = 0; i < MACROTASKS_PER_BATCH; i++) macroTask(runTask);
-        // End the batch with a macrotask that runs no event. It advances `macrotaskCount` before other code
-        // runs between batches.
+        // End the batch with a macrotask that runs no event but increments `macrotaskCount`. Code that runs
+        // between batches then sees a different count than the last event did.
         macroTask(queueBatch);
       };
       const runTask = (): void => {
@@ -98,7 +97,8 @@ export class VirtualClock implements Clock {
           settle(() => reject(error));
         }
       };
-      // Even the first event waits for a macrotask: `work` may need microtasks to schedule anything.
+      // Queue the first event instead of running it now. `work` may have to get past an `await` before it
+      // schedules any event.
       queueBatch();
     });
   }

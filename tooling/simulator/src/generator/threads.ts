@@ -15,7 +15,6 @@ type InvokeStep = Extract<Step, { kind: "invoke" }>;
 /** A generator confined to some threads. It sees only those threads, and only their events. */
 interface Branch {
   readonly mayUse: (thread: Thread) => boolean;
-  /** Narrows a context to the branch's threads. */
   readonly restrict: (context: Context) => Context;
   readonly generator: Generator;
 }
@@ -28,17 +27,14 @@ export function any(...generators: readonly Generator[]): Generator {
   return interleave(generators.map((generator) => ({ ...allThreads, generator })));
 }
 
-/** Confines `generator` to the threads that pass `mayUse`. */
 export function onThreads(mayUse: (thread: Thread) => boolean, generator: Generator): Generator {
   return interleave([createBranch(mayUse, generator)]);
 }
 
-/** Confines `generator` to the client threads. */
 export function clients(generator: Generator): Generator {
   return onThreads((thread) => thread !== "nemesis", generator);
 }
 
-/** Confines `generator` to the nemesis thread. */
 export function nemesis(generator: Generator): Generator {
   return onThreads((thread) => thread === "nemesis", generator);
 }
@@ -46,8 +42,8 @@ export function nemesis(generator: Generator): Generator {
 /**
  * Reserves the first `count` client threads for `generator`, and gives the others to `rest`.
  *
- * Threads are counted from thread 0 of the test, not from the first thread in the context. Maelstrom's lin-kv
- * depends on this: among its groups of 2n threads, only the first has readers (MAELSTROM.md 10.6).
+ * We count from the test's thread 0, even if the context starts at a later thread. Maelstrom's lin-kv depends
+ * on this. It splits its threads into groups of 2n, and only the first group has readers (MAELSTROM.md 10.6).
  */
 export function reserve(count: number, generator: Generator, rest: Generator): Generator {
   return interleave([
@@ -106,10 +102,10 @@ function interleave(branches: readonly Branch[]): Generator {
 }
 
 /**
- * Polls all branches and returns the earliest operation. The other operations are discarded, but pending
- * branches do advance, so that a `sleep` counts from its first poll.
+ * Polls all branches, returns the earliest operation, and discards the other operations. A pending branch
+ * keeps its new state, because a `sleep` must measure time from its first poll.
  *
- * @param rewrap - rebuilds the calling combinator from the successors of its branches
+ * @param rewrap - rebuilds the calling combinator from the updated branches
  */
 function pickEarliest(
   context: Context,
@@ -157,7 +153,8 @@ function pickEarliest(
     }
   }
 
-  // A pending branch that wakes up before the earliest operation might emit an even earlier one.
+  // Emit the earliest operation, unless a pending branch wakes up first. That branch might produce an even
+  // earlier operation.
   if (earliest !== null && earliest.op.time <= pendingUntil) {
     const next = rewrap(replaceGenerator(nextBranches, earliestIndex, earliest.next));
     return { kind: "invoke", op: earliest.op, next };
@@ -226,15 +223,17 @@ function withThreads(
 }
 
 /**
- * Runs an independent copy of `generator` on every thread. As in Jepsen, this ignores `Context.cursor`, and
- * threads get equal shares. Jepsen breaks ties at random, but we pick the least recently used thread. A run
- * therefore keeps the same final reads when it is replayed from a script.
+ * Runs an independent copy of `generator` on every thread. As in Jepsen, `Context.cursor` is ignored, and the
+ * threads share the work equally.
+ *
+ * When threads tie, Jepsen picks one at random. We pick the least recently used thread, so that replaying a
+ * run from a script gives the same final reads.
  */
 export function eachThread(generator: Generator): Generator {
   return eachThreadFrom(generator, new Map());
 }
 
-/** The current generator of each thread that has advanced. All other threads are still at the original. */
+/** Maps each thread to its current generator. A thread without an entry still uses the original generator. */
 type Copies = ReadonlyMap<Thread, Generator>;
 
 function eachThreadFrom(original: Generator, copies: Copies): Generator {

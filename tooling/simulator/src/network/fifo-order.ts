@@ -10,7 +10,7 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import type { OutgoingMessage } from "./message.ts";
 
 export class FifoOrder {
-  /** The latest arrival at each receiver, without the delays of faults. */
+  /** The latest arrival time at each receiver, excluding any delay that faults added. */
   readonly #lastByReceiver = new Map<string, Nanoseconds>();
   readonly #lastByLink = new Map<string, Nanoseconds>();
 

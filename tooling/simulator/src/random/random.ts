@@ -41,17 +41,17 @@ export class Random {
 
   /** Derives the child stream named `purpose`. It is independent of the draws made from this stream. */
   split(purpose: string): Random {
-    // Mixing the key before adding the name makes the path ordered: a/b and b/a are unrelated streams.
+    // Mix the key before adding the name, so that the order of splits matters. Splitting by "a" then "b" is
+    // unrelated to splitting by "b" then "a".
     this.#mixedKey ??= mix64(this.#key);
     return new Random(mix64(xor64(this.#mixedKey, fnv1a64(purpose))));
   }
 
-  /** Returns a copy of this stream, rewound to its first number. */
   rewound(): Random {
     return new Random(this.#key, this.#initialState);
   }
 
-  /** Whether no number has been drawn from this stream yet. */
+  /** Whether this stream is still unused. */
   get isFresh(): boolean {
     return this.#isFresh;
   }
@@ -137,8 +137,8 @@ export class Xoshiro128 {
   #d: number;
 
   /**
-   * @param state - four 32-bit words, not all zero, or the output would be all zeros. Seeding with two
-   * consecutive SplitMix64 outputs guarantees that, because only one input maps to zero.
+   * @param state - four 32-bit words. At least one must be nonzero, or the generator outputs only zeros. Two
+   * consecutive SplitMix64 outputs are always safe, because SplitMix64 maps only one input to zero.
    */
   constructor(state: readonly [number, number, number, number]) {
     const [a, b, c, d] = state;

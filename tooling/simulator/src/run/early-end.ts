@@ -37,8 +37,8 @@ export class EarlyEnd {
   }
 
   /**
-   * Ends the run if a handler was broken for every request. We cannot decide this before the main phase ends.
-   * A single success can leave the history valid, and the verdict then needs the full run.
+   * Ends the run if a handler failed every request. We must wait for the end of the main phase to know this.
+   * If even one request succeeds, the history may be valid, and only the full run can tell.
    */
   noteEndOfMainPhase(history: readonly Operation[]): void {
     for (const [failed, failureCount] of this.#failureCounts) {

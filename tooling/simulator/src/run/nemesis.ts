@@ -1,6 +1,7 @@
 /**
- * The nemesis injects and heals faults. The value of each completion records what it did, in Maelstrom's
- * format where one exists. `model/nemesis.ts` in the package `history` names the operations, and reads them.
+ * The nemesis injects and heals faults. Each completed operation records its effect in its value, using
+ * Maelstrom's format if there is one. For the operations' names and parser, see `model/nemesis.ts` in the
+ * `history` package.
  */
 import {
   type ClockSkew,
@@ -107,7 +108,7 @@ export class Nemesis {
       },
       clock: {
         start: (value) => {
-          // A scripted operation has its nodes and their skew in a record.
+          // In a scripted operation, the value is a record of the form `{ nodes, skew }`.
           const scripted = isRecord(value) ? value : { nodes: value };
           const skews = new Map<string, ClockSkew>();
           for (const node of pickNodes(scripted.nodes ?? null, clockStream)) {
@@ -169,7 +170,6 @@ export class Nemesis {
   }
 }
 
-/** Returns the name of the keyword `value`, which must be one of `names`. */
 function parseKeyword<const Name extends string>(names: readonly Name[], value: Datum): Name {
   const name = names.find((known) => value instanceof Keyword && value.name === known);
   if (name === undefined) throw new Error(`Nemesis: expected one of the keywords ${names.join(", ")}`);
@@ -184,7 +184,10 @@ function isGrudge(value: Datum): value is Grudge {
   return value instanceof Map;
 }
 
-/** Records `:killed`, like Jepsen, unless the kill has a crash point or is a power loss. */
+/**
+ * Records a plain kill as `:killed`, like Jepsen. Records the full `Crash` for a power loss or a kill at a
+ * crash point.
+ */
 function toCrashMap(crashes: ReadonlyMap<string, Crash>): Datum {
   const statuses = new Map<string, Datum>();
   for (const [node, crash] of crashes) {

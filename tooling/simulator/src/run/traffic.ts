@@ -9,15 +9,18 @@ interface Send {
 export interface TakeoverSigns {
   /** The sender has just become the node with the highest count of recent messages. */
   readonly becomesBusiest: boolean;
-  /** The sender has not recently sent this type, as when a candidate asks for votes. */
+  /** The sender has not sent this message type recently. For example, a candidate starts asking for votes. */
   readonly beginsNewType: boolean;
-  /** The sender switched to the most frequent type, as when a candidate has won. */
+  /**
+   * The sender switched to the most frequent message type. For example, a candidate has won and starts acting
+   * as leader.
+   */
   readonly beginsMainType: boolean;
 }
 
 /**
- * Sizes the window of recent messages. The window covers a few protocol rounds, but is short enough to reveal
- * a change quickly.
+ * The window of recent messages holds this many messages per node. That covers a few protocol rounds, but is
+ * short enough to reveal a change quickly.
  */
 const RECENT_SENDS_PER_NODE = 4;
 

@@ -1,4 +1,3 @@
-/** Decides whether stdout gets colours. */
 
 export interface ColourConditions {
   readonly isTerminal: boolean;

@@ -34,8 +34,8 @@ export interface SignalSource {
 }
 
 /**
- * Interrupts a child that is also `glomers`. After Ctrl-C, the child has already received SIGINT from the
- * terminal. Another SIGINT counts as a duplicate, whereas SIGTERM would force it to exit.
+ * Interrupts a child `glomers` process. After Ctrl-C, we send SIGINT. The child already got SIGINT from the
+ * terminal, and ignores ours as a duplicate. SIGTERM would count as a second interruption and force an exit.
  */
 export function forwardInterruption(child: ChildProcess, cause: InterruptCause | null): void {
   child.kill(cause?.code === exitCode.interrupted ? "SIGINT" : "SIGTERM");
@@ -142,8 +142,8 @@ export class Interruption {
   }
 
   #handleUncaught(error: unknown, printError: (text: string) => void): void {
-    // The store flushes on a timer, so a full disk arrives here. It is not a bug of ours and needs no stack
-    // trace. Closing the store throws the error again, and it is printed then.
+    // The store flushes on a timer, so a full disk causes an uncaught exception. That is not our bug, so
+    // print no stack trace. The error is thrown again and printed when the store closes.
     const isStoreError = error instanceof StoreError;
     if (!isStoreError) printError(`glomers crashed: ${error instanceof Error ? error.stack : String(error)}`);
     // Unlike a second signal, a second error does not force an exit.

@@ -9,8 +9,8 @@ export class WatchSession {
   hasStaleModules = false;
 
   /**
-   * Whether keyboard shortcuts are available. If so, they replace the suggested commands for hints and other
-   * parts.
+   * Whether keyboard shortcuts are available. If so, we do not print the commands for getting a hint or
+   * moving to another part.
    */
   hasKeys = false;
 
@@ -27,7 +27,10 @@ export class WatchSession {
     this.claimRun = claimRun;
   }
 
-  /** Returns the worker of an earlier round, in which V8 has already optimized the simulator, or else a new one. */
+  /**
+   * Returns a worker. Reuses an earlier round's worker if possible, because V8 has already optimized the
+   * simulator there.
+   */
   getWorker(options: WorkerOptions): GuestWorker {
     this.reclaimWorker();
     if (this.#worker === null || this.#worker.hasEnded) this.#worker = new GuestWorker(options);

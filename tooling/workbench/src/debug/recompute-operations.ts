@@ -1,6 +1,6 @@
 /**
- * Updates the operations of a spliced trace, by running the workload's clients against the node's new
- * replies.
+ * After a replay, the node's new replies are spliced into the trace. This file updates the trace's operations
+ * to match, by running the workload's clients against those replies.
  */
 import {
   isExactRecord,
@@ -73,8 +73,8 @@ export async function recomputeOperations(
 }
 
 /**
- * A connection that matches each call to the client's next recorded request, and returns the node's new
- * reply.
+ * Creates a fake connection. Each call takes the client's next recorded request, and returns the reply that
+ * the node gave in the replay.
  */
 function replayConnection(
   node: string,
@@ -86,8 +86,8 @@ function replayConnection(
     nodes: [node],
     async call(definition, payload) {
       const { value: request } = requests.next();
-      // Acknowledge any call that is missing from the recording. For example, a Kafka client commits what it
-      // has polled, so the recording has no commit if the original poll was empty.
+      // If the recording lacks this call, fake a successful reply. For example, a Kafka client commits after
+      // a non-empty poll. If the original poll was empty, no commit was recorded.
       if (request === undefined || readField(request, "type") !== definition.type)
         return parseReply(node, definition, payload, { type: definition.replyType, in_reply_to: 0 });
       const body = replies.get(requestKey(request))?.body;

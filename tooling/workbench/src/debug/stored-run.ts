@@ -1,4 +1,4 @@
-/** Reads from a stored run which node to debug, and how its program was started. */
+/** Inspects a stored run to find the node to debug and the command that started it. */
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
@@ -97,8 +97,8 @@ function ranGoProgram(checked: CheckedRun, directory: string): boolean {
 }
 
 /**
- * Builds the command that repeats the run. Moves a long script to a file in the run's folder, as shrinking
- * does.
+ * Builds the command that repeats the run. Like the shrinker, it keeps the command short by saving a long
+ * script in the run's folder.
  *
  * @param program - the words that start `glomers`
  */
@@ -114,7 +114,7 @@ function buildReplayCommand(
   return shortenReplayCommand({ options, seed, again }, checked.directory, directory, program);
 }
 
-/** @throws {OptionError} if the run's workload is a file that the user has not named */
+/** @throws {OptionError} if the run used a workload file, and the user did not pass that file */
 export function requireWorkload({ config, workloadFile }: CheckedRun): Workload {
   if (config.definition !== null) return config.definition;
   throw createUnnamedFileError(workloadFile ?? `of ${config.workload}`);

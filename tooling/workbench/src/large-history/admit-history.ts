@@ -1,8 +1,8 @@
 /**
  * Classifies a history by size: too large for memory, certain to fit, or uncertain.
  *
- * An uncertain history must be tried, because size predicts memory use poorly: explaining an invalid history
- * takes four times as much memory as checking a valid one.
+ * In the uncertain case, we have to run the check to find out. Size predicts memory use poorly: explaining an
+ * invalid history takes four times as much memory as checking a valid one.
  */
 import { constants } from "node:buffer";
 import { statSync } from "node:fs";
@@ -41,7 +41,7 @@ export type Admission = Refusal | { readonly kind: "fits" | "uncertain"; readonl
 export async function admitHistory(path: string, limits: MemoryLimits): Promise<Admission> {
   const tightest = chooseTighter(limits.heap, limits.process);
   const safeBytes = (countFreeBytes(tightest) - MAX_SEARCH_BYTES) / MAX_BYTES_PER_TEXT_BYTE;
-  // Count the whole folder, because a run also contains logs and, from Maelstrom, a journal.
+  // Measure the whole folder, because a run also contains logs. A Maelstrom run contains a journal too.
   const folderBytes = isFile(path) ? 0 : measureDirectory(path);
   if (isAbortedRun(path)) return { kind: folderBytes <= safeBytes ? "fits" : "uncertain", chunks: null };
   const trace = traceFile(path);
@@ -73,7 +73,10 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
   return { kind: folderBytes + bytes <= safeBytes ? "fits" : "uncertain", chunks };
 }
 
-/** @param problem - the start of a sentence that the limit completes, such as "checking it used up" */
+/**
+ * @param problem - the start of the message, such as "checking it used up". A description of the limit is
+ * appended.
+ */
 export function refuse(problem: string, { source, bytes }: MemoryLimit): Refusal {
   const size = formatBytes(bytes);
   const doubledMebibytes = Math.ceil((2 * bytes) / 2 ** 20);

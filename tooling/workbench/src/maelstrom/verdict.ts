@@ -92,7 +92,10 @@ function explainMissingVerdict({ exit, outputTail }: Ending, crash: TestCrash | 
   return `Maelstrom exited with code ${exit.code} before it reached a verdict${lastOutput}`;
 }
 
-/** Ends a sentence with `leadIn` and the indented output, or with a remark that there was no output. */
+/**
+ * Returns the end of an error message: `leadIn`, followed by the indented output. If the output is empty,
+ * says so instead.
+ */
 function quoteOutput(leadIn: string, output: string): string {
   if (output.trim() === "") return "; it printed nothing.";
   return `${leadIn}:\n${output.replace(/^/gm, "           ")}`;

@@ -6,7 +6,9 @@
 export interface WatchdogData {
   /** Shared memory, indexed by `SLOT`. */
   readonly status: Int32Array;
-  /** The seed of the current run, as its only element. It may exceed 32 bits. */
+  /**
+   * A one-element array that holds the current run's seed. It uses floats because a seed may exceed 32 bits.
+   */
   readonly seed: Float64Array;
   readonly threadId: number;
 }
@@ -16,7 +18,7 @@ export const SLOT = {
   heartbeat: 0,
   /** 1 during a run, and otherwise 0. */
   run: 1,
-  /** The id of the running call to a function of the workload, or 0. */
+  /** While a workload function is running, the id of that call. Otherwise 0. */
   workloadCall: 2,
 } as const;
 

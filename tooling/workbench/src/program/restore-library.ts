@@ -31,8 +31,8 @@ export function restoreLibrary(program: string): void {
     try {
       if (isVendored(project, name) && !isInstalled(project, name)) copyPackage(project, name);
     } catch {
-      // The folder may be read-only, or another command won the race. If the package is still missing, its
-      // import reports that.
+      // Ignore the error. The folder may be read-only, or another command may have copied the package first.
+      // If the package is still missing, importing it will report that.
     }
   }
 }

@@ -3,7 +3,9 @@ import { flag, type OptionEntry } from "@gossip-glomers/engine/data";
 
 const GROUP = "For CI, editors and coding agents:";
 
-/** For the help and for Commander. Their values are read by `readResultRequest`. */
+/**
+ * Declares the options for Commander and the help text. `readResultRequest` parses their values separately.
+ */
 export const resultOptions: readonly OptionEntry[] = [
   { flags: "--json", description: "print only the verdict and the findings, as JSON", group: GROUP },
   { flags: "--junit <file>", description: "also write the results to a file, as JUnit XML", group: GROUP },
@@ -20,7 +22,9 @@ export interface ResultRequest {
   readonly command: string;
   readonly isJson: boolean;
   readonly junitFile: string | null;
-  /** The arguments without these options, which do not belong in the command that repeats a run. */
+  /**
+   * The arguments without `--json` and `--junit`. The command for repeating a run should omit those options.
+   */
   readonly argv: readonly string[];
 }
 

@@ -2,9 +2,9 @@
 import { hasTimedOut, type TraceEvent, type TraceSink } from "@gossip-glomers/history";
 
 /**
- * Setup counts as stalled once this many samples (about 2 s) find an idle core, since the nodes then had
- * enough CPU. We do not wait for Maelstrom's 10 s timeout, because this run only confirms a failure found in
- * virtual time.
+ * During setup, we repeatedly check for an idle CPU core. After this many idle samples (about 2 s), the nodes
+ * have had enough CPU, so we consider the setup stalled. We do not wait for Maelstrom's 10 s timeout, because
+ * this run only confirms a failure found in virtual time.
  */
 const MAX_IDLE_SAMPLES_IN_SETUP = 10;
 

@@ -53,7 +53,7 @@ export interface ExploreLimits {
   /** `steps` and `losses` limit each schedule. See `explore/schedule.ts` for their definitions. */
   readonly steps: number;
   readonly losses: number;
-  /** The real time after which no further schedule is tried. */
+  /** Stop trying new schedules after this much real time. */
   readonly budgetMs: number;
 }
 

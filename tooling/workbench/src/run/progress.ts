@@ -1,4 +1,4 @@
-/** Prints the progress of runs in real time, and of other slow work. */
+/** Prints progress for real-time runs and other slow work. */
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { escapeControls } from "@gossip-glomers/report/terminal";

@@ -1,4 +1,3 @@
-/** Releases the acquired permits. */
 type Release = () => void;
 
 /** A counting semaphore that is first in, first out, so that small requests cannot starve a large one. */

@@ -21,7 +21,7 @@ import {
 } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
 
-/** A run that crashed has no verdict, but it has events like any other. */
+/** Returns the outcome's `Run`. A crashed run was never judged, so we build its `Run` from the events. */
 export function getRun(outcome: RunOutcome): Run {
   return outcome.kind === "judged" ? outcome.judged.run : runOfEvents(outcome.events);
 }
@@ -74,8 +74,8 @@ export function extractScript(
 }
 
 /**
- * Moves each scripted kill that waits for an event to the time at which it struck in `run`, and drops those
- * that never struck.
+ * Updates the script's event-triggered kills. Moves each kill to the time when it actually happened in `run`.
+ * Drops kills that were never triggered.
  */
 export function withActualKills(run: Run, options: TestOptions): TestOptions {
   const { script } = options;
@@ -96,7 +96,10 @@ function extractOperations(mainPhase: readonly Operation[], concurrency: number)
   });
 }
 
-/** Maps each scripted operation to its completion in the history, by its position among its client's operations. */
+/**
+ * Maps each scripted operation to its completion in the history. A client's nth operation matches that
+ * client's nth completion.
+ */
 export function findCompletions(
   run: Run,
   { script, concurrency }: TestOptions,
@@ -117,8 +120,9 @@ export function findFailureTime({ outcome }: CompletedRun): Nanoseconds {
 }
 
 /**
- * Returns the scripted times of the operations that the first finding cites. In real time an operation starts
- * slightly later than scripted, so it is matched by its position among its client's operations instead.
+ * Returns the scripted start time of each operation cited by the first finding. We match a client's nth
+ * invocation to its nth scripted operation. Matching by time would fail, because operations start slightly
+ * late in real time.
  */
 export function findCitedTimes({ outcome, options }: CompletedRun): ReadonlySet<number> {
   if (outcome.kind === "crashed") return new Set();
@@ -130,8 +134,8 @@ export function findCitedTimes({ outcome, options }: CompletedRun): ReadonlySet<
     const cited = history[index];
     if (cited === undefined || cited.process === "nemesis") continue;
     const thread = findThread(cited);
-    // Count the thread's invocations up to the cited entry. The last one is the cited operation, whether the
-    // entry is its invocation or its completion.
+    // List the thread's invocations up to and including `cited`. The last invocation belongs to the cited
+    // operation, even if `cited` is a completion.
     const invocations = history.filter(
       (op) => op.index <= index && op.type === "invoke" && findThread(op) === thread,
     );
@@ -168,8 +172,8 @@ function extractNemesisFaults(
 }
 
 /**
- * Sorts faults by the order in which their nodes were resumed or restarted. A script heals a line's nodes in
- * the order listed, which decides whose messages are sent first.
+ * Sorts faults by the order in which their nodes were resumed or restarted. The order matters: a script line
+ * heals its nodes in the listed order, and the first node to heal sends its messages first.
  */
 function sortByHealingOrder(run: Run, group: readonly Fault[]): readonly Fault[] {
   const findPosition = (fault: Fault): number => {
@@ -181,7 +185,7 @@ function sortByHealingOrder(run: Run, group: readonly Fault[]): readonly Fault[]
 
 type UntimedLine = Omit<ScriptedFault, "from" | "to">;
 
-/** Merges the lines that differ only in their targets. */
+/** Merges lines that differ only in their targets. */
 function mergeTargets(lines: readonly UntimedLine[]): readonly UntimedLine[] {
   const merged = new Map<string, UntimedLine>();
   for (const { targets, ...rest } of lines) {
@@ -192,8 +196,8 @@ function mergeTargets(lines: readonly UntimedLine[]): readonly UntimedLine[] {
 }
 
 /**
- * Returns when the faults ended. If a node was killed while paused, the pause never ends. Otherwise the
- * script would resume the node, and the node would handle its queued messages.
+ * Returns the time when the faults ended. If a node was killed while paused, we treat the pause as endless.
+ * Ending the pause in the script would resume the node and let it handle its queued messages.
  */
 function findHealingTime(group: readonly Fault[]): Nanoseconds {
   const healed = group.find(({ endedBy }) => endedBy !== null);
@@ -229,7 +233,10 @@ function toUntimedLines(fault: Fault, nodes: readonly string[]): readonly Untime
   }
 }
 
-/** Returns the isolated side of a two-way partition, or else links such as n1->n0. */
+/**
+ * If the partition has two sides, returns the isolated nodes. Otherwise returns each blocked link, such as
+ * `n1->n0`.
+ */
 function listCutTargets(grudge: Grudge, nodes: readonly string[]): readonly string[] {
   const { sides, cutOff } = summarizePartition(grudge, nodes);
   if (sides.length === 2) return cutOff;

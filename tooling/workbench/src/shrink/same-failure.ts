@@ -3,14 +3,14 @@ import { getStatus, type RunOutcome } from "@gossip-glomers/engine";
 import { failureCause, findCrashSignature } from "../run/cause.ts";
 
 /**
- * Whether a candidate's report would lead with the same diagnosis as the original's. Failing in some way is
- * not enough: with most of its operations removed, a run fails for many reasons that say nothing of the bug.
+ * Whether the candidate has the same main diagnosis as the original run. We cannot accept just any failure.
+ * Once most operations are removed, a run can fail for many reasons unrelated to the bug.
  */
 export function showsSameFailure(original: RunOutcome, candidate: RunOutcome): boolean {
   const cause = failureCause(original);
   if (cause === null) return false;
-  // Reject a candidate that does not count as a failure. Failed operations are acceptable under faults,
-  // unless a final phase shows that the nodes never recover.
+  // The candidate run must count as a failure. Under faults, failed operations alone are not enough. They
+  // count only if a final phase shows that the nodes never recover.
   if (failureCause(candidate) === null) return false;
   const finding = findLeadingError(original);
   if (finding !== null) return getStatus(candidate) === getStatus(original) && leadsWith(candidate, finding);

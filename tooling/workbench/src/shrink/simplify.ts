@@ -66,15 +66,18 @@ const MAX_SCRIPT_LINES = 300;
 /** With a larger script, applying the faults would take longer than running the nodes. */
 const MAX_CONVERTED_LINES = 3000;
 
-/** Any latency above 0 will do: a message only needs to be sent later than the message that caused it. */
+/**
+ * This latency ensures that a message is sent later than the message that caused it. Any value above 0 would
+ * work.
+ */
 const SMALL_LATENCY_MS = 10;
 
 /** The idle time to keep before a script's first event. Most clusters elect a leader within this time. */
 const WARM_UP_SECONDS = 1;
 
 /**
- * With this many seeds and three nodes, there is a 90% chance that a given node wins the election under at
- * least one seed.
+ * How many seeds to try per edit. With three nodes, this gives any one node a 90% chance to win the election
+ * at least once.
  */
 const SEEDS_PER_EDIT = 6;
 
@@ -94,12 +97,15 @@ const REMOVAL_SHARE = 0.9;
 const RESEEDING_SHARE = 0.7;
 
 /**
- * The share of the removal budget to spend on a pinned network. The rest goes to the scripted faults that
- * replace the pins.
+ * The share of the removal budget to spend while the network is pinned. We spend the rest after converting
+ * the pinned network to scripted faults.
  */
 const PINNED_SHARE = 0.9;
 
-/** The share of the remaining budget for removals on a random network, where they succeed only by chance. */
+/**
+ * The share of the remaining budget to spend on removals while the network is still random. Such removals
+ * succeed only by chance.
+ */
 const RANDOM_NETWORK_SHARE = 0.3;
 
 /** A reader can follow a run with this many operations and faults. */
@@ -126,7 +132,8 @@ export async function simplify(
   await trials.runShortcut(SHORTCUT_SHARE, () => search.applyEach(listNetworkEdits()));
   await trials.runShortcut(SHORTCUT_SHARE, () => search.applyFirst(listWitnessEdits(search.best)));
   await trials.runWithShare(REMOVAL_SHARE, async () => {
-    // A brief fault hits only a few messages, which nearly every removal moves unless the network is pinned.
+    // With brief faults, pin the network first. A brief fault hits only a few messages. Without pinning,
+    // nearly every removal changes when those messages are sent.
     if (!found.options.briefFaults) await reduceBeforePinning(search, trials);
     await tryPinnedNetwork(search, trials, limit);
     await search.repeatUntilMinimal(listReductions);
@@ -206,7 +213,7 @@ function mayDropFinalPhase({ options, outcome }: CompletedRun): boolean {
   return !findings[0]?.operations.some((index) => run.history[index]?.final === true);
 }
 
-/** Removes only operations, from a run that has a script. */
+/** Shrinks a scripted run by removing operations. Changes nothing else. */
 export async function removeOperations(found: CompletedRun, trials: Trials): Promise<CompletedRun> {
   const search = new Search(found, trials);
   await search.repeatUntilMinimal(listOperationRemovals);
@@ -233,8 +240,9 @@ function startAfterInstant(fault: ScriptedFault): ScriptedFault {
 }
 
 /**
- * Removes faults and operations together, which often moves the failure earlier and makes later trials cheap.
- * A pinned network cannot do that, because it keeps the faults until it has removed the operations.
+ * Removes faults and operations together. This often makes the run fail earlier, so later trials are cheap.
+ * `reduceWithPinnedNetwork` lacks this benefit, because it removes the operations first and the faults
+ * afterwards.
  */
 async function reduceBeforePinning(search: Search, trials: Trials): Promise<void> {
   const reduce = () => search.repeatUntilMinimal(listReductions);
@@ -252,8 +260,8 @@ async function reduceWithPinnedNetwork(start: CompletedRun, trials: Trials): Pro
   await trials.runWithShare(PINNED_SHARE, async () => {
     const hasArrivals = await tryPinning(search, pinArrivals);
     if (!hasArrivals && !(await tryPinning(search, pinDraws))) return;
-    // Removals can change which writes a power loss destroys, so try a second seed. This requires pinned
-    // arrivals, because pinned draws depend on the seed.
+    // Removals can change which writes a power loss destroys, so try a second seed. We can do so only after
+    // `pinArrivals`, because the result of `pinDraws` depends on the seed.
     const hasPowerLoss = getScript(start.options).faults.some(({ verb }) => verb === "power-loss");
     await search.applyFirst(listNeighbourEdits(search.best), hasArrivals && hasPowerLoss ? 2 : 1);
     if (!hasArrivals) await tryPinning(search, pinArrivals);
@@ -289,19 +297,21 @@ function convertNetworkToScript(search: Search, unpinned: CompletedRun): Promise
 }
 
 /**
- * Reduces the run on a pinned network, unless removals are likely to work without pinning. Keeps the result
- * only if it is simpler. For example, a 5 % loss rate is easier to understand than twenty scripted losses.
+ * Pins the network and reduces the run. Does nothing if removals are likely to work without pinning. Keeps
+ * the result only if it is simpler, which is not guaranteed: twenty scripted losses are harder to understand
+ * than a 5 % loss rate.
  */
 async function tryPinnedNetwork(search: Search, trials: Trials, limit: RunSize): Promise<void> {
-  // Even with a constant latency, a removal changes how long requests queue, and which messages a fault hits.
+  // A long run with faults needs pinning even if its latency is constant. A removal still changes how long
+  // requests queue, and which messages a fault hits.
   const isLongWithFaults = !isReadable(search.best) && getScript(search.best.options).faults.length > 0;
   if (!hasRandomNetwork(search.best.options) && !isLongWithFaults) return;
   const scripted = await reduceWithPinnedNetwork(search.best, trials);
   if (scripted === null || !isWithinSize(scripted, limit)) return;
   const addsFaults = measureRun(getRun(scripted.outcome), scripted.options).faults > limit.faults;
   if (addsFaults) {
-    // The script has more faults than the original run. Prefer the random network if that run can be shrunk
-    // to a readable number of operations.
+    // The script has more faults than the original run. Try shrinking on the random network instead, and keep
+    // that result if it is short enough to read.
     await trials.runShortcut(RANDOM_NETWORK_SHARE, () => search.repeatUntilMinimal(listReductions));
     if (isReadable(search.best)) return;
   }

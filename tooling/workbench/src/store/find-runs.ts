@@ -8,7 +8,7 @@ import { disk, findRuns, isAbortedRun, isFile, isRun } from "@gossip-glomers/his
 import { readHead } from "../files.ts";
 
 /**
- * Returns the folder of one run: `link` itself, or the latest run of the store there.
+ * Returns a run's folder. `link` may point to a run or to a store. For a store, returns its latest run.
  *
  * @throws {OptionError} if there is none
  */
@@ -28,8 +28,10 @@ export function findLatestRun(link: string, displayName: string): string {
 
 /**
  * Given `store/latest`, returns `store/current` if that run is newer and was aborted without a history.
- * Otherwise returns null. `latest` can lag behind: Maelstrom updates it only after starting the nodes, and a
- * killed Maelstrom never does.
+ * Otherwise returns null.
+ *
+ * Maelstrom updates `latest` only after starting the nodes. If Maelstrom is killed, `latest` may therefore
+ * still point to an older run.
  */
 export function findNewerAbortedRun(path: string): string | null {
   const current = join(dirname(path), "current");
@@ -38,8 +40,8 @@ export function findNewerAbortedRun(path: string): string | null {
 }
 
 /**
- * If `path` is a missing `latest` link, returns the run to use instead. For example, the file system may not
- * support symbolic links. Returns other paths unchanged.
+ * If `path` is a missing `latest` link, returns the run to use instead. Returns other paths unchanged. The
+ * link may be missing because the file system does not support symbolic links, for example.
  */
 export function replaceMissingLink(path: string): string {
   if (existsSync(path) || basename(path) !== "latest") return path;
@@ -50,7 +52,7 @@ export function replaceMissingLink(path: string): string {
   return (hasLinks ? findNewerAbortedRun(path) : findNewestRun(store)) ?? path;
 }
 
-/** Sorts by folder name, which is the start time for every workload. */
+/** Each run's folder is named after its start time, so sorting by name works across workloads. */
 function findNewestRun(store: string): string | undefined {
   return findRuns(store)
     .toSorted((a, b) => basename(a).localeCompare(basename(b), "en"))

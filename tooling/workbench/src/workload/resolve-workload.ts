@@ -1,4 +1,3 @@
-/** Resolves the value of `-w` to a workload. */
 import { isWorkloadFile, selectWorkload, type Workload } from "@gossip-glomers/engine/data";
 import type { EndlessLoopHandler } from "../process/watchdog.ts";
 

@@ -59,8 +59,8 @@ function withoutRedundantProofs(anomalies: Anomalies): Anomalies {
 }
 
 /**
- * Builds the result map. The fields `not` and `also-not` are computed from every anomaly, even if the
- * requested models allow it.
+ * Builds the result map. The fields `not` and `also-not` reflect all anomalies, including those that the
+ * requested models allow.
  */
 function resultMap(reported: Anomalies, all: Anomalies): DatumRecord {
   const kinds = [...reported.keys()].sort();

@@ -10,8 +10,9 @@ export interface Read extends Access {
   /** The latest earlier write to the key in the same transaction. */
   readonly ownWrite: Write | null;
   /**
-   * The version, installed by another transaction, that the read returned. Null if the read imposes no
-   * order: it returned its own write, uncommitted data where that is allowed, or an ambiguous value.
+   * The version that this read observed from another transaction. Null if the read does not constrain the
+   * transaction order. That applies to a read of the transaction's own write, a permitted dirty read, and a
+   * read of an ambiguous value.
    */
   source: Version | null;
 }
@@ -23,10 +24,12 @@ export interface Write extends Access {
   readonly key: Key;
   /** The latest earlier write to the key in the same transaction. */
   readonly ownWrite: Write | null;
-  /** Whether this is its transaction's last write to the key, the only one that others may see. */
+  /**
+   * Whether this is the transaction's last write to the key. Other transactions may see only the last write.
+   */
   isFinal: boolean;
   readers: Read[] | null;
-  /** A version that the history shows to precede this one. */
+  /** A version that must come before this write, according to the history. */
   predecessor: Version | null;
   /** One of the writes whose `predecessor` is this write. */
   successor: Write | null;
@@ -49,13 +52,19 @@ export class Key {
   readonly initial: InitialVersion = { kind: "initial", key: this, readers: null, successor: null };
   /** All writes, committed or not, in the order of their ids. */
   readonly writes: Write[] = [];
-  /** Maps each value to its first legally readable write. Falls back to an aborted write. */
+  /**
+   * Maps each value to the first write that a read may legally observe. If there is no such write, maps the
+   * value to an aborted write.
+   */
   readonly writeByValue: Map<Identity, Write> = new Map();
-  /** Maps each value with several readable writes to those writes. Null if no value has several. */
+  /**
+   * If several readable writes wrote the same value, this map lists them under that value. Null if no value
+   * repeats.
+   */
   repeatedWrites: Map<Identity, Write[]> | null = null;
-  /** For a list, the committed appends that reads returned, in their order. */
+  /** If the key holds a list: the committed appends that reads observed, in list order. */
   readonly observedAppends: Write[] = [];
-  /** For a list, a read that returned all of `observedAppends`. */
+  /** If the key holds a list: a read that returned all of `observedAppends`. */
   longestRead: Read | null = null;
 
   constructor(id: number, value: Datum) {
@@ -141,7 +150,8 @@ function addWrite(key: Key, write: Write, areAbortedWritesReadable: boolean): vo
 function executedSteps({ steps, requestedSteps }: Transaction): readonly MicroOperation[] {
   if (requestedSteps === steps) return steps;
   return requestedSteps.flatMap((requested, i) => {
-    // A null value means that the store chooses what to write, so take that write from the reply.
+    // Take a write from the request if it specifies a value. If the value is null, the store chooses it, and
+    // we look it up in the reply below.
     if (isWrite(requested) && requested.value !== null) return [requested];
     const reported = steps.length === requestedSteps.length ? steps[i] : undefined;
     const isSameStep = reported?.kind === requested.kind && reported.keyIdentity === requested.keyIdentity;

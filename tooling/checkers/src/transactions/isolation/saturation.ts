@@ -39,7 +39,7 @@ export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutatio
   const isCausal = dependencies.guarantee.level === "causal";
   const findVisible = isCausal ? transitiveVisibility(candidate, meter) : directVisibility(candidate);
 
-  /** The writes that the candidate order puts between a version and a read of it. */
+  /** Returns the writes that commit after `version` and before `read`, according to the candidate order. */
   function writesBetween(version: Version, read: Read): Write[] {
     const readAt = candidate.startPosition(read.transaction);
     const writes: Write[] = [];
@@ -53,8 +53,8 @@ export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutatio
   }
 
   /**
-   * `read` returned `version`, so moves every other write that is visible to the reader in front of
-   * `version`.
+   * Applies the axiom to a `read` that returned `version`. If the reader can see another write to the key,
+   * orders that write before `version`.
    */
   function enforceAxiom(version: Version, read: Read): Refutation | null {
     for (;;) {
@@ -115,7 +115,8 @@ function directVisibility({ dependencies }: CandidateOrder): VisibilityTest {
 
 function transitiveVisibility(candidate: CandidateOrder, meter: WorkMeter): VisibilityTest {
   const { dependencies, graph } = candidate;
-  // A visible transaction always commits before its reader, so this search can also prune by commit position.
+  // The search can use commit positions to prune, because a transaction is visible only if it commits before
+  // the reader.
   const search = new AncestorSearch(dependencies.build(dependencies.observedWrites), graph.positions, meter);
   return (reader, writes) => {
     const oldest = writes[0]?.transaction ?? reader;

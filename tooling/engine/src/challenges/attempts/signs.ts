@@ -34,12 +34,15 @@ export interface ExaminedAttempt {
   };
 }
 
-/** Returns the facts that need no trace. Runs on Maelstrom have only these. */
+/**
+ * Returns the facts that we can determine without a trace. If Maelstrom ran the test, no other facts are
+ * available.
+ */
 export function readSigns(part: Part, evidence: Evidence): Signs {
   const { run, status, problem, metrics, excusingWait = null, machineLoad = null } = evidence;
   // If the run has a problem, ignore its performance limits: only the problem needs an explanation.
   if (problem !== null) {
-    // A problem in a valid run is a rule violation, so it counts as proven.
+    // A valid run has a problem only if the node broke a rule of the challenge. That proves a bug.
     const isProven = evidence.isProven === true || status === "valid";
     return {
       hasFailed: true,
@@ -93,8 +96,8 @@ export function readTraceSigns(
 }
 
 /**
- * Names what went wrong. A run that is excused as "too short" also gets a symptom. Such a run does not fail
- * the part, but one operation type never succeeded in it.
+ * Returns a name for what went wrong, even if the run was excused as "too short". That excuse means that one
+ * operation type never succeeded, but the run does not fail the part.
  */
 function nameSymptom({ problem, excuse }: Evidence, outcome: RunOutcome): string | undefined {
   if (problem === null) return excuse === "too short" ? excuse : undefined;
@@ -113,11 +116,11 @@ export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; unt
 }
 
 /**
- * Counts the requests that the busiest node received before the failure. A passing retry must reach the same
- * count.
+ * Counts the requests that the busiest node received before the failure. A passing retry counts only if it
+ * handles at least as many requests.
  *
- * Returns undefined if the failure came after the main phase. Every passing run completes that phase,
- * although a real-time run usually serves slightly fewer requests.
+ * Returns undefined if the failure came after the main phase. No count is needed then: every passing run
+ * completes that phase, even though real-time runs usually serve slightly fewer requests.
  */
 function countRequestsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
   const requests = listMainRequests(outcome.events);

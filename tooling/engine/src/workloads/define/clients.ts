@@ -30,7 +30,8 @@ export function createClients(definition: Definition, latencyMs: number): Client
   const readOnlyTypes = [...messages.values()].filter(({ isReadOnly }) => isReadOnly).map(({ type }) => type);
   return {
     name,
-    // A client keeps its address after a timeout, so a late reply is not a fault of the node.
+    // Keep a client's address after a timeout. A late reply then still has a valid recipient, and is not a
+    // node fault.
     reusableClients: true,
     typeFirst: true,
     errors: { kind: "standard", idempotent: new Set(readOnlyTypes) },
@@ -79,7 +80,7 @@ function toRpc({ type, reply }: Message): Rpc<Payload, Payload> {
   return defineRpc(type, { checkReply: (body) => findViolation({ kind: "object", fields }, body) });
 }
 
-/** Describes the replies for diagnostics, which quotes a malformed one beside the expected shape. */
+/** Describes the expected shape of each reply. Diagnostics show this shape next to a malformed reply. */
 export function describeReplies(messages: Messages): ReplyContract {
   return new Map(
     [...messages.values()].map((message) => {

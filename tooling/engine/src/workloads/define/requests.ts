@@ -27,7 +27,7 @@ export function generateOperation({ generate, messages, locate }: Definition, tu
   const request = caller.callPure(
     () =>
       generate({
-        // Each call gets a new copy of the same stream.
+        // Recreate the stream here, so that a repeated call draws the same numbers.
         random: bindRandom(random.split("generate")),
         client,
         index,
@@ -41,7 +41,6 @@ export function generateOperation({ generate, messages, locate }: Definition, tu
   return toOperation(request, messages, caller);
 }
 
-/** Returns the final operations of each client. */
 export function generateFinalOperations(
   { messages, locate }: Definition,
   final: UncheckedFunction,
@@ -61,7 +60,7 @@ export function generateFinalOperations(
   });
 }
 
-/** Offers only the documented methods, and lets them be destructured. */
+/** Exposes only the documented methods of `random`. The methods are bound, so users can destructure them. */
 function bindRandom(random: Random): Pick<Random, "integer" | "float" | "choice" | "shuffle"> {
   return {
     integer: (bound) => random.integer(bound),

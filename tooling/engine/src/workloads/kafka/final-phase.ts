@@ -1,10 +1,12 @@
 /**
- * The final phase of kafka has three stages. First, we ask each node to list the commits that it
- * acknowledged, answer a poll, and list some other nodes' commits. Second, Maelstrom's final polls read and
- * commit every log. Third, each node lists its commits again.
+ * The final phase of kafka has three stages:
  *
- * The final polls are not used to test whether a node still responds, because polling all logs may take a
- * correct node too long.
+ * 1. Each node lists the commits that it acknowledged, answers a poll, and lists some other nodes' commits.
+ * 2. Maelstrom's final polls read and commit every log.
+ * 3. Each node lists its commits again.
+ *
+ * Stage 2 does not test whether a node still responds, because even a correct node may take too long to poll
+ * all logs.
  */
 import { type FinalPhaseRules, findClient, findUnlistedCommit, LIST_OFFSETS } from "@gossip-glomers/checkers";
 import {
@@ -86,8 +88,8 @@ export const KAFKA_RENEWALS: Renewals = {
 };
 
 /**
- * Returns the offsets for retrying a poll. They point at messages that exist, because a node may otherwise
- * block until a new one arrives.
+ * Returns the offsets for retrying a poll. Each offset points at an existing message. If we polled past the
+ * end of a log, the node might block until a new message arrives.
  */
 function rewindToNewestMessages(offsets: ExactJson | undefined, history: readonly Operation[]): ExactRecord {
   const isPolled = (key: string): boolean => isExactRecord(offsets) && Object.hasOwn(offsets, key);
@@ -98,8 +100,8 @@ function rewindToNewestMessages(offsets: ExactJson | undefined, history: readonl
 }
 
 /**
- * Builds a commit that advances one key to an offset above 0. A correct node may refuse any other commit, and
- * may treat 0 as "no commit".
+ * Builds a commit that raises one key's offset, because a correct node may refuse a commit that advances
+ * nothing. The new offset is above 0, because a node may treat 0 as "no commit".
  */
 function createAdvancingCommit(history: readonly Operation[]): ExactRecord | null {
   const committed = findKnownOffsets(history.filter(({ f }) => f === "poll"));

@@ -27,7 +27,7 @@ import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
 import { type Print, type SimulatedGlobals, simulatedGlobals } from "./simulated-globals.ts";
 
-/** One start of a node. */
+/** A running instance of a node. Each restart creates a new instance. */
 export interface RunningNode {
   readonly name: string;
   readonly globals: SimulatedGlobals;
@@ -69,7 +69,7 @@ export interface SenderLocator {
 
 export interface InProcessHostOptions {
   readonly clock: Clock;
-  /** The parent of each node's random stream, and of the stream for the time of day. */
+  /** The root random stream. The host splits off one stream per node, and one for the time of day. */
   readonly random: Random;
   /** The day on which the wall clock starts, as `YYYY-MM-DD`. */
   readonly startDate?: string | undefined;
@@ -81,7 +81,10 @@ export interface InProcessHostOptions {
   readonly setup: NodeSetup | ServerModule;
   /** Gets each error that a node has not caught, after the node has logged it. */
   readonly onUncaughtError?: ((node: string, error: unknown) => void) | undefined;
-  /** Called for each new node, before `setup`. Without it, messages have no source. */
+  /**
+   * Called for each new node, before `setup`. If omitted, messages do not record the source line that sent
+   * them.
+   */
   readonly createLocator?: ((node: Node) => SenderLocator) | undefined;
   /** Finds the user's stack frames. If omitted, an exception is only logged as text, with its full stack. */
   readonly locateError?: LocateError | undefined;
@@ -223,7 +226,8 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   }
 
   /**
-   * Evaluates the module. Virtual time is paused while it awaits anything other than a timer, such as a file.
+   * Evaluates the module. While the module awaits real work such as a file read, virtual time stands still.
+   * Time advances only if the module awaits a timer.
    */
   instantiate(module: ServerModule): NodeSetup | Promise<NodeSetup> {
     const server = this.#runAsNode(() => module.instantiate(this));
@@ -300,7 +304,8 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     );
     const timer: Timer = {
       cancel: () => {
-        // A timer that fired during a pause waits in the gate, possibly behind the reply that cancels it.
+        // Cancelling `scheduled` is not enough. A timer that fires during a pause is queued in `#gate`, and a
+        // reply earlier in that queue may still cancel it.
         if (isPending) this.#timerCount -= 1;
         isPending = false;
         scheduled.cancel();
@@ -329,7 +334,10 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     if (line !== undefined) this.#throwingLines.set(body, line);
   }
 
-  /** Formats like the log of a process, but without a timestamp, which the trace event has. */
+  /**
+   * Uses the same log format as a real process. Omits the timestamp, because the trace event already records
+   * it.
+   */
   log(level: LogLevel, line: string): void {
     if (!this.#isHalted) this.#context.events.log(this.name, `${level.toUpperCase().padEnd(5)} ${line}`);
   }
@@ -368,8 +376,8 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   }
 
   /**
-   * Runs `task` and reports what it throws. Without a guard, rethrows instead, which ends the run so that the
-   * caller can show the error.
+   * Runs `task` and reports any error. If there is no `NodeGuard`, rethrows the error instead. The run then
+   * ends, and the caller can show the error.
    */
   #runCatching(task: () => void): void {
     try {

@@ -16,7 +16,6 @@ export interface Timers {
   clearImmediate(timer: unknown): void;
 }
 
-/** The exports of `node:timers/promises`. */
 export type TimerPromises = Readonly<
   Record<"setTimeout" | "setImmediate" | "setInterval" | "scheduler", object>
 >;

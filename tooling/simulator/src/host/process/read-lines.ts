@@ -48,8 +48,8 @@ export function readLines(
   function throttle(chunk: string): void {
     const isFirstViolation = limiter.violation === null;
     const now = clock.now();
-    // The rest of an overlong line takes no memory and has been reported. Throttling it would delay the
-    // replies behind it, and turn one fault into timeouts.
+    // Do not count bytes while discarding an overlong line. They use no memory, and we already reported the
+    // line. Throttling them would delay later replies, and cause timeouts on top of the original fault.
     const bytes = splitter.isDiscarding ? 0 : Buffer.byteLength(chunk);
     const resumeAt = limiter.record(linesInChunk, bytes, now);
     if (resumeAt === now) return;

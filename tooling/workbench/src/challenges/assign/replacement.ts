@@ -1,8 +1,9 @@
 /**
- * Works out what remembering a program changes in a folder, and how to undo that.
+ * When the user names a program, the CLI remembers it for that folder. This file works out which parts switch
+ * programs as a result, and how to undo the switch.
  *
- * A remembered program also serves the other parts of its challenge, by the rules in `choose-program.ts`. So
- * we evaluate those rules three times: before the change, after it, and after the proposed undo command.
+ * The rules in `choose-program.ts` may also apply a remembered program to other parts of the challenge. We
+ * evaluate those rules three times: before the change, after it, and after the proposed undo command.
  */
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -26,8 +27,8 @@ interface Naming {
 }
 
 /**
- * How to undo a replacement. We suggest deleting the record only if no single command restores every part's
- * program.
+ * How to undo a replacement. We prefer a single command that restores every part's program. Failing that, we
+ * suggest deleting the file of remembered programs.
  */
 type Undo =
   | { readonly by: "naming"; readonly ids: readonly string[]; readonly subject: Subject }
@@ -46,14 +47,14 @@ export function listRecordEntries(parts: readonly Part[], subject: Subject): rea
 }
 
 /**
- * Returns null unless the new program replaces some part's current program. Call this before remembering the
- * new program.
+ * Finds the parts that would switch to the new program, or returns null if there are none. Call this before
+ * remembering the new program.
  */
 export async function findReplacement(naming: Naming, place: Place): Promise<Replacement | null> {
   try {
     return await compareChoices(naming, place);
   } catch (error) {
-    // With an invalid `glomers.json`, only a named program can run, so there is nothing to replace.
+    // If `glomers.json` is invalid, no program runs by default, so there is nothing to replace.
     if (error instanceof OptionError) return null;
     throw error;
   }
@@ -62,7 +63,7 @@ export async function findReplacement(naming: Naming, place: Place): Promise<Rep
 async function compareChoices({ program, parts }: Naming, place: Place): Promise<Replacement | null> {
   const before = new Folder(place);
   const record = addToRecord(listRecordEntries(parts, program.entry), before.remembered);
-  // A repeated command need not search the folder.
+  // The program is already remembered for these parts, so skip searching the folder.
   if (isDeepStrictEqual(record, before.remembered)) return null;
 
   const { kind } = program.entry;

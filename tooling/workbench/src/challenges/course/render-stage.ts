@@ -39,7 +39,7 @@ export function renderPrompt(stage: Stage, keys: readonly Key[], shell: Shell): 
   const { bold } = createStyle(colours).palette;
   const lines = ["", describeNextAction(stage, shell)];
   let width = Number.POSITIVE_INFINITY;
-  // A key stays on one line with its label.
+  // Wrap lines between shortcuts, never between a key and its label.
   for (const { key, label } of keys) {
     const length = `[${key}] ${label}`.length;
     const fits = width + KEY_SEPARATOR.length + length <= columns;

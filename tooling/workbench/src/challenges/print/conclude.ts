@@ -105,8 +105,9 @@ function hasRunInRealTime(attempt: PartResult | undefined): boolean {
 }
 
 /**
- * Returns the command that runs a part's official test in real time, or nothing if it is unclear how to get
- * an executable. It uses `test`, because `challenges` would remember the `--bin` for all later runs.
+ * Returns the command that runs a part's official test in real time. Returns an empty list if we do not know
+ * how to get an executable. We suggest `glomers test`, because `glomers challenges` would remember the
+ * `--bin` for all later runs.
  */
 export function listRealTimeCommand(
   part: Part,
@@ -128,7 +129,7 @@ interface Failure {
   readonly decided: DecidedPart | null;
   /** Whether the output so far is a short report, without the table of results. */
   readonly isBrief: boolean;
-  /** Whether the part's report was printed, so that its links should follow. */
+  /** Whether the part's report was printed. If so, we also print the report's links. */
   readonly isExplained: boolean;
   readonly seed: number;
   readonly sharedWords: SharedWords;
@@ -190,8 +191,8 @@ export function renderAgain(seed: number, { argv, programArgs, output }: Context
 }
 
 /**
- * After our solutions ran, tells the user about an untested program of their own in this folder, and how to
- * test it.
+ * Called after testing our solutions. If the folder also contains the user's own program, explains that it
+ * was not tested, and how to test it.
  */
 export function describeBypassedProgram(parts: readonly Part[], context: Context): string | null {
   if (isInWorkspace(context.directory)) return null;

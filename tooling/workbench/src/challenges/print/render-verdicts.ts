@@ -1,4 +1,4 @@
-/** Sums up a whole repository in a few lines. */
+/** Summarises the verdicts for all parts in a repository. */
 import {
   createStyle,
   escapeControls,

@@ -24,8 +24,8 @@ export class FailureOrder {
   }
 
   /**
-   * Whether no earlier part has failed. Waits only for parts that have started, because the others may need
-   * the caller's job slot.
+   * Returns false if an earlier part fails. Waits only for parts that have started. Waiting for the others
+   * could deadlock, because they may need the caller's job slot.
    */
   async isFirst(id: string): Promise<boolean> {
     for (const earlier of PART_IDS.slice(0, PART_IDS.indexOf(id))) {

@@ -31,7 +31,6 @@ export interface ProcessSettings extends Pick<PartContext, "waitUntilAlone"> {
   readonly plan: readonly PlannedRun[];
   readonly overlapsWith: Overlap;
   readonly signal: AbortSignal;
-  /** Prints a line for the user. */
   notify(line: string): void;
 }
 
@@ -89,7 +88,7 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
     const { outcome, machineLoad } = unsaved.run;
     const evidence = withLoad(examineRun(part, planned, unsaved.run), outcome, machineLoad);
     const attempt = { ...unsaved, planned, evidence, conditions };
-    // The search for files takes time, and only a failure needs it.
+    // Search for the nodes' files only after a failure, because the search is slow.
     const files = evidence.problem === null ? {} : searchFiles(isFirstRun(earlier, conditions));
     const facts = { ...files, overlap: findOverlap(planned, conditions) };
     return { ...attempt, signs: readRealTimeSigns(part, attempt, facts) };
@@ -163,8 +162,8 @@ export function createProcessRunner(settings: ProcessSettings, executor: Executo
 }
 
 /**
- * Whether this is the part's first run. If so, this run must have created any new files. False if the run had
- * to wait for other parts to finish.
+ * Whether this is the part's first run. In a first run, we can attribute any new file to the run itself. A
+ * run that waited for other parts to finish does not count as first.
  */
 function isFirstRun(earlier: Position["earlier"], { isAlone }: Conditions): boolean {
   return earlier.length === 0 && !isAlone;

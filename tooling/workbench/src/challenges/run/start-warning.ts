@@ -1,6 +1,6 @@
 /**
- * Warns after a pass if the user's own command would not start the node. It is not an error, because the user
- * may have a build step.
+ * After a part passes, warns if the user's own command would fail to start the node. This is only a warning,
+ * because the user may build the node first.
  */
 import { needsRealTime } from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
@@ -45,7 +45,10 @@ function describeProblem(problem: StartProblem): Pick<ResultFinding, "headline" 
   };
 }
 
-/** A program that needs real time has already passed as a process, so it needs no start check. */
+/**
+ * Ignores the error that a program needs real time. Such a program already passed as a process, so we know
+ * that it starts.
+ */
 function ignoreRealTimeNeed(error: unknown): undefined {
   if (!needsRealTime(error)) throw error;
 }

@@ -1,4 +1,3 @@
-/** Says what a pass has not tested. */
 import { extname } from "node:path";
 import { type Evidence, nameRun } from "@gossip-glomers/engine";
 import { NS_PER_SECOND } from "@gossip-glomers/history";

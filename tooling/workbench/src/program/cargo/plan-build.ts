@@ -26,7 +26,7 @@ export function planProcessLaunch(
   return { ...launch, build };
 }
 
-/** Plans the command that the user would type, which prints the same errors as our builds. */
+/** Plans a plain `cargo build` that a user could type. It prints the same errors as our customized builds. */
 export function planPlainBuild(binary: CargoBinary, directory: string): Build {
   return planBuild(binary, usesDebugProfile(binary) ? [] : ["--release"], directory);
 }
@@ -54,8 +54,8 @@ function planBuild({ name, folder }: CargoBinary, options: readonly string[], di
  * Whether to use the debug profile, in both real and virtual time. We do so if the project has a debug build
  * and no release build.
  *
- * A release build by glomers also counts. Otherwise the user's first `cargo test`, which creates a debug
- * build, would switch the profile and enable overflow checks.
+ * We also look for a release build in glomers' own target folder. Otherwise the user's first `cargo test`
+ * would create a debug build, and we would switch profiles and enable overflow checks.
  */
 function usesDebugProfile(binary: CargoBinary): boolean {
   const ownTarget = join(binary.workspace, "target");

@@ -37,7 +37,7 @@ import {
 } from "./discovery/rank-programs.ts";
 import type { Folder } from "./folder.ts";
 
-/** The values of the options that name a program. */
+/** The command-line options that specify which program to test. */
 export interface ProgramFlags {
   /** The value of `--bin` or `--module`. */
   readonly named: Pick<Subject, "kind" | "file"> | null;
@@ -51,14 +51,14 @@ export const NO_FLAGS: ProgramFlags = { named: null, build: null, args: [] };
 
 /** A program as it was found, before its build. */
 export interface ChosenProgram {
-  /** The program to start, with its build as a shell command. */
+  /** The program to start. If it needs building, `subject.build` is the shell command. */
   readonly subject: Subject;
-  /** The program as the user names it: with options, or in `glomers.json`. */
+  /** How the user would specify this program on the command line or in `glomers.json`. */
   readonly entry: Subject;
   /** The build that we planned, if any. A user's `--build` appears only in `subject`. */
   readonly build: Build | null;
   readonly origin: "named" | "configured" | "remembered" | "guessed" | "solutions";
-  /** The line of its entry, if `glomers.json` names it. */
+  /** The program's line number in `glomers.json`, if it is configured there. */
   readonly configLine?: number;
   /** Null unless the program was guessed. */
   readonly guess: Guess | null;
@@ -66,7 +66,7 @@ export interface ChosenProgram {
 
 export interface Guess {
   readonly candidate: Candidate;
-  /** Null if nothing points to any program. */
+  /** Why we guessed this program. Null if we found no evidence for any program. */
   readonly evidence: Evidence | null;
   /** Whether `glomers new` generated this node. If so, the guess cannot be wrong. */
   readonly isTemplate: boolean;

@@ -33,7 +33,6 @@ export function mayNameTool(text: string): boolean {
   return scripts.some((script) => !PLAIN_SCRIPT.test(script) && !PLACEHOLDER_SCRIPT.test(script));
 }
 
-/** Returns the dependency names and script commands from a package.json. */
 export function readTools(text: string): {
   readonly packages: readonly string[];
   readonly scripts: readonly string[];
@@ -47,8 +46,8 @@ export function readTools(text: string): {
 }
 
 /**
- * Whether a package.json contains solution settings or uses our npm scope. The scope identifies a clone of
- * any release of this project.
+ * Whether a package.json contains solution settings or uses our npm scope. Checking the scope lets us
+ * recognise a clone of this project, whatever its version.
  */
 export function isSolutionManifest(text: string): boolean {
   const manifest = parseOrNull(text);
@@ -87,7 +86,6 @@ function getUnscopedName(manifest: unknown): string {
 
 /** Settings that a workspace package may use instead of `glomers.json` entries. */
 export interface PartSettings {
-  /** The program's arguments for this challenge. */
   readonly args: readonly string[];
   /** Why the package does not solve this challenge yet, or null if it does. */
   readonly open: string | null;

@@ -25,19 +25,20 @@ export function listOtherEntries({ subject, root, path }: InputScope, disk: Disk
   });
   if (own === undefined) return [];
   const entries = nodes.filter((node) => node !== own).map(({ entry }) => join(root, entry));
-  // Leave out nodes that an argument or environment variable names, because the script may import them
-  // dynamically.
+  // If an argument or environment variable mentions another node, omit that node from the list. The program
+  // may import it dynamically.
   const settings = [...subject.args, ...Object.values(subject.env ?? {})];
   const words = new Set(
     [...splitShellWords(subject.file).slice(1), ...settings].flatMap((word) => word.split(/[=.:]/)),
   );
-  // Entries in the same Go package remain inputs, because a second `main` breaks the build.
+  // Also omit entry files in the program's own Go package. They affect the program, because a second `main`
+  // breaks the build.
   return entries.filter((entry) => dirname(entry) !== path && !words.has(getStem(entry)));
 }
 
 /**
- * The words that an import of a file must contain: the file's name and, unless the importer is inside it, the
- * folder's name.
+ * The words that must appear in code that imports a given file. The file's name is required. The folder's
+ * name is required only if the importer is outside that folder.
  */
 export interface ImportSigns {
   readonly folder: string;

@@ -40,15 +40,15 @@ import type {
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
 /**
- * Errors for imports that bundlers and virtual time accept but Node never does, such as one without an
- * extension.
+ * Matches errors for imports that every Node version rejects, such as an import without a file extension.
+ * Bundlers and virtual time accept these imports.
  */
 const UNBUNDLED_ERROR =
   /\b(MODULE_NOT_FOUND|ERR_(MODULE_NOT_FOUND|UNSUPPORTED_DIR_IMPORT|IMPORT_\w+_MISSING))\b/;
 
 /**
- * Errors for features that virtual time accepts but only some Node versions do, such as TypeScript or
- * `require` of an ES module.
+ * Matches errors for features that only some Node versions support, such as TypeScript or `require` of an ES
+ * module. Virtual time always supports these features.
  */
 const VERSION_ERROR =
   /\bERR_(REQUIRE_|IMPORT_(?!\w+_MISSING)|UNKNOWN_(FILE|BUILTIN)|UNSUPPORTED_(TYPESCRIPT|NODE_MODULES|ESM))/;
@@ -82,8 +82,9 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   planConfirmation,
   findStartProblem,
   isForeign: ({ otherRuntime }) => otherRuntime !== undefined,
-  // Skip source lines in batch runs, because capturing a stack trace per message takes a sixth of the run
-  // time. A node that may block runs in its own thread, which always captures them.
+  // Do not record source lines in batch runs, because capturing a stack trace per message takes a sixth of
+  // the run time. The exception is a node that may block. It runs in its own thread, and that thread always
+  // records source lines.
   chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
 };
 

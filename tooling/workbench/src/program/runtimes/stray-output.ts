@@ -1,7 +1,7 @@
 /**
- * Detects text that a server would print to stdout as a standalone program. Under `--module`, console output
- * always goes to the log. In the user's own program, it depends on import order and library version, so we
- * start that program to find out.
+ * Detects text that a server would print to stdout if it ran as a standalone program. Under `--module`,
+ * console output always goes to the log. In the standalone program, the destination depends on import order
+ * and library version, so we start that program to find out.
  */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
@@ -22,7 +22,7 @@ import { startTrial } from "./trial-start.ts";
  */
 const EARLY_REDIRECT = /^import\s*["'][^"']*\/console-to-stderr["']/;
 
-/** Printed by an injected `console.log`, to see where handlers' output would go. */
+/** We inject a `console.log` of this text, to find out where a handler's console output would go. */
 const MARKER = "glomers: a line from a running node";
 
 const MAX_QUOTED_CHARS = 60;
@@ -55,7 +55,7 @@ export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): 
 async function listStrayLines(bin: string, { guest, options, workerOptions }: Loader): Promise<string[]> {
   const { args, env = {} } = guest.subject;
   const built = await buildJavaScriptGuest(bin, args, options, null).catch((error: unknown) => {
-    // Ignore build errors, because only the server is under test.
+    // Ignore errors from building `bin`, because we are testing only the server module.
     if (error instanceof InvalidValue) return null;
     throw error;
   });

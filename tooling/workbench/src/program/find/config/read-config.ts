@@ -1,4 +1,4 @@
-/** Reads `glomers.json` in the encodings in which editors and PowerShell save it. */
+/** Reads `glomers.json`. Accepts UTF-8 and UTF-16, because editors and PowerShell may save either. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine";

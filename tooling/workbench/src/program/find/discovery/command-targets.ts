@@ -14,7 +14,7 @@ export interface CommandTarget {
   readonly candidate: Candidate;
 }
 
-/** A path inside the project, without a variable or anything that Make would take for an option. */
+/** Matches a path inside the project. Rejects variables, and anything that Make would parse as an option. */
 const PLAIN_PATH = /^\w[\w+-]*([./][\w+-]+)*$/;
 
 /**
@@ -26,8 +26,8 @@ export function findCommandTargets(
   candidates: readonly Candidate[],
   tree: SourceTree,
 ): readonly CommandTarget[] {
-  // Skip nodes for other workloads, because a README often keeps commands whose code has since been
-  // overwritten.
+  // Skip nodes that implement other workloads. A README often keeps an old command after the user has
+  // overwritten the code that it tested.
   const nodes = candidates.filter(
     ({ isNode, workloads }) => isNode && mayHandle(workloads, command.workload),
   );
@@ -51,7 +51,7 @@ export function findCommandTargets(
     () => keepMentioned(nodes, wrapped),
     // The executable's build command mentions the source.
     () => keepOne(keepMentioned(nodes, command.builders)),
-    // A node's build output has the same name as the executable.
+    // Building one of the nodes produces a file with the name in `--bin`.
     () => keepBuildersOf(nearby, command),
     () => keepBuildersOf(nodes, command),
     // The lines around the command name the source.
@@ -74,8 +74,8 @@ function keepOne(candidates: readonly Candidate[]): readonly Candidate[] {
 }
 
 /**
- * Whether a program with these detected workloads may handle `workload`. Returns true when unsure. Detection
- * covers only the challenges' workloads, and finds nothing if the code mentions no message types.
+ * Whether a program may handle `workload`, given the `workloads` detected in its code. Also returns true if
+ * detection cannot tell: either `workload` is not from the challenges, or the code mentions no message types.
  */
 function mayHandle(workloads: readonly string[], workload: string): boolean {
   const isRecognised = /^(echo|unique-ids|broadcast|g-counter|kafka|txn-rw-register)$/.test(workload);
@@ -95,8 +95,8 @@ function keepBuildersOf(nodes: readonly Candidate[], { bin, context }: OwnerComm
 }
 
 /**
- * Keeps the candidates that best match the end of `path`, by number of path segments. At least the last
- * segment must match.
+ * Keeps the candidates that share the most trailing path segments with `path`. At least the last segment must
+ * match.
  */
 function keepBestMatches(
   candidates: readonly Candidate[],
