@@ -46,8 +46,8 @@ const context: Context = {
   readKey: hasKeys ? readKeyInTerminal : undefined,
 };
 
-// In a clone of this repository, the user's Node may be too old to run the detected command. The `start`
-// script then overrides it with `GLOMERS_COMMAND`.
+// `GLOMERS_COMMAND` overrides the detected CLI name. This repository's `start` script sets it when the user's
+// Node is too old to run the detected command.
 setCliName(
   process.env.GLOMERS_COMMAND ?? detectCliName(context.entryPoint, context.directory, process.env.PATH ?? ""),
 );

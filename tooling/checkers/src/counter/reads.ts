@@ -21,9 +21,9 @@ import { deltaOfCall, isInteger, totalOf } from "./values.ts";
 const MAX_FINAL_RANGES = 10_000;
 
 /**
- * The range limit for non-final reads. Such a read may miss any add, so every add costs a pass over the
- * ranges, and the limit must be low. Past the limit, we only check that a read lies between the lowest and
- * highest sums.
+ * Like `MAX_FINAL_RANGES`, but for non-final reads. Every add is optional for those reads, and each optional
+ * add costs a pass over the ranges. The limit must therefore be low. Past the limit, we only check that a
+ * read lies between the lowest and highest sums.
  */
 const MAX_EARLIER_RANGES = 100;
 
@@ -33,7 +33,7 @@ export interface CounterRead {
   readonly completion: Operation;
 }
 
-/** A read, and the least and the greatest total that it could have returned. */
+/** A read, with the range of totals that it could have returned. */
 export interface BoundedRead extends IntegerRange {
   readonly read: Operation;
 }
@@ -41,7 +41,10 @@ export interface BoundedRead extends IntegerRange {
 export interface JudgedRead {
   readonly read: Operation;
   readonly sums: Sums;
-  /** Unknown if the total is within the bounds, and there are too many sums to enumerate. */
+  /**
+   * Unknown if there are too many possible sums to enumerate, and the read's total lies between the lowest
+   * and highest sum.
+   */
   readonly valid: Validity;
 }
 
@@ -148,7 +151,9 @@ interface SignedSums {
 
 const NO_ADDS: SignedSums = { increments: 0, decrements: 0 };
 
-/** Returns a function that sums the adds whose position is before an index. */
+/**
+ * Builds a prefix-sum lookup. Given a history index, the lookup sums all adds positioned before that index.
+ */
 function indexPrefixSums(
   adds: readonly PossibleAdd[],
   getPosition: (add: PossibleAdd) => number,

@@ -2,7 +2,8 @@
  * `invented-commit`: a node lists a committed offset that no client has committed, so a consumer that resumes
  * there skips messages. A history does not record commits, so this needs the run's messages.
  *
- * An offset is exempt if resuming there skips nothing, because many nodes list 0 for an uncommitted key.
+ * We accept an uncommitted offset if resuming there skips nothing. Many nodes list 0 for a key that has no
+ * commits.
  */
 import {
   bodyField,

@@ -12,8 +12,8 @@ import type { Usage } from "./usage-counts.ts";
 export interface Configuration<Op> {
   readonly value: number;
   /**
-   * The number of operations invoked so far. They form a prefix of `completed`, and the remaining entries are
-   * not linearized yet.
+   * The number of operations invoked so far. Entries of `completed` at this index or later are not linearized
+   * yet.
    */
   readonly invoked: number;
   /** The invoked operations that must still be linearized, in the order of their completions. */
@@ -26,8 +26,8 @@ export interface Configuration<Op> {
   /** The indeterminate operations that are linearized. */
   readonly usage: Usage | null;
   /**
-   * Whether the last operation was linearized speculatively, so the next must observe its value (rule 4 in
-   * search.ts).
+   * Whether the next operation must observe the value just written. True if the last operation was linearized
+   * speculatively (rule 4 in search.ts).
    */
   readonly needsObserver: boolean;
   /** The operation that was linearized last. */
@@ -93,7 +93,7 @@ export function dropOptionalWrite<Op>(
   return advance(completed, { ...from, optional: from.optional.length > 1 ? from.optional.slice(1) : EMPTY });
 }
 
-/** Adds the operations invoked before the next deadline, which restores the invariants of `Configuration`. */
+/** Restores the invariants of `Configuration` by adding every operation invoked before the next deadline. */
 function advance<Op>(completed: readonly Entry<Op>[], from: Configuration<Op>): Configuration<Op> {
   const { value, optional, usage, needsObserver } = from;
   let { invoked, pending, last } = from;

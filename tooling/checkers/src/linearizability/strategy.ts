@@ -60,7 +60,8 @@ export function searchLinearization<Op extends RegisterOp>(
   const runner = new SearchRunner(budget);
   const shortSteps = SHORT_SEARCH_STEPS + SHORT_SEARCH_STEPS_PER_OP * ops.length;
 
-  // An operation that is known to be unlinearizable. The search then only looks for an earlier one.
+  // First try to find an unlinearizable operation without searching. If that succeeds, the search only looks
+  // for an earlier violation.
   let refuted = findRefutedOp(history);
   const goal = refuted?.completedAt ?? Number.POSITIVE_INFINITY;
   const search = new Search(history, { goal, isRelaxed: false });
@@ -73,7 +74,7 @@ export function searchLinearization<Op extends RegisterOp>(
   const configurations = runner.steps;
   const blocked = blockedOp(search);
   if (status === "exhausted" || refuted === null) {
-    // Use the search's result. If it reached its goal, no operation is blocked.
+    // The search decides the verdict. `blocked` is null if the search reached its goal.
     const valid = status === "paused" ? "unknown" : status === "reached-goal";
     const reached = describeFurthest(history, search);
     return { valid, firstUnlinearizable: blocked?.op ?? null, configurations, reached };

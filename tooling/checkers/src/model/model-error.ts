@@ -14,8 +14,8 @@ export type SpecificationPart =
   | "invariant";
 
 /**
- * A model or an invariant is at fault, so the history has no verdict. If the user's code threw, `cause` is
- * what it threw, with the original stack. Changing a frozen state throws too.
+ * A bug in the user's model or invariant. The history gets no verdict. If the user's code threw, for example
+ * by mutating a frozen state, `cause` holds that exception with its original stack.
  */
 export class ModelError extends Error {
   override readonly name: string = "ModelError";

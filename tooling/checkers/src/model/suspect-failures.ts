@@ -19,14 +19,14 @@ const MAX_CANDIDATES = 8;
 /** One search gets this many steps, plus `TRIAL_STEPS_PER_OP` for each operation. */
 const TRIAL_STEPS = 20_000;
 const TRIAL_STEPS_PER_OP = 20;
-/** All searches get this many steps together. */
+/** The total step budget, shared by all searches. */
 const TOTAL_STEPS = 300_000;
 
 /**
- * Returns each failed operation that, if it took effect, would make the history linearizable up to the
- * completion of `blocked`. The latest comes first.
+ * Returns the suspect failures, latest first. We suspect a failed operation if applying it makes the history
+ * linearizable up to the completion of `blocked`.
  *
- * @param calls of all keys, in the order of their invocations
+ * @param calls the calls for all keys, in invocation order
  */
 export function findSuspectFailures(
   model: AnyModel,
@@ -50,20 +50,21 @@ export function findSuspectFailures(
     if (candidateCount === MAX_CANDIDATES || runner.isStopped) break;
     try {
       const [partition] = partitionCalls([toIndeterminate(call)], model);
-      // There is no candidate if the call is a read, or belongs to another key.
+      // Skip the call if it is a read, or belongs to another key.
       const candidate = partition?.key === key ? partition.entries[0] : undefined;
       if (candidate === undefined) continue;
       candidateCount++;
       const others = relevant.filter((entry) => entry.call !== call);
       const relaxed = [...others, candidate].sort((a, b) => a.invokedAt - b.invokedAt);
       if (runTrial(relaxed) !== "reached-goal") continue;
-      // An error reply can constrain the state, and the trial also removed that constraint. If the history is
-      // linearizable without the call at all, skip the call: nothing suggests that it took effect.
+      // The trial may have passed only because it ignored the call's error reply, which can constrain the
+      // state. To find out, search again without the call. If that search passes too, nothing suggests that
+      // the call took effect.
       const wasObservation = others.length < relevant.length;
       if (wasObservation && runTrial(others) !== "exhausted") continue;
       suspects.push(describeCall(call, candidate.op));
     } catch (error) {
-      // Ignore model errors: the verdict does not depend on this operation or state.
+      // Ignore errors from the model, because these trials do not affect the verdict.
       if (!(error instanceof ModelError)) throw error;
     }
   }

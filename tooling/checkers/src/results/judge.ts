@@ -35,8 +35,9 @@ export interface JudgeOptions extends CheckOptions {
   /** Whether a failed operation got a regular answer, such as "already locked". That counts as success. */
   readonly isAnswer?: (completion: Operation) => boolean;
   /**
-   * Whether an operation failed because of the current state, like a cas mismatch. The workload's checker
-   * verifies these failures, so they count as successes in `stats`, except under Maelstrom's verdict.
+   * Whether an operation failed because of the current state, like a cas mismatch. Our verdict counts such
+   * failures as successes in `stats`, because the workload's checker verifies them. Maelstrom's verdict
+   * counts them as failures.
    */
   readonly isRefusal?: (completion: Operation) => boolean;
   /** Whether the test itself caused an operation to fail. This counts as a success in `stats`. */
@@ -63,7 +64,7 @@ export interface RunVerdict {
   readonly countServerBytes: () => number | null;
 }
 
-/** Judges a run with the checker of its workload and with those that all workloads share. */
+/** Judges a run with the workload-specific checker and the common checkers. */
 export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptions): RunVerdict {
   const { maelstromCompat, isForeignRun = false, finalPhaseRules } = options;
   const earlierPart = selectPartBeforeAskingAgain(wholeRun);

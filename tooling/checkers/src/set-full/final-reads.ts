@@ -9,7 +9,8 @@ const MIN_RECOVERY_NS: Nanoseconds = 1e9;
 
 /**
  * Returns the reads marked as final. If none are marked, returns the reads after the recovery period. Both
- * cases include unsuccessful reads. The last resort is the last successful read, as in Jepsen.
+ * lists include unsuccessful reads. If neither list is available, falls back to the last successful read,
+ * like Jepsen.
  */
 export function findFinalReads(history: readonly Operation[], calls: readonly Call[]): readonly Call[] {
   const reads = calls.filter(isRead);

@@ -65,8 +65,8 @@ function findRange(acknowledged: readonly Operation[]): IdRange {
     if (id === null) continue;
     lowest ??= id;
     highest ??= id;
-    // Do not compare the first id with itself. It may be a map, and `compareData` cannot compare even equal
-    // maps.
+    // Avoid comparing the first id with itself. If that id is a map, `compareData` would report it as
+    // incomparable.
     const toLowest = id === lowest ? 0 : compareData(id, lowest);
     const toHighest = id === highest ? 0 : compareData(id, highest);
     if (toLowest === null || toHighest === null) {

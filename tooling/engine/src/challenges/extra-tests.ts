@@ -41,8 +41,8 @@ export interface ExtraTest {
    */
   readonly difference: string | null;
   /**
-   * The id of the challenge whose page requires partition tolerance. Set only if this test adds a partition
-   * that the official test lacks.
+   * Set only if this test adds a partition that the official test lacks. To justify that partition, this id
+   * names the challenge whose page requires partition tolerance.
    */
   readonly askedBy: string | null;
   /** The options that differ from the official test. */
@@ -73,9 +73,9 @@ const FREQUENT_ASSIGN_SHARE = 1 / 8;
 const SLOW_NODE_DELAY_MS = 50;
 
 /**
- * This script ends with a successful add on n0, leaving the other nodes stale. Random adds cannot guarantee
- * staleness, because even a rejected cas refreshes a node's view of seq-kv. n0 gets a second add in case it
- * abandons the first after a rejected cas.
+ * This script leaves n1 and n2 with a stale view of seq-kv, by ending with a successful add on n0. Random
+ * adds cannot guarantee staleness, because even a rejected cas refreshes a node's view. The last add is
+ * repeated, because n0 may give up after a rejected cas.
  */
 const LAST_ADDS = ["0s n0 add 1", "0.1s n1 add 2", "0.2s n2 add 3", "0.3s n0 add 4", "0.4s n0 add 4"];
 
@@ -83,8 +83,9 @@ const LAST_ADDS = ["0s n0 add 1", "0.1s n1 add 2", "0.2s n2 add 3", "0.3s n0 add
 const ROLLING_RATE = 130;
 
 /**
- * The duration of each cut (a "turn") in a rolling partition. It is not a round number, so that a new value
- * can arrive after a heal, but before a node's timer resends the lost values.
+ * The duration of each cut (a "turn") in a rolling partition. We avoid a round number, so that heals do not
+ * line up with a node's retry timer. A new value can then arrive after a heal, before the node resends the
+ * lost values.
  */
 const TURN_MS = 370;
 
@@ -104,8 +105,9 @@ const LOAD_PER_TURN_MS = 400;
 const VALUE_DELAY_MS = 10;
 
 /**
- * A run length that exceeds the 5 s client timeout. A client sends nothing while it waits. If it gets stuck
- * in the first two seconds, it can still time out and continue, as in the official test.
+ * A run length that exceeds the 5 s client timeout. A client sends nothing while it waits for a reply. If a
+ * request hangs in the first two seconds, the client still gets to send more requests after the timeout, as
+ * in the official test.
  */
 const PAST_TIMEOUT_SECONDS = 7;
 
@@ -122,8 +124,8 @@ const OPENING_CUT_SECONDS = 6;
 const HEALED_SECONDS = 0.5;
 
 /**
- * This cut starts after some messages have arrived, and lasts long enough to drop a batch. It leaves 1.7 s
- * for a node's timeout to expire.
+ * The partition for the process run. It starts after some messages have arrived, and lasts long enough to
+ * drop a batch. It leaves 1.7 s for a node's timeout to expire.
  */
 const PROCESS_RUN_CUT = "0.3-1s cut n0";
 
@@ -257,8 +259,9 @@ export function listExtraTests(part: Part): readonly ExtraTest[] {
 }
 
 /**
- * Returns the client traffic and network conditions of the process run. It uses a burst, which finds the most
- * bugs in one second. A partition exercises the retry code, which users tend to test least.
+ * Plans the process run, which confirms that the program also works as a standalone process. We use a burst
+ * of requests, because that finds the most bugs in one second. A partition exercises the retry code, which
+ * users tend to test least.
  */
 export function describeProcessRun(part: Part): Pick<ExtraTest, "askedBy" | "args"> {
   const official = getOfficialOptions(part);
@@ -317,8 +320,8 @@ function needsOpeningCut(official: TestOptions, part: Part): boolean {
 }
 
 /**
- * Whether to test Maelstrom's ring partition. On three nodes, it is the only partition that does more than
- * isolate one node. On two nodes, it cuts nothing.
+ * Whether to test Maelstrom's ring partition. Three-node clusters need this test, because all their other
+ * partitions isolate at most one node. With two nodes, the ring cuts no links.
  */
 function hasOneWayRing({ nodes }: TestOptions): boolean {
   return nodes.length === 3;
@@ -354,9 +357,9 @@ function addDrainTime(official: TestOptions, { rate, seconds }: Plan): Changes {
 }
 
 /**
- * Plans a long cut. Maelstrom's partitions often outlast a client's timeout, so a node must not wait for a
- * heal before it replies. If the official test has no partitions, slow replies are allowed, so the cut stays
- * short.
+ * Plans a cut that outlasts a client's timeout, as Maelstrom's partitions often do. This catches nodes that
+ * wait for a heal before they reply. If the official test has no partitions, slow replies are allowed, so we
+ * use a short cut instead.
  *
  * The run has only one cut, so that a late reply cannot be the sum of two shorter waits. The cut lasts until
  * the clients stop, because later requests could revive a node that has given up on a peer.
@@ -455,10 +458,10 @@ function scriptBroadcasts(timesMs: readonly number[], nodes: readonly string[]):
 }
 
 /**
- * Scripts three sends at n0, and interrupts them after n0's first, second or third request to a service or
- * peer. During each interruption, n1 handles a send and a poll of the same key. This catches polls that skip
- * a reserved but unwritten offset. Random operations would need thousands of tries, because clients seldom
- * poll the right key.
+ * Scripts three sends at n0, to catch polls that skip a reserved but unwritten offset. n1 interrupts each
+ * send by handling a send and a poll of the same key. The interruption comes after n0 has made one, two or
+ * three requests to a service or peer. Random operations would need thousands of tries, because clients
+ * seldom poll the right key.
  */
 function scriptOvertakenSends(): readonly string[] {
   const lines: string[] = [];
@@ -469,12 +472,12 @@ function scriptOvertakenSends(): readonly string[] {
 
   send(0, "n1");
   add(0, 'n1 assign ["0"]');
-  // The round that interrupts n0 after one request goes last. It takes longest, because n0 has to restart the
-  // send.
+  // `requests` is how many requests n0 makes before the interruption. The case 1 goes last because it takes
+  // longest: n0 has to restart the send.
   for (const [round, requests] of [2, 3, 1].entries()) {
     const startMs = (2 + 5 * round) * roundTripMs;
-    // Interrupt 10 ms after n0's request number `requests` is delivered. That leaves almost a round trip
-    // before the next is delivered.
+    // Wait until that many requests have been delivered, plus 10 ms. n1 then has almost a round trip before
+    // n0's next request arrives.
     const interruptionMs = startMs + requests * roundTripMs - SLOW_NODE_DELAY_MS + 10;
     send(startMs, "n0");
     send(interruptionMs, "n1");

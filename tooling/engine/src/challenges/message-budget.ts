@@ -36,7 +36,8 @@ export function planMessageBudget(part: Part, isRealTime: boolean): MessageBudge
 }
 
 /**
- * Stops counting when the final operations begin, because the official figures may exclude later messages.
+ * Counts server messages and client operations until the final operations begin. The official figures may
+ * exclude later messages.
  */
 export class MessageCounter implements TraceSink {
   messages = 0;

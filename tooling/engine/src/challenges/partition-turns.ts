@@ -15,8 +15,9 @@ export function isSmallCluster(nodes: readonly string[]): boolean {
 }
 
 /**
- * Returns `one` and `minority-third` partitions that cut off every node once. The first node is often a hub,
- * so it is isolated alone. The others are grouped round-robin, which separates neighbours in a 25-node grid.
+ * Returns a series of `one` and `minority-third` partitions. Each node is cut off once. The first node gets
+ * its own partition, because it is often a hub. The other nodes are grouped round-robin, to separate
+ * neighbours in a 25-node grid.
  */
 export function listThirds(nodes: readonly string[]): readonly Cut[] {
   const others = nodes.slice(1);
@@ -57,8 +58,8 @@ export function listRings(nodes: readonly string[]): readonly Cut[] {
 }
 
 /**
- * Cuts links so that each node receives only from the majority around it on the ring. With three nodes, that
- * is itself and its predecessor.
+ * Cuts links so that each node receives only from its nearest ring neighbours. The node and those neighbours
+ * form a majority. With three nodes, each receives only from its predecessor.
  */
 export function cutToRing(ring: readonly string[]): Cut {
   const majority = Math.floor(ring.length / 2) + 1;

@@ -43,9 +43,9 @@ interface Crash {
 /** The output of a simulation. It can be judged in another thread. */
 export interface Recording {
   readonly events: readonly TraceEvent[];
-  /** Why the run could not be completed. Null if it was, or if it was interrupted. */
+  /** Why the run crashed. Null if the run completed or was interrupted. */
   readonly crash: Crash | null;
-  /** Why the storm limit stopped the run, worded to follow "the run was". Null if it did not. */
+  /** Why the storm limit stopped the run, or null. The text completes the sentence "the run was …". */
   readonly stopReason: string | null;
   readonly fatalMistake?: FatalMistake | undefined;
   readonly hasDelayedMessages?: boolean;
@@ -71,7 +71,7 @@ export async function recordRun(config: RunConfig): Promise<Recording> {
 }
 
 /**
- * Simulates a run whose events only go to `config.trace`.
+ * Simulates a run, and streams its events to `config.trace` without keeping them.
  *
  * @param listEvents - returns the events so far. It is called only to explain a crash.
  */
@@ -114,8 +114,8 @@ export async function streamRun(
     config.trace?.write(event);
   };
   const simulation = buildSimulationConfig(limited, { write });
-  // In real time, delay messages only if a storm would fail the run. Other runs must behave as on Maelstrom,
-  // where a node can pass despite a storm.
+  // Attaching the storm limit lets it delay messages. In real time, attach it only if a message storm would
+  // fail the run. Other runs must behave as on Maelstrom, where a node can pass despite a storm.
   const mayDelayMessages = subject.kind !== "bin" || config.endsAtFatalMistake === true;
   if (limitsStorms && mayDelayMessages) stormLimit.attach(simulation);
   const findWallClockDay = (): string | undefined =>
@@ -169,7 +169,8 @@ export async function judgeRecording(
   given: JudgeConfig,
   { events: recorded, crash, stopReason, fatalMistake, hasDelayedMessages, wallClockDay }: Recording,
 ): Promise<RunOutcome> {
-  // Nodes that share variables pass here and fail everywhere else, so their run gets no verdict.
+  // Give no verdict if the nodes share variables. Such nodes could pass in this simulation, but would fail as
+  // separate processes.
   const shared = given.mayShareState === true ? detectSharedState(recorded, given.options.nodes) : null;
   if (shared !== null) return createCrashedOutcome(recorded, shared);
   const config = stopReason === null ? given : { ...given, signal: AbortSignal.abort(stopReason) };
@@ -204,8 +205,8 @@ export async function judgeRecording(
 }
 
 /**
- * Adds the nodes' logged errors to the crash reason, because the watchdog has no access to the logs. Not
- * needed for a failed setup, whose reason already quotes them.
+ * Adds the nodes' logged errors to the crash reason, because the watchdog cannot read the logs. Skip this
+ * after a setup failure: that reason already quotes the errors.
  */
 function completeCrash(crash: Crash, run: Run): Crash {
   const { reason, briefReason = reason } = crash;

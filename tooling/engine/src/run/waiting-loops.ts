@@ -5,21 +5,23 @@ import { printWithoutIds } from "./polls.ts";
 export interface RetryLoop {
   /** The latest attempt. */
   request: SendEvent;
-  /** How long the error for that attempt is held back. */
+  /** How long we delay the error reply to `request`. */
   delay: Nanoseconds;
-  /** When the sender received that error. Null until then. */
+  /** When the sender received the error reply. Null until then. */
   failedAt: Nanoseconds | null;
 }
 
-/** The waiting loops of one node. Each set is in the order of the errors. */
+/**
+ * One node's loops that are waiting to retry. Each set is ordered by when the loops received their errors.
+ */
 interface Sender {
   readonly loopsByContent: Map<string, Set<RetryLoop>>;
   readonly loopsByErrorTime: Map<Nanoseconds, Set<RetryLoop>>;
   /** How long the node waited before its latest delayed retry. */
   latestPause: Nanoseconds;
   /**
-   * The latest pause length that occurred twice in a row. A length seen only once may come from matching a
-   * retry with the wrong error.
+   * The node's usual pause before a retry. We update it only after seeing the same pause twice in a row,
+   * because we sometimes match a retry with the wrong error.
    */
   usualPause: Nanoseconds;
 }
@@ -47,8 +49,8 @@ export class WaitingLoops {
   /**
    * Removes and returns the loop that a request continues. Returns undefined if the request starts a new loop.
    *
-   * @param isForClient - whether the sender has just received a client's request. A second "add 1" must not be
-   * mistaken for a late retry of the first.
+   * @param isForClient - whether the sender has just received a client's request. If clients send "add 1"
+   * twice, this keeps us from mistaking the second add for a late retry.
    */
   take(request: SendEvent, isForClient: boolean): RetryLoop | undefined {
     const sender = this.#senders.get(request.src);
@@ -69,12 +71,13 @@ export class WaitingLoops {
  */
 function findLoop(sender: Sender, request: SendEvent, isForClient: boolean): RetryLoop | undefined {
   const sameContent = sender.loopsByContent.get(printContent(request));
-  // A client's request may arrive together with an error. If the node usually pauses before retrying, treat
-  // an immediate send as work for that client rather than as a retry.
+  // A node may receive a client request and an error at the same moment, and immediately send a request. If
+  // the node usually pauses before retrying, assume that this request serves the client and is not a retry.
   const pauses = isForClient ? [sender.usualPause] : [sender.usualPause, 0];
   for (const pause of pauses) {
     const due = [...(sender.loopsByErrorTime.get(request.at - pause) ?? [])];
-    // Timers fire in the order of the errors, whereas an immediate retry follows the latest error.
+    // Match an immediate retry with the newest error. Match a delayed retry with the oldest error, because
+    // retry timers fire in order.
     if (pause === 0) due.reverse();
     if (due.length > 0) return due.find((loop) => sameContent?.has(loop)) ?? due[0];
   }

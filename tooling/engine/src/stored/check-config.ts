@@ -80,8 +80,8 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
 }
 
 /**
- * Like `resolveCheckConfig`, but tolerates an unknown workload, which is not needed to explain a run without
- * a history.
+ * Like `resolveCheckConfig`, but accepts an unknown workload. If a run has no history, we can explain it
+ * without knowing the workload.
  */
 export function resolveAbortedConfig(run: StoredRun, overrides: CheckSettings): CheckConfig {
   try {

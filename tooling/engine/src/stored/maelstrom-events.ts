@@ -46,8 +46,9 @@ export function reconstructTrace(
 }
 
 /**
- * Estimates how far the journal's clock is ahead of the history's, if any operation was matched.
- * No request is sent before its invocation, so the smallest difference is the best estimate.
+ * Estimates how far the journal's clock is ahead of the history's clock. A request is never sent before its
+ * invocation, so the smallest gap between the two is the best estimate. Returns null if `operations` is
+ * empty.
  */
 function estimateClockOffset(operations: readonly OperationMessages[]): Nanoseconds | null {
   if (operations.length === 0) return null;

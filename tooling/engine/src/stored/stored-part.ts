@@ -16,7 +16,7 @@ export interface StoredPart {
   /** The name of the run, such as `smoke` or `official`. */
   readonly run: string;
   readonly outcome: "failed" | "not judged";
-  /** A few words for each reason, as in the table of results. */
+  /** The reasons why the part did not pass, in the short wording of the results table. */
   readonly shortfalls: readonly string[];
   /** The shortfalls, reworded for beginners. Earlier releases did not store these. */
   readonly screenShortfalls?: readonly string[];

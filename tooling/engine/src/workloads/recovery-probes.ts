@@ -1,7 +1,7 @@
 /**
- * The probes of `--probe-recovery`. Each makes the same check as its workload's final phase, and changes no
- * state that a checker reads. Probes should err on the strict side, which only costs time. A lax probe would
- * end the recovery too early, and fail a correct but slow node.
+ * The probes of `--probe-recovery`. Each probe makes the same check as its workload's final phase, and
+ * changes no state that a checker reads. When in doubt, make a probe strict. A strict probe only costs time,
+ * but a lax probe ends the recovery too early and fails a slow, correct node.
  */
 import { isSameDatum } from "@gossip-glomers/checkers";
 import type { Datum, Operation } from "@gossip-glomers/history";
@@ -44,14 +44,17 @@ export const probeBroadcast: RecoveryProbe = async (askAll, history) => {
   return reads?.every((read) => values.every((value) => read.has(value))) === true;
 };
 
-/** Every node must have the sum of all adds that were not refused. */
+/** Every node must return the sum of all acknowledged and indeterminate adds. */
 export const probeCounter: RecoveryProbe = async (askAll, history) => {
   const sum = listPossibleUpdates(history, "add").reduce((total: number, delta) => total + Number(delta), 0);
   const reads = await askAll(({ call }) => call(pnCounter.read, {}));
   return reads?.every(({ reply }) => reply.value === sum) === true;
 };
 
-/** Every node must return the newest acknowledged messages. Unlike a client's poll, this one commits nothing. */
+/**
+ * Every node must return the newest acknowledged messages. Unlike a client, this probe polls without
+ * committing offsets.
+ */
 export const probeLogs: RecoveryProbe = async (askAll, history) => {
   const sends = history.filter(({ type, f }) => type === "ok" && f === "send");
   const newest = new Map<string, Offset>();
@@ -63,7 +66,10 @@ export const probeLogs: RecoveryProbe = async (askAll, history) => {
   return polled?.every((offsets) => withoutReached(newest, offsets).size === 0) === true;
 };
 
-/** All nodes must agree on every key. The newest come first, because they are the likeliest to differ. */
+/**
+ * All nodes must agree on every key. We check the newest keys first, because they are the likeliest to
+ * differ.
+ */
 export const probeRegisters: RecoveryProbe = async (askAll, history) => {
   const keys = listMainKeys(history).map(Number).reverse();
   for (const chunk of splitIntoChunks(keys, KEYS_PER_TRANSACTION)) {

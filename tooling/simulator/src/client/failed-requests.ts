@@ -13,7 +13,7 @@ export interface HungRequest extends FailedRequest {
   readonly isTypeAnsweredSince: boolean;
 }
 
-/** A request that a node answered with an error. The node has not replied to this request type since. */
+/** A request that got an error reply. That error is the node's latest reply to any request of this type. */
 export interface RefusedRequest extends FailedRequest {
   readonly reply: ExactRecord;
 }

@@ -9,7 +9,7 @@ import type { TraceEvent } from "@gossip-glomers/history";
 import type { Context, Thread } from "./generator.ts";
 
 export interface TurnOptions {
-  /** Whether the least recently used thread goes next, without a cursor. */
+  /** If true, ignore the cursor and pick the least recently used thread. */
   readonly isEven?: boolean;
   /**
    * The original run's `listNemesisTurns`, if this is a rerun with different faults. The cursor then follows
@@ -19,7 +19,7 @@ export interface TurnOptions {
   readonly nemesisTurns?: readonly number[] | undefined;
 }
 
-/** Returns the first idle thread from the cursor on, wrapping round. */
+/** Returns the first idle thread at or after the cursor. The search wraps around. */
 export function findNextThread({ free, cursor, processes }: Context): Thread | undefined {
   if (cursor === null) return free[0];
   const slotCount = processes.size;

@@ -61,7 +61,8 @@ function findEndOfObject(line: string): number | null {
 }
 
 /**
- * The nesting limit of Jackson, the JVM's usual JSON parser, since version 2.15. No challenge needs even ten.
+ * Matches the nesting limit of Jackson 2.15 and later, the JVM's usual JSON parser. No challenge needs even
+ * ten levels.
  */
 export const MAX_DEPTH = 1000;
 
@@ -76,8 +77,8 @@ export function isTooDeep(line: string): boolean {
 }
 
 /**
- * Yields the index after each bracket outside strings, and the depth there. A regular expression would
- * overflow the stack on long strings.
+ * For each bracket, yields the index and nesting depth just after it. Skips brackets inside strings. We scan
+ * by hand, because a regular expression would overflow the stack on long strings.
  */
 function* scanBrackets(line: string): Iterable<readonly [end: number, depth: number]> {
   let depth = 0;

@@ -77,8 +77,8 @@ export class Mailbox {
 
   #deliver(message: Envelope): void {
     this.#inFlight = null;
-    // The timer stays set during delivery, so that a message from the receiver to itself is only enqueued.
-    // Otherwise two messages would be in flight at the same time.
+    // Keep `#deliveryTimer` set during delivery, because the receiver may send itself a message. Without the
+    // timer, `enqueue` would dequeue immediately, and two messages would end up in flight.
     try {
       this.#handler.deliver(message);
     } finally {

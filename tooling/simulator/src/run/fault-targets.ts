@@ -11,8 +11,8 @@ export const PARTITION_KINDS = ["one", "majority", "minority-third", "majorities
 export type PartitionKind = (typeof PARTITION_KINDS)[number];
 
 /**
- * Draws a partition. As in Maelstrom, it may block nothing: that holds for `minority-third` with up to three
- * nodes, and for every kind with a single node.
+ * Picks a random partition. As in Maelstrom, some partitions cut no links: `minority-third` with up to three
+ * nodes, and any partition of a single node.
  */
 export function drawGrudge(kind: PartitionKind, nodes: readonly string[], random: Random): Grudge {
   switch (kind) {
@@ -34,8 +34,8 @@ function splitCluster(nodes: readonly string[], size: number, random: Random): G
 }
 
 /**
- * Partitions off `node` and enough peers to leave a bare majority. In a two-node cluster, isolates only
- * `node`.
+ * Splits the cluster into a bare majority, and a minority that contains `node`. In a two-node cluster,
+ * isolates only `node`.
  */
 export function drawMinorityAround(
   node: string,
@@ -58,7 +58,7 @@ function separate(minority: readonly string[], rest: readonly string[]): Grudge 
 /** Jepsen builds an exact ring up to this cluster size, and a random graph above it. */
 const MAX_EXACT_RING_NODES = 5;
 
-/** Lets every node see a different majority, which breaks protocols that assume there is only one. */
+/** Lets every node see a different majority. This breaks protocols that assume a single majority. */
 function drawMajoritiesRing(nodes: readonly string[], random: Random): Grudge {
   const majority = Math.floor(nodes.length / 2) + 1;
   return nodes.length <= MAX_EXACT_RING_NODES
@@ -133,7 +133,10 @@ export const NODE_SPECS = ["one", "minority-third", "minority", "majority", "all
 
 export type NodeSpec = (typeof NODE_SPECS)[number];
 
-/** Draws at least one node. In Jepsen, a minority of a small cluster may be empty, and the fault a no-op. */
+/**
+ * Picks random target nodes, always at least one. Jepsen differs: in a small cluster it may pick an empty
+ * minority, and the fault then does nothing.
+ */
 export function drawTargets(spec: NodeSpec, nodes: readonly string[], random: Random): readonly string[] {
   const majority = Math.floor(nodes.length / 2) + 1;
   const sizes: { readonly [name in NodeSpec]: number } = {
@@ -146,7 +149,10 @@ export function drawTargets(spec: NodeSpec, nodes: readonly string[], random: Ra
   return random.shuffle(nodes).slice(0, Math.max(1, sizes[spec]));
 }
 
-/** The offsets range from an NTP-synchronized clock's error to a wrong time zone. */
+/**
+ * Upper bounds for a clock jump. The smallest models an NTP synchronization error, and the largest a wrong
+ * time zone.
+ */
 const MAX_OFFSETS_MS = [100, 1_000, 10_000, 3_600_000];
 const MAX_DRIFT_PERCENT = 50;
 

@@ -80,7 +80,10 @@ export class NodeRecorder implements HostEvents {
     return this.#exits.has(node);
   }
 
-  /** Resolves if and when the node exits by itself. Each node can have one waiter: the latest. */
+  /**
+   * Resolves when the node exits by itself. If several callers wait for the same node, only the latest
+   * promise resolves.
+   */
   waitForExit(node: string): Promise<ExitFault> {
     const fault = this.#exits.get(node);
     if (fault !== undefined) return Promise.resolve(fault);
@@ -95,8 +98,9 @@ export class NodeRecorder implements HostEvents {
   }
 
   /**
-   * Two faults may become known only during shutdown: an exit, which Maelstrom also notices then
-   * (MAELSTROM.md 2.6), and the repeat count of a fault that was recorded earlier.
+   * Whether to record a fault during shutdown. We record exits, because Maelstrom also notices them during
+   * shutdown (MAELSTROM.md 2.6). We also record repeat counts of earlier faults, because those counts may
+   * arrive only now.
    */
   #countsAfterClose(node: string, fault: NodeFault): boolean {
     if (fault.fault === "exited") return true;

@@ -12,8 +12,8 @@ import type { ScriptedFault } from "./script.ts";
 import { type NodeEvent, Triggers, type TriggersOptions } from "./triggers.ts";
 
 /**
- * Matches the message types that a script can name: a single word, but not a number, which would be parsed as
- * a count.
+ * Matches the message types that a script can name. A type must be a single word. Numbers are excluded,
+ * because scripts parse them as counts.
  */
 const NAMEABLE_TYPE = /^[A-Za-z_][\w.:/-]*$/;
 

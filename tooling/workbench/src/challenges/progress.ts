@@ -1,5 +1,5 @@
 /**
- * Says which parts a user has passed or failed, from the stores of the working directory and of the folders below it.
+ * Reads which parts a user has passed or failed. Uses the stores in the working directory and its subfolders.
  *
  * Each subfolder's results are evaluated as `--list` would evaluate them in that subfolder. From the parent
  * folder, the same program has a different build command and different input files, so its digests would not
@@ -49,7 +49,7 @@ export interface FolderResult {
 interface Standing extends FolderResult {
   /** The absolute path of the program. */
   readonly program: string;
-  /** Whether the status is about the program as it is now. */
+  /** Whether the status applies to the program's current version. */
   readonly isCurrent: boolean;
 }
 

@@ -1,7 +1,8 @@
 /**
  * Reads single keys from the terminal.
  *
- * The terminal is in raw mode only during a read. At all other times it turns Ctrl-C and Ctrl-Z into signals itself.
+ * We enable raw mode only while reading a key. Outside raw mode, the terminal handles Ctrl-C and Ctrl-Z as
+ * usual.
  */
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";

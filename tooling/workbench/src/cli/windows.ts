@@ -1,4 +1,4 @@
-/** Windows is not supported. Some commands work there anyway, so they get a warning and are not refused. */
+/** Windows is not supported. We only print a warning there, because some commands work anyway. */
 import { OptionError } from "@gossip-glomers/engine/data";
 
 /** The commands that find, build or start the user's program. */

@@ -74,8 +74,8 @@ export function describeStopPoints({ target, headline }: Reproduction, isInvaria
   ];
   for (const { message } of stopPoints) lines.push(`  ${message.src} → ${node}  ${formatBody(message.body)}`);
   if (wrongOutput !== null) {
-    // A headline means that the replay produced different values. They will change again under the debugger,
-    // so do not predict them.
+    // `headline` is set if the replay repeated the mistake with different values. The values will change
+    // again under the debugger, so use the past tense.
     const mistakeLabel = headline === null ? "Its mistake will be:" : "This was its mistake just now:";
     lines.push(isInvariant ? "It will send:" : mistakeLabel);
     lines.push(`  ${formatOutput(node, wrongOutput)}`);

@@ -67,7 +67,8 @@ function toInput(message: SendEvent, at: Nanoseconds): Input {
 }
 
 /**
- * Returns the event as an output of `node`, or null. Faults count, as they may be the mistake to reproduce.
+ * Converts an event to an output of `node`, or returns null. Node faults count as outputs, because a fault
+ * may be the mistake that we want to reproduce.
  */
 export function toOutput(event: TraceEvent, node: string): Output | null {
   if (event.kind === "send" && senderOf(event) === node) return messageOutput(event);

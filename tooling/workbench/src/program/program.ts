@@ -21,8 +21,8 @@ export interface Program<Loaded extends TestSubject = ResolvedSubject> {
   /**
    * Loads the program for real time (`--bin`) or virtual time (`--module`).
    *
-   * @param controls - show and interrupt a long compilation
-   * @throws {OptionError} if it does not compile, or cannot be started
+   * @param controls - lets the caller show build progress and cancel the build
+   * @throws {OptionError} if the program does not compile, or cannot be started
    */
   load(controls?: BuildControls): Promise<Loaded>;
   /**
@@ -42,7 +42,7 @@ export interface LoadedProcess {
   readonly resolved: ResolvedSubject;
 }
 
-/** @param subject - its build command, if it has one, is not run */
+/** @param subject - the code to load. This function does not run the subject's build command. */
 export function createProgram(
   subject: Subject,
   { directory, watch }: Pick<Context, "directory" | "watch">,

@@ -26,7 +26,7 @@ export interface BuildControls {
 /**
  * Returns the absolute path of the executable.
  *
- * @param command - names the build in an error
+ * @param command - the build command to show in error messages
  * @throws {OptionError} with the build's output, if it fails
  */
 export async function runCargoBuild(command: string, build: Build, controls: BuildControls): Promise<string> {

@@ -62,7 +62,7 @@ export class ResultReporter {
     return this.#request.isJson;
   }
 
-  /** Names the program of the tests that are added from now on. */
+  /** Sets the program to report for all subsequently added tests. */
   setProgram(program: ResultProgram): void {
     this.#program = program;
   }
@@ -100,7 +100,8 @@ export class ResultReporter {
     if (this.#annotates) {
       const toRepositoryPath = (file: string): string =>
         relative(env.GITHUB_WORKSPACE ?? directory, resolve(directory, file));
-      // Write to stderr, because scripts may parse stdout. The runner reads both.
+      // Write annotations to stderr, because scripts may parse stdout. GitHub Actions reads annotations from
+      // both streams.
       for (const line of renderAnnotations(result, toRepositoryPath)) output.printWorkflowCommand(line);
     }
     if (isJson) output.print(renderResultJson(result));

@@ -48,8 +48,8 @@ export interface UnsavedRun {
   /** Stores the run and returns its folder. Pass `explained` to include source lines and experiments. */
   save(explained?: CompletedRun): string;
   /**
-   * Call this instead of `save` if you do not need the run stored. A folder that was already created is still
-   * completed.
+   * Call this instead of `save` if you do not need to store the run. If the run's folder already exists, this
+   * still finishes writing it.
    */
   close(): void;
 }

@@ -22,7 +22,7 @@ export interface FailureRecord {
   readonly size: string;
   /** The command that replays the run. */
   readonly again: string;
-  /** The seed of a run as a sweep found it. Absent in a shrunk run. */
+  /** The seed with which the sweep found this failure. Absent for a shrunk run. */
   readonly seed?: number;
   /**
    * If this run failed because an operation never succeeded, lists the other seeds with that problem. Their
@@ -39,7 +39,8 @@ export interface FailureRecord {
 /** Summarises a run that is known to have failed. */
 export function describeFailure({ outcome, options, again }: CompletedRun): FailureRecord {
   const isCrash = outcome.kind === "crashed";
-  // The run is known to have failed, so ask for its cause even if injected faults could explain the failure.
+  // We already know that the run failed. Pass `false` to get a cause even if injected faults could excuse the
+  // failure.
   const cause = failureCause(outcome, false) ?? "";
   const symptom = isCrash ? undefined : outcome.judged.findings.find(({ kind }) => kind === cause)?.symptom;
   const signature = findCrashSignature(outcome);

@@ -22,10 +22,11 @@ export function quoteScript({ script, nodes }: TestOptions): readonly string[] {
 }
 
 /**
- * Returns the command to print for a stored run. If that names a script file, the file has been written.
+ * Returns the replay command for a stored run. If the command is too long, tries to move its script into a
+ * file.
  *
  * @param directory - the directory in which the user will run the command
- * @param program - the words with which `again` starts `glomers`
+ * @param program - the prefix of `again` that invokes `glomers`
  */
 export function shortenReplayCommand(
   { options, seed, again }: Pick<CompletedRun, "options" | "seed" | "again">,

@@ -27,9 +27,9 @@ export function measureRun(run: Run, options: TestOptions): RunSize {
 }
 
 /**
- * Whether the run is no larger than `limit`. Each removed operation allows one extra fault, because a single
- * random fault, such as message loss, can become several scripted faults. Message counts are ignored, because
- * they vary with timing even for the same operations.
+ * Whether the run is no larger than `limit`. The run may trade operations for faults, one for one. We allow
+ * this because one random fault, such as message loss, can become several scripted faults. Message counts are
+ * ignored, because they vary with timing even for the same operations.
  */
 export function isWithinSize({ outcome, options }: CompletedRun, limit: RunSize): boolean {
   const { nodes, operations, faults } = measureRun(getRun(outcome), options);

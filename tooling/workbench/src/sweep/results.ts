@@ -11,7 +11,7 @@ import { type SweepWarning, Tally } from "./tally.ts";
 /** The sweep's treatment of a run. Every run that is printed is also stored. */
 export type Disposition = "discard" | "store" | "print";
 
-/** Returns null unless the run is plainly valid. */
+/** Summarises a valid run that has no failure cause. Returns null for any other run. */
 export function summarizePassedRun(outcome: RunOutcome, workload: Workload): PassedRun | null {
   const hasPassed = getStatus(outcome) === "valid" && failureCause(outcome) === null;
   if (outcome.kind === "crashed" || !hasPassed) return null;
@@ -76,7 +76,8 @@ export class SweepResults {
     const name = nameFailure(cause, outcome);
     const isNewCause = !this.firstFailures.has(name);
     if (isNewCause) this.firstFailures.set(name, run);
-    // Runs that were in progress when the limit was reached are printed only if they have a new cause.
+    // Runs in progress can still fail after the sweep reaches `#maxFailures`. Print those failures only if
+    // their cause is new.
     return isNewCause || this.tally.failures <= this.#maxFailures || isFirstUnknown ? "print" : "store";
   }
 
@@ -84,7 +85,7 @@ export class SweepResults {
    * Adds the unavailable runs to the tally, after all runs have finished. They count as valid if any other
    * run was valid or failed differently. Otherwise the node probably never works, so they count as invalid.
    *
-   * @returns null if they are excused; otherwise the first of them, and the seeds of the rest
+   * @returns null if the runs count as valid. Otherwise, the first unavailable run and the other runs' seeds.
    */
   settleUnavailableRuns(): { readonly first: CompletedRun; readonly otherSeeds: readonly number[] } | null {
     const areExcused = this.tally.count("valid") > 0 || this.tally.failures > 0;

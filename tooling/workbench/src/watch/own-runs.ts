@@ -28,7 +28,10 @@ export class OwnRuns {
   }
 }
 
-/** Protects the target of a workload's `latest` link, which a round that ends early may not have updated. */
+/**
+ * Whether the workload's `latest` link points to this folder. If a round ended early, the link may still
+ * point to an older run, and we must keep that run.
+ */
 function isLatestOfWorkload(folder: string): boolean {
   const link = join(dirname(folder), "latest");
   return existsSync(link) && existsSync(folder) && realpathSync(link) === realpathSync(folder);

@@ -19,8 +19,8 @@ import { findTwoCycles } from "./two-cycles.ts";
 import { type Anomalies, type AnomalyCase, addCases, cycleWitness, type WitnessGroup } from "./witness.ts";
 
 /**
- * The search for one kind of cycle in one strongly connected component may look at this many edges. That
- * takes at most a second, which is when Elle gives up.
+ * The maximum number of edges that one cycle search may visit. Each search covers one cycle kind in one
+ * strongly connected component. This budget lasts at most a second, matching Elle's timeout.
  */
 const CYCLE_SEARCH_BUDGET_EDGES = 20_000_000;
 

@@ -38,9 +38,9 @@ export interface VersionConstraint {
 export type Refutation = CycleRefutation | CaseRefutation;
 
 /**
- * A proof that `earlier` cannot precede `later`: that order would add an edge from the end of `path` to its
- * start, closing a cycle. The two fields name the impossible order, so they are swapped relative to the
- * `VersionConstraint` that this proof justifies.
+ * A proof that `earlier` cannot precede `later`. That order would close a cycle, by adding an edge from the
+ * end of `path` to its start. The proof justifies a `VersionConstraint` for the opposite order, with
+ * `earlier` and `later` swapped.
  */
 export interface CycleRefutation {
   readonly kind: "cycle";
@@ -50,8 +50,7 @@ export interface CycleRefutation {
   readonly read: Read | null;
   readonly path: Path<VersionConstraint>;
   /**
-   * Whether `path` proves a write's visibility to a reader (saturation.ts). Such a path has no ww or rw
-   * edges.
+   * Whether `path` proves that a reader must see a write (saturation.ts). Such a path has no ww or rw edges.
    */
   readonly isVisibility: boolean;
 }

@@ -42,7 +42,7 @@ class VersionOrderSearch {
   /** Whether `repair` skipped a pair of versions because ordering them required a guess. */
   hasOpenChoices = false;
   readonly #candidate: CandidateOrder;
-  /** The guesses that each constraint in the graph rests on. Constraints that are certain have no entry. */
+  /** Maps each constraint to the guesses that it depends on. A constraint without guesses has no entry. */
   readonly #guessesBehind = new Map<VersionConstraint, readonly Guess[]>();
   #guessCount = 0;
 
@@ -115,7 +115,10 @@ class VersionOrderSearch {
     return { refutation, guesses: [...guesses] };
   }
 
-  /** The nodes that get an rw edge if `earlier` comes before `later`. */
+  /**
+   * Returns the graph nodes of `earlier`'s readers. Ordering `earlier` before `later` adds an rw edge from
+   * each.
+   */
   #readerNodes(earlier: Version, later: Write): number[] {
     const nodes: number[] = [];
     for (const { transaction } of earlier.readers ?? []) {

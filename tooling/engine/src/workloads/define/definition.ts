@@ -1,13 +1,13 @@
 /**
- * Validates the argument of `defineWorkload`. A file is run without a type check, and may be JavaScript, so
- * a misspelled `invariants` would otherwise make every run pass.
+ * Validates the argument of `defineWorkload`. Workload files run without type checking, and may be plain
+ * JavaScript. Without validation, a typo such as `invariants` for `invariant` would make every run pass.
  */
 import { errorRegistry, workloadContracts } from "@gossip-glomers/protocol";
 import { type Fields, isPlainObject, isSchema, type Schema, t } from "./schema.ts";
 import { quote } from "./user-code.ts";
 import { createWorkloadError, type Locate, type PartPath } from "./workload-error.ts";
 
-/** A function of the user's. Its result has yet to be validated. */
+/** A user-supplied function. Callers must validate its result. */
 export type UncheckedFunction = (...args: readonly unknown[]) => unknown;
 
 export interface Message {
@@ -42,7 +42,7 @@ export interface Definition {
   readonly locate: Locate;
 }
 
-/** A malformed part of the definition, before its line is known. */
+/** An error in the definition. `parseDefinition` catches it and adds the source line. */
 class MalformedPart extends Error {
   readonly part: PartPath;
 
@@ -82,7 +82,7 @@ function parseParts(input: unknown): Omit<Definition, "locate"> {
   };
 }
 
-/** Reserved, because the store has links with these names next to the workload folders. */
+/** Workloads cannot use these names, because their folders would clash with the store's links. */
 const STORE_LINKS = ["current", "latest"];
 
 function parseName(name: unknown): string {
@@ -160,7 +160,8 @@ function parseErrors(input: unknown, part: PartPath): Message["errors"] {
       throw new MalformedPart(error, `has the code ${code}, which means that the outcome is unknown`);
     }
     if ([...errors.values()].includes(code)) throw new MalformedPart(error, `repeats the code ${code}`);
-    // A history records errors by name, so an undeclared error of the same name would be mistaken for this one.
+    // Reject a name that Maelstrom uses for another error. A history records errors by name, so the two
+    // errors would be indistinguishable.
     const isTaken = errorRegistry.some((entry) => entry.name === name && entry.code !== code);
     if (isTaken || name === "net-timeout" || name === "unknown") {
       throw new MalformedPart(error, "is Maelstrom's name for another error; choose another name");
@@ -229,7 +230,7 @@ function isFunction(value: unknown): value is UncheckedFunction {
   return typeof value === "function";
 }
 
-/** These names become keywords in history.edn, and words of scripts. */
+/** A name must be a single word, because it appears in scripts and as a keyword in history.edn. */
 function assertIsWord(name: string, part: PartPath): void {
   if (!/^[a-z][\w-]*$/i.test(name))
     throw new MalformedPart(part, "must be a word of letters, digits, - and _");

@@ -5,14 +5,15 @@
  * node's code runs synchronously or in the microtasks that follow, and virtual time stands still until those
  * are done (see `virtual-clock.ts`). So it is enough to remember the node until the microtask queue is empty.
  *
- * `AsyncLocalStorage` would also cover real I/O, but simulated nodes never wait for that, and it costs a
- * tenth of the run time before Node 24. The drawback here is that code which awaits a node's promise, as a
- * test might, counts as that node until the next macrotask.
+ * We avoid `AsyncLocalStorage`, because it costs a tenth of the run time before Node 24. It would also cover
+ * real I/O, but simulated nodes never wait for real I/O. Our approach has one drawback: if a test or other
+ * code awaits a node's promise, that code counts as the node until the next macrotask.
  */
 import { macroTask } from "../../clock/macro-task.ts";
 import type { RunningNode } from "./in-process-host.ts";
 
-// Captured at load time. A tick requested from a microtask runs only when the microtask queue is empty.
+// Captured at load time. When a microtask calls `nextTick`, the callback waits until the microtask queue is
+// empty. We use that to reset `activeNode`.
 const { nextTick } = process;
 
 // `queueMicrotask` creates an async-hooks resource per task, and costs twice as much as `then`.
@@ -23,7 +24,10 @@ let isResetScheduled = false;
 
 type ClaimError = (error: unknown) => boolean;
 
-/** Outlasts `activeNode`, because Node reports an unhandled rejection only after all microtasks and ticks. */
+/**
+ * We keep this callback after `activeNode` is reset, because Node reports an unhandled rejection only after
+ * all microtasks and ticks.
+ */
 let claimErrorOfLastNode: ClaimError | undefined;
 
 /** Runs `work`, and the microtasks that it causes, as code of `node`. */
@@ -51,8 +55,8 @@ export function currentNode(): RunningNode | undefined {
 }
 
 /**
- * Resolves once the caller has left the node's context. A caller is still in that context right after a
- * node's setup throws.
+ * Waits until the caller no longer counts as a node's code. This is needed right after a node's setup throws,
+ * when that node is still active.
  */
 export function leaveNodeContext(): Promise<void> {
   return new Promise((resolve) => macroTask(resolve));

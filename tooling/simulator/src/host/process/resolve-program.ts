@@ -43,8 +43,8 @@ export async function resolveProgram(bin: string): Promise<ResolvedProgram> {
 const COMPILED_SOURCE_EXTENSION = /^\.(c|cc|cpp|cs|go|kt|rs|swift|zig)$/;
 
 /**
- * Gives advice for a file that is not executable. On a source file, `chmod +x` would only make `/bin/sh` run
- * it.
+ * Gives advice for a file that is not executable. We do not suggest `chmod +x` for compiled-language sources,
+ * because they would then run as shell scripts.
  */
 function adviseHowToStart(path: string): string {
   const extension = extname(path);
@@ -76,7 +76,8 @@ export function isExecFormatError(error: unknown): boolean {
 /** @param firstLine - the shebang line, including `#!` and any carriage return */
 async function checkInterpreter(bin: string, path: string, firstLine: string): Promise<void> {
   if (firstLine.endsWith("\r")) {
-    // BSD sed requires a suffix after `-i`, and its older versions read `\r` as the letter r.
+    // The suggested command must also work with BSD sed. That sed requires a suffix after `-i`, and older
+    // versions read `\r` as the letter r.
     throw createStartError(
       bin,
       "its first line has a Windows line ending (CRLF), so its interpreter is not found; " +
@@ -105,8 +106,8 @@ const INTERPRETERS: ReadonlyMap<string, string> = new Map([
 
 /**
  * Warns about a file that starts, but probably not as intended. The kernel cannot run a script without `#!`,
- * so `execvp`, and the JVM's copy of it in Maelstrom, fall back to `/bin/sh`. The shell's errors about
- * JavaScript or Python are useless.
+ * so `execvp` falls back to `/bin/sh`. Maelstrom's JVM does the same. For JavaScript or Python code, the
+ * shell then prints useless errors.
  */
 function findWarning(path: string, head: string): string | null {
   // This is only a warning, because a jar does start where jarwrapper is installed.

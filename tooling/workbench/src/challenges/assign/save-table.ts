@@ -80,8 +80,8 @@ function formatEntries(table: ProgramTable, context: Context): readonly string[]
 }
 
 /**
- * Makes an absolute path relative to the project or home folder. The shell expands `--bin ~/go/bin/node` to a
- * path that is wrong on other machines.
+ * Makes an absolute path relative to the project or home folder, so that it works on other machines. Even
+ * `--bin ~/go/bin/node` reaches us as an absolute path, because the shell expands `~`.
  */
 function toPortable(options: Subject, context: Context): Subject {
   const { file } = options;

@@ -9,7 +9,10 @@ import { COURSE, listLaterParts, locateNodeFolder } from "./next-step.ts";
 export interface Route {
   /** Undefined if no part is left to solve. */
   readonly next: Part | undefined;
-  /** The first unsolved part without performance limits. Set only if `next` has such limits. */
+  /**
+   * If `next` has performance limits, the user may skip to this part: the first unsolved part without limits.
+   * Otherwise undefined.
+   */
   readonly afterLimits: Part | undefined;
 }
 

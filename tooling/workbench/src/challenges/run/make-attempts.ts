@@ -1,4 +1,7 @@
-/** The retry loop, shared by our simulator and Maelstrom: ask the engine's rules, run, examine. */
+/**
+ * The retry loop for runs on our simulator and on Maelstrom. After each attempt, the engine's rules decide
+ * whether to retry.
+ */
 import {
   type Attempt,
   type Attempts,

@@ -8,8 +8,8 @@ import { type PartProgress, renderForTerminal } from "./part-progress.ts";
 const REDRAW_INTERVAL_MS = 1_000;
 
 /**
- * The counter appears after this long without an update. A real-time run updates its own clock every second,
- * and must not trigger the counter.
+ * The elapsed-time counter appears after this long without an update. The value must exceed one second,
+ * because real-time runs report their progress once per second.
  */
 const MIN_SILENCE_SECONDS = 2;
 

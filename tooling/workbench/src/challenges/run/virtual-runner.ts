@@ -22,10 +22,13 @@ import type { Executor } from "./create-executor.ts";
 import { EarlyRuns } from "./early-runs.ts";
 import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
 
-/** At 1 ms per message, this lets a request and all its effects finish well before the next request. */
+/**
+ * The gap between requests in `repeatOneAtATime`. At 1 ms per message, a request and all its effects finish
+ * well within this gap.
+ */
 const SPACING_NS = milliseconds(200);
 
-/** This many operations take 40 s, about as long as an official test. */
+/** At `SPACING_NS` apart, this many operations take 40 s, about as long as an official test. */
 const MAX_SPACED_OPERATIONS = 200;
 
 /**
@@ -41,7 +44,7 @@ export function createVirtualRunner(
   const runs = new EarlyRuns(executor);
   let isClosed = false;
 
-  /** Cancels the early run without awaiting it, so that a failure report is not delayed. */
+  /** Cancels the `ahead` run. Does not wait for it to stop, because waiting would delay a failure report. */
   async function close(): Promise<void> {
     isClosed = true;
     void runs.cancel();
@@ -49,7 +52,7 @@ export function createVirtualRunner(
 
   async function begin({ planned, earlier }: Position, conditions: Conditions): Promise<MadeAttempt> {
     const { hasBudget } = conditions;
-    // Start nothing in parallel with the first run, where most failures appear.
+    // Start the `ahead` run only after the first test, because most failures appear in that test.
     if (ahead !== undefined && !isClosed && planned.kind === "extra" && earlier.length > 0)
       runs.startEarly(ahead, { hasBudget }, true);
     executor.follow(planned, earlier);

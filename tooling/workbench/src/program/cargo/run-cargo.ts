@@ -77,8 +77,8 @@ async function runGuestBuild(
 }
 
 /**
- * Whether the program may break if its executable moves. A node's working directory contains no project
- * files, so the program may use `current_exe` to find them.
+ * Whether the program may break if its executable moves. A program may locate project files through
+ * `current_exe`, because a node's working directory does not contain them.
  */
 function dependsOnItsPlace({ sourcePaths }: RustBuild): boolean {
   return sourcePaths.some((path) => readFileSync(path, "utf8").includes("current_exe"));

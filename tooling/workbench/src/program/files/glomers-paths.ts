@@ -1,4 +1,7 @@
-/** Recognises a clone or an installation of glomers inside the user's folder. Its nodes are not the user's. */
+/**
+ * Recognises a glomers clone or installation inside the user's folder, so that we do not mistake our nodes
+ * for the user's.
+ */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { PARTS } from "@gossip-glomers/engine";
@@ -11,7 +14,10 @@ const CLONE_MARKER = "/tooling/glomers/package.json";
 
 const PACKAGES = ["protocol", "kv-client", ...new Set(PARTS.map(({ challenge }) => challenge))];
 
-/** List our paths one by one, because users also create projects inside the clone. */
+/**
+ * The paths in a clone that belong to glomers. We cannot exclude the whole clone, because users also create
+ * projects inside it.
+ */
 const CLONE_CONTENTS = [
   ...PACKAGES.map((name) => `packages/${name}`),
   "tooling",
@@ -24,7 +30,9 @@ const CLONE_CONTENTS = [
 
 const INSTALLATION = /\/(tooling\/glomers|node_modules\/(glomers|@gossip-glomers))\//;
 
-/** Returns the files and folders that belong to glomers. Like `files`, they are relative to `root`. */
+/**
+ * Returns the files and folders that belong to glomers. All input and output paths are relative to `root`.
+ */
 export function listGlomersPaths(root: string, files: readonly string[]): readonly string[] {
   const markers = files.filter((path) => path.endsWith(CLONE_MARKER));
   const clones = markers.map((path) => path.slice(0, -CLONE_MARKER.length));

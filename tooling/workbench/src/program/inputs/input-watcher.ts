@@ -32,7 +32,7 @@ export interface WatchedState {
 export class InputWatcher {
   readonly #scopes: readonly InputScope[];
   readonly #otherCode: readonly string[];
-  /** The files and folders whose change may alter the list of inputs. */
+  /** When any of these files or folders changes, we list the inputs again. */
   #sentinels: readonly string[] = [];
   #sentinelStamps: string | null = null;
   #dataFiles: readonly string[] = [];
@@ -52,7 +52,10 @@ export class InputWatcher {
     return { code: this.#code + stampFiles(this.#otherCode), data: stampFiles(this.#dataFiles) };
   }
 
-  /** Resolves once the state counts as changed and the code has stopped changing, or when the signal aborts. */
+  /**
+   * Waits until `hasChanged` returns true and two consecutive polls see the same code. Returns early if the
+   * signal aborts.
+   */
   async waitUntil(hasChanged: (state: WatchedState) => boolean, signal: AbortSignal): Promise<void> {
     let unsettledCode: string | null = null;
     while (!signal.aborted) {

@@ -20,12 +20,15 @@ export interface CopyLimits {
 }
 
 /**
- * Small, because every pass waits for the copy to be made and removed. A thousand files take seconds on a
- * slow disk.
+ * These limits are low, because every passing test waits while we create and delete the copy. A thousand
+ * files take seconds on a slow disk.
  */
 export const QUICK_COPY: CopyLimits = { maxEntries: 200, maxBytes: 10 * 2 ** 20 };
 
-/** Slow, so used only after a failure. Large enough for a project that contains an unpacked Maelstrom. */
+/**
+ * We use these limits only after a failure, because a large copy is slow. They fit a project that contains an
+ * unpacked Maelstrom.
+ */
 export const FULL_COPY: CopyLimits = { maxEntries: 5_000, maxBytes: 500 * 2 ** 20 };
 
 /** All paths are absolute. */

@@ -31,7 +31,8 @@ export async function findStartProblem(
   if (namesToolBesideTsc(path, specifiers)) return null;
 
   const output = findCompilerOutput(path);
-  // With a build, the shebang applies to the build output, so do not run the source.
+  // Skip the trial start if the project has a build step. The shebang is then meant for the build output, not
+  // the source.
   const hasBuild = subject.build !== undefined || output === "in a folder";
   if (!hasBuild && startsItselfWithNode(path) && stripsTypes(process.versions.node)) {
     const { args, env = {} } = subject;

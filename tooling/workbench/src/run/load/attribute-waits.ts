@@ -2,9 +2,9 @@
  * Uses the kernel's scheduler statistics to compute how long this process and each node waited for a CPU
  * because of other programs.
  *
- * The scheduler does not say which program caused a wait, so waits are split in proportion to CPU use. If
- * this process and the nodes used 90 % of it, only 10 % of each wait counts. Nodes that cause their own CPU
- * load get no excuse.
+ * The scheduler does not say which program caused a wait, so we split waits in proportion to CPU use. If
+ * other programs account for 10 % of the CPU use, we count 10 % of each wait. Load from the nodes themselves
+ * therefore never excuses a failure.
  */
 import type { LoadSample, NodeLoad } from "@gossip-glomers/history";
 import type { SchedulerReading, ThreadTimes, TreeReading } from "./scheduler.ts";
@@ -116,8 +116,8 @@ function computeWaitPerWork({ ranMs, waitedMs }: ThreadTimes): number {
 }
 
 /**
- * Estimates a node's wait from the lateness of our own timers, if we cannot see its threads. Assumes that it
- * never slept.
+ * Estimates a node's CPU wait from how late our own timers fired. Used when we cannot see the node's threads.
+ * Assumes that the node never slept.
  */
 function estimateFromTimers(node: string, { durationMs, totalLatenessMs }: Observation): NodeLoad {
   return { node, waitedMs: totalLatenessMs, awakeMs: durationMs };

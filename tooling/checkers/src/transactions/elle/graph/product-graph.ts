@@ -27,8 +27,9 @@ export function vertexOfState(state: number): number {
 }
 
 /**
- * Returns the cyclic components of Elle's "extension" graph, in which each edge is an edge in `relations`,
- * optionally followed by an rw edge. Vertices that occur only in the middle of such a pair are excluded.
+ * Returns the cyclic components of Elle's "extension" graph. An extension edge is either an edge a → b in
+ * `relations`, or such an edge followed by an rw edge b → c. A vertex is excluded if it occurs only in the
+ * middle of a → b → c.
  */
 export function cyclicComponentsOfExtension(graph: Graph, relations: number): readonly (readonly number[])[] {
   const product = withoutAdjacentRw(graph, relations);

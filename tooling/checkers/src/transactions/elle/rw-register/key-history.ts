@@ -5,8 +5,9 @@
  * transaction that reads v and then writes v' puts v before v' ("writes follow reads"). Maelstrom enables no
  * other source of order (MAELSTROM.md 15.4).
  *
- * Only external reads and writes count: a transaction's first access to a key if that is a read, and its last
- * write to a key (Kingsbury and Alvaro 2020, section 4.1.4).
+ * Only external reads and writes count (Kingsbury and Alvaro 2020, section 4.1.4). A read is external if it
+ * is the transaction's first access to the key. A write is external if it is the transaction's last write to
+ * the key.
  */
 import { type Datum, getOrAdd, type Operation } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../../datum/identity.ts";
@@ -16,7 +17,7 @@ import { appendCompactly, createVersion, type Version } from "../key-versions.ts
 /** An aborted or intermediate write, which no other transaction may see. */
 interface HiddenWrite {
   readonly transaction: Transaction;
-  /** The operation that lists the write. This is the completion if possible, and otherwise the invocation. */
+  /** The transaction's completion, or its invocation if only the invocation lists this write. */
   readonly operation: Operation;
   /** Whether this is its transaction's last write to the key. */
   readonly isFinal: boolean;
@@ -36,8 +37,8 @@ export interface RegisterHistory {
 /**
  * A transaction read `earlier` and then wrote `later`.
  *
- * Both are the same version if the transaction read a value before writing that value. Any other reader of
- * the version then both precedes and follows the writer. Even so, Elle does not report the pair as cyclic.
+ * If the transaction read 1 and then wrote 1, both fields hold the same version. Any other reader of 1 must
+ * then come both before and after this transaction. Elle does not report such a pair as cyclic, though.
  */
 export interface VersionPair {
   readonly earlier: Version;
@@ -55,8 +56,8 @@ export class RegisterHistories {
       this.#addHiddenWrites(transaction, externalWrites);
       if (status === "fail") continue;
       for (const write of externalWrites) {
-        // An indeterminate write creates a version with no writer, and so no edges. This is a known gap in
-        // Elle.
+        // If the write is indeterminate, create its version but record no writer. The write then adds no
+        // edges. This reproduces a known gap in Elle.
         const version = this.#versionOf(write);
         if (status === "ok") version.writers = appendCompactly(version.writers, transaction);
       }

@@ -23,7 +23,10 @@ export function wrapInShell(command: string): string {
   return `sh -c ${shellQuote(command)}`;
 }
 
-/** Turns Windows's separators into slashes. A backslash in quotes, or before a space or a quote, is an escape. */
+/**
+ * Converts Windows path separators to slashes. Keeps a backslash that acts as an escape: inside quotes, or
+ * before a space or a quote.
+ */
 export function toForwardSlashes(command: string): string {
   const convert = (text: string): string => (/^\\[\p{L}\d_.]/u.test(text) ? `/${text.slice(1)}` : text);
   return command.replace(QUOTED, convert).replace(/\\$/, "/");

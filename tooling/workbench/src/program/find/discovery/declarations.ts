@@ -38,7 +38,10 @@ const OTHER_START =
 
 const READS_INPUT = /stdin|readline|readSync|readFile|of console/i;
 
-/** Assume that any package except a schema library may read stdin. */
+/**
+ * Matches an import of any package except known schema libraries. We assume that such a package may read
+ * stdin.
+ */
 const UNKNOWN_PACKAGE = /\b(from|require)[\s(]*["'](?!\.|(npm:)?(zod|valibot|effect|arktype|@sinclair)\b)/;
 
 /** A line that begins with a call, a loop or an `await`. */
@@ -58,8 +61,8 @@ export function onlyDeclares(texts: readonly string[]): boolean {
 }
 
 /**
- * Whether the file clearly runs a top-level statement. When unsure, this assumes that nothing runs.
- * `onlyDeclares` assumes the opposite.
+ * Whether the file clearly runs a top-level statement. When unsure, this returns false, whereas
+ * `onlyDeclares` assumes that the file runs something.
  */
 export function hasStatement(text: string): boolean {
   return STATEMENT.test(removeComments(text));

@@ -20,7 +20,7 @@ import { isForGoal, narrowLetters, type OwnerCommand } from "./owner-commands.ts
 
 export type Evidence =
   | { readonly kind: "command"; readonly command: OwnerCommand }
-  /** `rival` is another program that a name or a command assigns to this part. */
+  /** `rival` is another program that seems meant for this part, judging by its name or a user's command. */
   | { readonly kind: "template"; readonly rival: string | null }
   /**
    * `name alone` means that the name matches, but the code mentions none of the part's messages. Such a
@@ -28,8 +28,8 @@ export type Evidence =
    */
   | { readonly kind: "name" | "name alone" | "messages" }
   /**
-   * No program's name matches this part, so this is the program for the closest earlier part. It runs only if
-   * the user, or a rule such as `test-3e`, asks for this part.
+   * A fallback to the closest earlier part's program, used when no program's name matches this part. The
+   * fallback runs only if the user requests this part, or has a task for it such as `test-3e`.
    */
   | { readonly kind: "earlier part" };
 
@@ -38,9 +38,14 @@ export interface RankedProgram {
   /** The program's arguments in the user's command. */
   readonly args: readonly string[];
   readonly fit: Fit;
-  /** The strongest evidence. Null if there is none, or if the name contradicts it. */
+  /**
+   * The strongest evidence that this program solves the part. Null if there is none, or if the program's name
+   * suggests otherwise.
+   */
   readonly evidence: Evidence | null;
-  /** Whether a command or the name singles out this part, as opposed to the whole challenge. */
+  /**
+   * Whether a user's command or the program's name refers to this specific part, not just to the challenge.
+   */
   readonly isForThisPart: boolean;
   /**
    * Whether the program may solve only the challenge's first part. For example, if a folder contains `kafka`
@@ -133,8 +138,8 @@ function rankAmongTemplates(
   }
   if (commandedEntry !== undefined && commandedEntry !== best.candidate.entry) return commanded;
 
-  // If an excluded program is named for this part, report it. The user might otherwise assume that we tested
-  // that program.
+  // Report any excluded program that seems meant for this part. The user might otherwise assume that we
+  // tested that program.
   const hidden = contents.candidates.filter((candidate) => candidate.isNode && !visible.includes(candidate));
   const rival = weighEvidence(hidden, contents.targets, goal).find(({ isForThisPart }) => isForThisPart);
   const evidence: Evidence = { kind: "template", rival: rival?.candidate.entry ?? null };
@@ -154,7 +159,10 @@ function omitHidden(
   return candidates.filter(({ entry }) => templates.has(entry) || !isInProject(entry));
 }
 
-/** Ranks the nodes that the user's commands run on this exact part. Only these override a template's node. */
+/**
+ * Ranks only nodes that appear in a user's command for this exact part. No other node can override a
+ * template's node.
+ */
 function rankCommandedNodes(
   { targets, templates }: FolderContents,
   templateNodes: readonly Candidate[],
@@ -180,8 +188,8 @@ function mayMeanTemplateNode(
   // `--bin node.mjs` matches both the template's node and a copy such as `3c/node.mjs`.
   const programs = targets.filter((target) => target.command === command).map((target) => target.candidate);
   if (programs.some((program) => templateNodes.includes(program))) return true;
-  // A half-written template is not recognised as a node. A command meant for it may then match a copy
-  // instead.
+  // We do not recognise a half-written template as a node. The user's command may then match a copy of the
+  // template by mistake.
   const isHalfWritten = templateNodes.some(({ isNode }) => !isNode);
   return isHalfWritten && !command.bin.endsWith(candidate.entry);
 }
@@ -213,8 +221,8 @@ function weighEvidence(
   const liveTargets = omitOutdatedComments(targets, candidates, goal);
   const ranked = candidates.flatMap((candidate) => {
     const fit = rateCandidate(candidate, goal);
-    // Ignore a 3c command that runs a program named `3b`, for example, if a program named `3c` exists. The
-    // user may have copied the script from the previous part.
+    // Ignore commands that look copied from another part. For example, the script for 3c still runs a program
+    // named `3b`, although a program named `3c` exists.
     if (fit === "another part" && hasNamedProgram) return [rankProgram(candidate, fit, [], goal)];
     const ownCommands = liveTargets
       .filter((target) => target.candidate.entry === candidate.entry)
@@ -243,8 +251,8 @@ function weighEvidence(
 }
 
 /**
- * Drops a commented-out command if an active command covers the same parts. Also drops it if another node's
- * name matches the goal at least as well.
+ * Drops outdated commented-out commands. Such a command is outdated if an active command covers the same
+ * parts. It is also outdated if another node's name fits the goal at least as well as its target's name.
  */
 function omitOutdatedComments(
   targets: FolderContents["targets"],
@@ -268,8 +276,8 @@ function omitOutdatedComments(
 }
 
 /**
- * Finds the highest part letter (such as the `c` of 3c) in the user's commands and file names. Returns null
- * unless it precedes the goal's letter.
+ * Finds the highest part letter (such as the `c` of 3c) in the user's commands and file names. Returns that
+ * letter if it precedes the goal's letter, and otherwise null.
  */
 export function findFinalLetterBefore(
   ranked: readonly Pick<RankedProgram, "letters">[],
@@ -284,8 +292,8 @@ export function findFinalLetterBefore(
 
 function claimsEarlierPart(candidate: Candidate, goal: Goal): boolean {
   const claim = readCandidateClaim(candidate);
-  // Ignore names for part `a`, because they leave no doubt: next to `kafka-single-node`, a plain `kafka` is
-  // for the multi-node parts.
+  // Ignore programs named after part `a`, because they cause no ambiguity. If a folder contains
+  // `kafka-single-node` and `kafka`, then `kafka` must solve the multi-node parts.
   const lastLetter = claim?.letters.at(-1) ?? "a";
   return (
     claim?.workload === goal.workload && lastLetter > "a" && lastLetter < (getPartLetter(goal.part) ?? "")
@@ -308,8 +316,8 @@ export function isTemplateProgram({ entry }: Candidate): boolean {
 
 function readCandidateClaim({ entry, workloads, binaryNames }: Candidate) {
   const assumedWorkload = workloads.length === 1 ? workloads[0] : undefined;
-  // Use binary names as evidence only for Cargo, where each program has its own name. A root Go package's
-  // binary is just named after the checkout folder.
+  // Use binary names as evidence only for Cargo, where each program has its own name. Go just names a root
+  // package's binary after the checkout folder.
   const declaredNames = entry.endsWith(".rs") && !entry.endsWith("src/main.rs") ? binaryNames : [];
   const claims = [entry, ...declaredNames].map((name) => readClaim(name, assumedWorkload));
   return claims.find((claim) => claim !== null) ?? null;
@@ -330,8 +338,8 @@ function groupBySettings(
   goal: Goal,
 ): readonly (readonly OwnerCommand[])[] {
   const letter = getPartLetter(goal.part);
-  // Compare environment variables only when they may distinguish parts, as for 3d and 3e. Otherwise a
-  // variable such as DEBUG would cause a needless prompt.
+  // Compare environment variables only if the command fits several parts, such as 3d and 3e. Always comparing
+  // them would prompt the user over an irrelevant variable such as DEBUG.
   function toKey({ args, letters, variables }: OwnerCommand): string {
     const isShared = letter !== null && letters.length > 1 && letters.includes(letter);
     return JSON.stringify([args, isShared ? variables.env : {}]);
