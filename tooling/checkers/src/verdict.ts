@@ -11,12 +11,15 @@ export type Validity = true | false | "unknown";
 
 export interface Verdict<Analysis = unknown> {
   readonly valid: Validity;
-  /** The checker's part of results.edn without `valid?`: Maelstrom's fields, in Maelstrom's order. */
+  /**
+   * The checker's section of results.edn, except for `valid?`. The fields and their order match Maelstrom's.
+   */
   readonly result: DatumRecord;
   /** The anomalies that the checker found, with their witness operations. Null if the checker only counts. */
   readonly analysis: Analysis;
   /**
-   * Maelstrom's verdict if this one is the default, and vice versa. If absent, both have the same validity.
+   * The verdict that was not selected, either ours or Maelstrom's. If absent, the two verdicts have the same
+   * validity.
    */
   readonly other?: Pick<Verdict, "valid" | "result">;
 }

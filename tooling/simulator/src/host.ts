@@ -1,4 +1,4 @@
-/** The parts from which another package builds a host of its own. */
+/** The building blocks that other packages need to implement a `Host`. */
 export type { Clock, Scheduled } from "./clock/clock.ts";
 export {
   type ExceptionLog,

@@ -10,7 +10,8 @@ import { addOptionalDelta, type IntegerRange, includes } from "./ranges.ts";
 
 export interface Sums extends IntegerRange {
   /**
-   * The sums known to be possible. Unless `isComplete`, other values between the bounds may be possible too.
+   * The sums that we know are possible. If `isComplete` is false, the list may omit some possible sums
+   * between `lowest` and `highest`.
    */
   readonly ranges: readonly IntegerRange[];
   readonly isComplete: boolean;

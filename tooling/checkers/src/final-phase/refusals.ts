@@ -54,8 +54,8 @@ export function findRefusedType(
     if (calls.some((call) => isServed(call, options))) continue;
     const firstRefusal = calls.find(isRefused);
     if (firstRefusal === undefined) continue;
-    // Count a node only if it still refuses at this deadline. Older releases stopped retrying at a node's
-    // first error, so their stored runs never reach the deadline.
+    // Count a node only if it still returns errors at this deadline. Runs stored by older releases of glomers
+    // never qualify, because those releases stopped retrying after a node's first error.
     const deadline = firstRefusal.invocation.time + options.patience;
     const refusals: FailedAttempts[] = [];
     for (const [node, attempts] of groupBy(calls, (call) => call.node)) {
@@ -70,7 +70,10 @@ export function findRefusedType(
   return [];
 }
 
-/** Excludes requests without a reply, which may still succeed. Hanging nodes are detected separately. */
+/**
+ * Whether the node replied with an error. An unanswered request does not count, because it may still succeed.
+ * A separate check detects hanging nodes.
+ */
 function isRefused({ completion }: CompletedCall): boolean {
   const error = readErrorName(completion);
   return error !== "net-timeout" && error !== "interrupted";

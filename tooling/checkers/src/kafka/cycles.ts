@@ -19,7 +19,10 @@ import type { LogAnalysis } from "./analysis.ts";
 import { type CasesByType, datumOf, type LogCase } from "./cases.ts";
 import { isLogFunction, messagesOf, parseLogOperation } from "./messages.ts";
 
-/** The number of edges that the search for one type of cycle in one component may visit. */
+/**
+ * The maximum number of edges that a cycle search may visit. The budget applies per cycle type and per
+ * component.
+ */
 const CYCLE_SEARCH_BUDGET_EDGES = 5_000_000;
 
 /** Returns the cycles by type, or Elle's `empty-transaction-graph` if there are no dependencies at all. */

@@ -24,7 +24,7 @@ import type { VersionOrder } from "./version-order.ts";
 export interface OrderCases {
   /** The client skipped over messages in the log. */
   readonly skips: LogCase[];
-  /** The second message is not after the first in the log. */
+  /** The client saw a message again, or moved backwards in the log. */
   readonly nonmonotonic: LogCase[];
 }
 
@@ -37,13 +37,19 @@ interface MessagePair {
   readonly operations: readonly Operation[];
 }
 
-/** A process's latest operation on a key, and the last message in it. An empty poll has none. */
+/**
+ * A process's latest operation on a key. `value` is that operation's last message, or undefined for an empty
+ * poll.
+ */
 interface Position {
   readonly operation: Operation;
   readonly value: Identity | undefined;
 }
 
-/** `int-poll-skip` and `int-nonmonotonic-poll`, or the same for the sends of one transaction. */
+/**
+ * Finds skipped and out-of-order messages among one transaction's polls or sends, such as `int-poll-skip` and
+ * `int-nonmonotonic-poll`.
+ */
 export function internalOrderCases(analysis: LogAnalysis, side: "polls" | "sends"): OrderCases {
   const cases: OrderCases = { skips: [], nonmonotonic: [] };
   for (const logOperation of analysis.completed) {
@@ -115,7 +121,10 @@ function retainKeys(positions: Map<Identity, Position>, keys: readonly Identity[
   }
 }
 
-/** Adds a case unless the two messages are neighbours in the log, or the position of one is unknown. */
+/**
+ * Adds a case if `second` does not directly follow `first` in the log. Does nothing if either position is
+ * unknown.
+ */
 function checkPair(cases: OrderCases, order: VersionOrder | undefined, pair: MessagePair): void {
   const { key, first, second, operations } = pair;
   const start = order?.indexOf.get(first);

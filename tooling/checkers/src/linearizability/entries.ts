@@ -6,7 +6,7 @@ import type { RegisterOp } from "./register-op.ts";
 /** The id of the initial value. */
 export const NIL = 0;
 
-/** Stands for an undefined `expected`, `excluded` or `written`. */
+/** The id that an `Entry` stores when `expected`, `excluded` or `written` is undefined. */
 export const NONE = -1;
 
 /** A `RegisterOp` with value ids. */

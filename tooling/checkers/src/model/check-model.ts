@@ -24,15 +24,15 @@ const DEFAULT_STEPS_PER_OP = 50;
 const STEPS_PER_TURN = 500;
 
 /**
- * Once a search has used this share of its budget, a guided search (guided-search.ts) is tried with
- * `GUESS_SHARE` of the budget.
+ * When the normal search has used this fraction of its budget, we try a guided search (guided-search.ts). The
+ * guided search may use `GUESS_SHARE` of the budget.
  */
 const GUESS_AFTER_SHARE = 1 / 100;
 const GUESS_SHARE = 1 / 3;
 
 /**
- * Limits the memory held by paused searches. Once the paused searches total this many steps, each key is
- * searched to completion instead of round-robin.
+ * Limits the memory held by paused searches. Once their combined step count reaches this limit, we stop
+ * pausing, and finish each key's search before moving on.
  */
 const MAX_PAUSED_STEPS = 1_000_000;
 
@@ -51,7 +51,10 @@ export interface KeyResult extends Pick<Partition, "key"> {
    * refuted.
    */
   readonly deadEnd: DeadEnd | null;
-  /** Runs the further searches that only a report needs. Null unless the key is invalid. */
+  /**
+   * Computes a counterexample on demand, because it takes extra searches and only reports need it. Set only
+   * for an invalid key.
+   */
   readonly counterexample: (() => Counterexample) | null;
   /**
    * Lists the indeterminate operations that cannot take effect in the model's final state. Present only for a

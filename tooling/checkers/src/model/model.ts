@@ -55,7 +55,7 @@ export interface Model<State = unknown, Op extends AnyOperation = ModelOperation
    * state. If there are too many results to list, such as any token above the last, inspect `op.output`.
    */
   step(state: State, op: Op): Transition<State, Op["output"]> | readonly Transition<State, Op["output"]>[];
-  /** The errors that reveal something about the state, by name, such as `precondition-failed`. */
+  /** The names of errors that reveal something about the state, such as `precondition-failed`. */
   readonly errors?: readonly string[];
   /**
    * Splits the history into independent objects, each of which starts as `initial`. That makes the search
@@ -66,9 +66,10 @@ export interface Model<State = unknown, Op extends AnyOperation = ModelOperation
   isReadOnly?(op: Op): boolean;
   /**
    * Whether further updates could extend `state` into the result of `read`. For example, the log `[1]` leads
-   * to a read of `[1, 2]`. A state that leads to no read must be overwritten before anyone reads it, so the
-   * search merges all such states. This is only correct if updates always succeed and reveal nothing about
-   * the state.
+   * to a read of `[1, 2]`.
+   *
+   * If a state leads to no read, it must have been overwritten unread. The search treats all such states as
+   * one. This is only correct if updates always succeed and reveal nothing about the state.
    */
   leadsTo?(state: State, read: Op): boolean;
   /**
@@ -98,7 +99,9 @@ export interface OperationFacts {
   /** The name of the error, such as `precondition-failed` or `net-timeout`. */
   readonly error: string | undefined;
   readonly process: number;
-  /** Positions in the history: `a` precedes `b` if `a.completedAt < b.invokedAt`. */
+  /**
+   * The invocation's position in the history. Operation `a` precedes `b` if `a.completedAt < b.invokedAt`.
+   */
   readonly invokedAt: number;
   /** Infinity if the type is `info`, because the operation can still take effect. */
   readonly completedAt: number;

@@ -104,7 +104,7 @@ export function isSameJson(value: unknown, json: unknown): boolean {
     if (!Object.hasOwn(json, name) || !isSameJson(value[name], json[name])) return false;
     fieldCount++;
   }
-  // Every field of the value matches, so the JSON is equal unless it has further ones.
+  // All fields of `value` match. Now check that `json` has no extra fields.
   return fieldCount === Object.values(json).filter((field) => field !== undefined).length;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Protocol violations after which the real Maelstrom stops reading a node, or gives no verdict (MAELSTROM.md
- * 2.6, 4.2 and 16).
+ * Checks for protocol violations that would make the real Maelstrom stop reading a node's output, or end
+ * without a verdict (MAELSTROM.md 2.6, 4.2 and 16).
  *
  * In Maelstrom, one stray line on stdout makes every later request to that node time out, and the run may
  * still end with "Everything looks good!". Here such a fault makes the run invalid, except with
@@ -56,7 +56,8 @@ export function checkNodeFaults(
   officialEnd: Nanoseconds = Number.POSITIVE_INFINITY,
 ): Verdict<NodeFaultsAnalysis> {
   const excused = findRepliesDelayedByLoad(run, lateness);
-  // Interleaved output causes two faults: a line with two messages, then an empty line. Keep only the second.
+  // When two writes to stdout interleave, we see two faults: a line with two messages, then an empty line.
+  // Report only the empty line.
   const interleaved = new Set(run.nodeFaults.map((event) => findInterleavedLine(run, event)));
   const faults = run.nodeFaults.filter(
     (event) => !excused.has(event) && !interleaved.has(event) && !mayFollowStraggler(run, event),
@@ -75,8 +76,8 @@ export function checkNodeFaults(
 }
 
 /**
- * Whether a late reply may be due to a `straggle` fault. A node may forward a request and wait without a
- * timeout, and is not to blame if the network delays those messages for seconds.
+ * Whether a `straggle` fault may have caused a late reply. A correct node may forward a request and wait
+ * without a timeout. If the network then delays the messages for seconds, the node is not to blame.
  */
 function mayFollowStraggler(run: Run, { fault, at }: NodeFaultEvent): boolean {
   if (fault.fault !== "late-reply") return false;

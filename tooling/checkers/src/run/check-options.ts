@@ -3,9 +3,12 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import type { SearchMonitor } from "../search-budget.ts";
 
 export interface CheckOptions {
-  /** Give Maelstrom's verdict, quirks included, instead of the one that follows from the definition. */
+  /**
+   * Whether to give Maelstrom's verdict, including its quirks. Otherwise the verdict follows the model's
+   * definition.
+   */
   readonly maelstromCompat: boolean;
-  /** The input is only a history, as Jepsen's checkers take it, and not a run of glomers or Maelstrom. */
+  /** Whether the input is a standalone Jepsen-style history, rather than a full glomers or Maelstrom run. */
   readonly isBareHistory?: boolean;
   /** Every read of a set or a counter must show the adds that were acknowledged before it began. */
   readonly forbidsStaleReads?: boolean;

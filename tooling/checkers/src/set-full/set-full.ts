@@ -1,9 +1,11 @@
 /**
- * The two verdicts on broadcast and g-set.
+ * Checks broadcast and g-set, and computes both our verdict and Maelstrom's.
  *
- * Our verdict comes from convergence.ts. Maelstrom's is Jepsen's `set-full` (MAELSTROM.md 12), which only
- * requires each element to be in the read that began last, and ignores values that nobody added. Both results
- * use Jepsen's fields. Propagation time affects neither verdict, and is reported as `stable-latencies`.
+ * Our verdict comes from convergence.ts. Maelstrom uses Jepsen's `set-full` checker (MAELSTROM.md 12). That
+ * checker only requires the last-invoked read to contain every element. It ignores values that nobody added.
+ *
+ * Both results use Jepsen's fields. Propagation time affects neither verdict, and is reported as
+ * `stable-latencies`.
  */
 import {
   type Datum,
@@ -39,11 +41,11 @@ export interface SetAnalysis {
   readonly outcomes: readonly ElementOutcome[];
   readonly convergence: Convergence;
   /**
-   * Elements that were missing only temporarily. Some read missed them after they had been acknowledged or
-   * read, but no final read did.
+   * Elements that were missing only temporarily. Each was acknowledged or read, and was then absent from a
+   * later read. All final reads contain it.
    */
   readonly stale: readonly ElementTimeline[];
-  /** Whether `stale` decides the verdict, as with Jepsen's `:linearizable? true`. */
+  /** Whether a `stale` element makes the run invalid, as with Jepsen's `:linearizable? true`. */
   readonly forbidsStaleReads: boolean;
   /** True for our verdict. False for Maelstrom's, which ignores the anomalies in `convergence`. */
   readonly isByDefinition: boolean;
@@ -101,7 +103,8 @@ function judgeByDefinition(analysis: SetAnalysis): Verdict<SetAnalysis> {
       const timeline = { ...asJepsen.timeline, ...absence };
       return { timeline, outcome: "lost", latency: latencyMs(absence.known, timeline.lastPresent) };
     }
-    // Do not report a loss: only a non-final read missed the element, which may still have been propagating.
+    // Override Jepsen's "lost" outcome. Only a non-final read missed the element, so it may still have been
+    // propagating.
     return asJepsen.outcome === "lost" ? { ...asJepsen, outcome: "never-read", latency: null } : asJepsen;
   });
   const unexpected = new EdnList(impossible.map(({ value }) => value));

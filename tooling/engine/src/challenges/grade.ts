@@ -13,7 +13,10 @@ export interface Grade {
   readonly missed: readonly Requirement[];
   /** One line for each requirement that this run cannot decide, with the reason. */
   readonly unjudged: readonly string[];
-  /** One line for each comparison with another challenge, with both figures. None of them fails the run. */
+  /**
+   * One line per comparison with another challenge, showing both measurements. A comparison never fails the
+   * run.
+   */
   readonly comparisons: readonly string[];
   /** The comparisons, reworded for beginners. `comparisons` itself cannot change, because scripts read it. */
   readonly screenComparisons: readonly string[];
@@ -24,7 +27,10 @@ export interface Baseline {
   readonly metrics: Metrics;
   /** Where the run comes from, such as `5b of ../kafka`. */
   readonly name: string;
-  /** Whether it ran the same code with the same arguments, so that any difference is chance. */
+  /**
+   * Whether the baseline ran the same code with the same arguments. If so, any difference in metrics is
+   * random noise.
+   */
   readonly isSameProgram: boolean;
 }
 
@@ -43,8 +49,9 @@ type Evaluation =
   | { readonly status: "compared"; readonly text: string; readonly screenText: string };
 
 /**
- * A run passes if it is valid and misses no requirement. A missing metric is a shortfall, so that a challenge
- * cannot pass unmeasured. A metric that does not apply to the run leaves its requirement undecided.
+ * A run passes if it is valid and no requirement fails. A requirement fails if its metric was not measured,
+ * so that a run cannot pass without evidence. If the metric does not apply to this run, the requirement goes
+ * into `unjudged` instead.
  */
 export function gradeRun(
   part: Part,

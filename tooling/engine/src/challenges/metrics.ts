@@ -61,7 +61,10 @@ export function toMilliseconds(name: MetricName, value: number): number | null {
   return unit === " ms" ? value : null;
 }
 
-/** Formats a value with its unit: `0.35`, `285 ms`. Four digits keep a near miss from rounding to its limit. */
+/**
+ * Formats a value with its unit: `0.35`, `285 ms`. Uses four significant digits, so that 30.04 does not look
+ * equal to a limit of 30.
+ */
 export function formatMetric(name: MetricName, value: number, digits = 4): string {
   const rounded = Number(value.toPrecision(digits));
   return name === "server bytes" ? formatBytes(rounded) : `${rounded}${UNITS.get(name) ?? ""}`;

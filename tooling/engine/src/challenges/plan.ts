@@ -19,11 +19,14 @@ export type RunName = ExtraTestName | "official" | "healthy cluster" | "process"
 export interface PlannedRun extends Omit<ExtraTest, "name" | "changes"> {
   readonly name: RunName;
   /**
-   * Limits apply only to the official test. A follow-up runs only if a node ignored requests in the official
-   * test.
+   * Performance limits apply only to the official test. The follow-up test runs only if a node ignored
+   * requests during the official test.
    */
   readonly kind: "extra" | "official" | "follow-up";
-  /** Whether the run is long and has no faults, so that a node has no excuse for ignoring a type of request. */
+  /**
+   * Whether nodes must answer every type of request. Set for long runs without faults, where nothing prevents
+   * a node from answering.
+   */
   readonly demandsAnswers?: boolean;
   readonly budget?: MessageBudget | undefined;
   /** Whether to stop at a node exit, a broken handler or a message storm. Each of these fails the part. */
@@ -102,8 +105,8 @@ function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
 function withoutNeedlessWaits(run: PlannedRun, part: Part): PlannedRun {
   return {
     ...run,
-    // End the recovery period early only if Maelstrom's test has no such period. If it has one, ending early
-    // could hide a crash that Maelstrom would see.
+    // `--probe-recovery` ends the recovery period early. Omit it if Maelstrom's test also has a recovery
+    // period, because we could miss a late crash that Maelstrom would see.
     args: hasOfficialRecovery(part) ? run.args : [...run.args, "--probe-recovery"],
     // Always finish the slow node test. If a node exits, we need the rest of the run to tell whether our
     // added delay was the cause.

@@ -57,8 +57,8 @@ const nodeName: Parse<string> = (text) => {
 };
 
 /**
- * The default latency in virtual time. Real messages are never instantaneous, and without latency the
- * handlers of two nodes never overlap.
+ * The default latency in virtual time. It is above zero, because real messages take time. With zero latency,
+ * handlers on different nodes would never overlap.
  */
 export const DEFAULT_HOP_MS = 1;
 
@@ -66,17 +66,19 @@ export const DEFAULT_HOP_MS = 1;
 const MAX_RATE_OF_DEFAULT_HOP = 200;
 
 /**
- * Returns the default latency in virtual time. It is lower at high request rates, where handlers overlap
- * anyway and nodes must move more data. For example, a final poll that fetches 10,000 messages from lin-kv
- * one by one succeeds on Maelstrom, but would time out at 1 ms per hop.
+ * Returns the default latency in virtual time. We lower it at high request rates, because nodes must move
+ * more data, and their handlers overlap anyway. For example, a final poll may fetch 10,000 messages from
+ * lin-kv one by one. That poll succeeds on Maelstrom, but would time out at 1 ms per hop.
  */
 export function computeDefaultHopMs(rate: number): number {
   return Number((DEFAULT_HOP_MS * Math.min(1, MAX_RATE_OF_DEFAULT_HOP / rate)).toPrecision(1));
 }
 
-/** Short enough not to trip a program's own timeouts, which are seldom below 100 ms. */
+/**
+ * The default thread pause. Programs rarely use timeouts below 100 ms, so this pause should not trigger them.
+ */
 export const DEFAULT_PREEMPT_MS = 20;
-/** A longer preemption could be enough to cause a client timeout. */
+/** The upper limit for `--preempt`. A longer pause could make a client time out. */
 const MAX_PREEMPT_MS = 1_000;
 
 const OWN_GROUP = { group: "Options added by glomers:" };

@@ -30,7 +30,7 @@ export interface Checks {
 
 /** Where a run comes from, and how it has ended. The defaults describe a complete run of glomers. */
 interface Circumstances {
-  /** Whether another tool than glomers made the run. */
+  /** Whether the run came from a tool other than glomers. */
   readonly isForeignRun?: boolean;
   readonly isBareHistory?: boolean;
   /** Whether the run was stopped before its end. */

@@ -16,8 +16,8 @@ interface ClientWrite {
 
 /** Returns the message for the user, or null if the trace shows no shared state. */
 export function detectSharedState(events: readonly TraceEvent[], nodes: readonly string[]): string | null {
-  // Indexed by message id. An array is cheap even if a partition keeps the nodes isolated for 200,000
-  // messages.
+  // The sent messages, indexed by id. A long partition can make us store 200,000 of them, and an array keeps
+  // that cheap.
   const messages: (SendEvent | undefined)[] = [];
   /** The nodes that have so far received messages from clients only. */
   const isolated = new Set(nodes);

@@ -9,8 +9,8 @@ import {
 } from "@gossip-glomers/history";
 
 /**
- * Matches a date, or a number with at least seven digits. That also catches timestamps shortened by 32-bit
- * overflow.
+ * Matches a date, or a number with at least seven digits. The minimum is low enough to match timestamps that
+ * were truncated to 32 bits.
  */
 const TIMESTAMP = /\d{7}|\d{4}-\d\d-\d\d/;
 
@@ -26,7 +26,7 @@ export function maySendWallTime(run: Run): boolean {
 }
 
 function mayCarryWallTime(message: SendEvent): boolean {
-  // An id can encode the time in any way.
+  // Assume that a generated id contains the time, because we cannot recognise every encoding.
   if (typeOf(message) === "generate_ok") return true;
   if (!isExactRecord(message.body)) return false;
   const { msg_id: _id, in_reply_to: _requestId, ...fields } = message.body;

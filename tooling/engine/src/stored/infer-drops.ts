@@ -1,9 +1,11 @@
 /**
  * Infers which messages a partition dropped in a Maelstrom run. The journal shows only that they never arrived.
  *
- * Maelstrom checks for a partition when it takes a message from the receiver's queue, which can be long after the
- * message was sent. It loses messages in no other way. So an undelivered message was either dropped by a partition
- * that had not healed when it was sent, or is still in the queue: the run ended, or the receiver stopped reading.
+ * Maelstrom loses messages only to partitions. It checks for a partition when it takes a message from the
+ * receiver's queue, possibly long after the send. So an undelivered message has two possible explanations:
+ *
+ * - A partition dropped it. That partition was active at the send, or began later.
+ * - It is still queued, because the run ended or the receiver stopped reading.
  */
 import {
   type DropEvent,
@@ -65,12 +67,13 @@ function inferDropsInQueue(
     const partition = faults.find((fault) => at <= fault.to && cutsLink(fault, message));
     // The nemesis cuts each link at some time between its invocation and its completion.
     const earliestCutAt = partition?.startedBy?.invokedAt ?? Number.POSITIVE_INFINITY;
-    // If the partition began after the send, blame it only if the receiver was still reading its queue at
-    // that time.
+    // A partition can also drop a message that was sent earlier. This requires that the receiver was still
+    // reading its queue when the partition began.
     if (partition !== undefined && earliestCutAt <= Math.max(at, drainedUntil)) {
       drops.push({ kind: "drop", at: Math.max(at, partition.from), id, reason: "partition" });
     } else if (index > lastReceivedIndex) {
-      // The queue has stopped here, so Maelstrom never checked the messages behind this one.
+      // The receiver stopped reading here. All later messages stayed in the queue, so no partition dropped
+      // them.
       break;
     }
   }

@@ -2,9 +2,9 @@
  * Matches the operations of a Maelstrom run with their request and reply messages. Maelstrom does not record
  * this link.
  *
- * A process always talks to the same node, through its own client, one request at a time. So a process's
- * operations are the requests of some client to that node, in the same order. In some workloads, the client
- * is reused by the processes that replace a crashed one. Operations that fit no client stay unmatched.
+ * Each process sends one request at a time, through its own client, always to the same node. So we look for a
+ * client whose requests match the process's operations in order. In some workloads, a crashed process passes
+ * its client on to its replacement. If no client matches, the operations stay unmatched.
  */
 import {
   getOrAdd,
@@ -45,9 +45,9 @@ export function matchOperationMessages(
   const calls = groupCallsByProcess(history.filter(({ f }) => requestTypes.has(f)));
   const clients = groupRequestsByClient(requests);
 
-  // The journal and the history use different clocks. Estimate their offset from the first request and the
-  // first operation. That operation is unusually slow, so then match again with the median offset of all
-  // matches.
+  // The journal and the history use different clocks, so we match in two passes. The first pass takes the
+  // clock offset from the first operation and its request. That estimate is rough, because the first
+  // operation is unusually slow. The second pass uses the median offset of the first pass's matches.
   const firstInvocationTime = calls.values().next().value?.[0]?.invocation.time ?? 0;
   const roughOffset = (requests[0]?.at ?? 0) - firstInvocationTime;
   const offsets = matchAll(calls, clients, nodes, roughOffset)
@@ -62,8 +62,8 @@ export function matchOperationMessages(
     if (isClient(dest) && isExactRecord(body))
       getOrAdd(replies, `${dest} ${body.in_reply_to}`, () => message);
   }
-  // Even an unsuccessful operation may have received a reply before its timeout: an error, or a malformed
-  // reply.
+  // Whether the reply arrived before the timeout. This can be true even for an unsuccessful operation, if the
+  // reply was an error or was malformed.
   function wasInTime(reply: SendEvent, { completion }: Call): boolean {
     if (completion === undefined) return false;
     return (

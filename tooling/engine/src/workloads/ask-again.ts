@@ -2,8 +2,9 @@
  * The last two stages of the final phase. The earlier stages mostly send reads, so they cannot catch a node
  * whose updates hang or fail.
  *
- * 1. Each node gets one more request of each type that it has stopped answering. Any reply will do, even an error.
- * 2. If a node's last reply to a type was an error, all nodes are asked in turns, until any one succeeds.
+ * 1. If a node has stopped answering a request type, we send it one more such request. Any reply counts, even
+ *    an error.
+ * 2. If a node's last reply to a request type was an error, we retry on each node in turn until one succeeds.
  *
  * Each retry is a copy of the request that failed, because a node may fail for only one key. Each workload
  * lists the request types that may be retried. Workload files list none, because their updates may
@@ -52,19 +53,19 @@ export interface Renewal {
    */
   renew(request: ExactRecord, newValue: number, history: readonly Operation[]): ExactRecord;
   /**
-   * Set if replies to later requests of this type do not prove that the node has recovered. A hung request is
-   * then retried despite such replies.
+   * Whether to retry a hung request even if the node has since answered other requests of this type. Set this
+   * if those answers do not prove that the node has recovered.
    */
   readonly ignoresLaterReplies?: true;
   /**
-   * Set if an earlier stage already requires this request type to succeed. We then skip the retry after an
-   * error reply.
+   * Whether to skip the retry after an error reply. Set this if an earlier stage already checks that this
+   * request type succeeds.
    */
   readonly hasSucceededEarlier?: true;
   /**
-   * Used instead of `renew` after an error reply. Returns a request that the node must accept, or null if
-   * there is none. Define this if a correct node could reject a copy of the failed request with an arbitrary
-   * error code.
+   * Replaces `renew` after an error reply. Returns a request that the node must accept, or null if there is
+   * none. Define this if retrying a copy would prove nothing, because a correct node may reject the copy with
+   * any error code.
    */
   renewRefused?(history: readonly Operation[]): ExactRecord | null;
 }

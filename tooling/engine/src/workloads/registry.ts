@@ -32,7 +32,10 @@ export function isMaelstromWorkload(name: string): name is WorkloadName {
   return Object.hasOwn(maelstromWorkloads, name);
 }
 
-/** Whether Elle's consistency models apply. A user's workload may begin with `txn-` too. */
+/**
+ * Whether Elle's consistency models apply. Compares full names, because a custom workload's name may also
+ * start with `txn-`.
+ */
 export function isTransactional(name: string): boolean {
   return name === "txn-list-append" || name === "txn-rw-register";
 }

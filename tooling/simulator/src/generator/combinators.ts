@@ -14,14 +14,18 @@ import {
   wrapNext,
 } from "./generator.ts";
 
-/** Applies a combinator, in its current state, to the successor of its inner generator. */
+/**
+ * Rebuilds a combinator around `next`, the updated inner generator. The combinator's own state stays the
+ * same.
+ */
 type Wrap = (next: Generator) => Generator;
 
 /**
  * Builds a combinator around one inner generator, and forwards `update` to it.
  *
- * @param op - the combinator's `op`. Its `rewrap` is like `wrap`, but returns the existing combinator if the
- * inner generator is unchanged, so that stateless streams cause no allocation.
+ * @param op - implements the combinator's `op` method. It receives `rewrap`, a variant of `wrap` that reuses
+ * the existing combinator if the inner generator is unchanged. This avoids allocations for stateless
+ * generators.
  */
 function decorate(generator: Generator, wrap: Wrap, op: (context: Context, rewrap: Wrap) => Step): Generator {
   const rewrap: Wrap = (next) => (next === generator ? self : wrap(next));
@@ -33,9 +37,9 @@ function decorate(generator: Generator, wrap: Wrap, op: (context: Context, rewra
 }
 
 /**
- * Emits only the operations that pass `keep`. A rejected operation is replaced immediately, which skews the
- * ratios of a `mix`: g-counter keeps the non-negative half of pn-counter's adds, so it has one add per two
- * reads (MAELSTROM.md 10.5).
+ * Emits only the operations that pass `keep`. A rejected operation is replaced immediately, so filtering a
+ * `mix` changes its ratios. For example, g-counter filters out the negative half of pn-counter's adds. That
+ * leaves one add per two reads (MAELSTROM.md 10.5).
  */
 export function filter(keep: (op: OpSpec) => boolean, generator: Generator): Generator {
   const wrap: Wrap = (next) => filter(keep, next);
@@ -93,11 +97,11 @@ export function timeLimit(
 }
 
 /**
- * Emits operations until more than `maxProcesses` distinct processes have been available to run them.
+ * Stops emitting operations once it has seen more than `maxProcesses` distinct processes. As in Jepsen, each
+ * emitted operation counts all processes in the context, even those that never run anything.
  *
- * Each indeterminate operation leaves its process pending forever, and a linearizability checker must
- * consider it at every later point. As in Jepsen, a process counts if it is in the context when an operation
- * is emitted, even if it never runs one.
+ * The limit bounds the linearizability checker's work. An indeterminate operation leaves its process pending
+ * forever, and the checker must consider that operation at every later point.
  */
 export function processLimit(
   maxProcesses: number,
@@ -119,14 +123,17 @@ export function processLimit(
  * Paces the operations of all threads together. The first is due immediately, and each later one after a
  * delay that is uniform in [0, 2·`meanDelay`) (MAELSTROM.md section 8).
  *
- * As in Maelstrom, a stall is not compensated: after 100 ms without progress, a run at 1000 operations/s has
- * about 100 operations fewer. Ordinary timer lag is compensated, or the rate would be too low.
+ * Like Maelstrom, we do not catch up after a stall. At 1000 operations/s, a 100 ms stall costs the run about
+ * 100 operations. We do catch up after ordinary timer lag, because otherwise the rate would be too low.
  */
 export function stagger(meanDelay: Nanoseconds, generator: Generator): Generator {
   return staggerFrom({ meanDelay, isEndless: false }, null, generator);
 }
 
-/** A faster `stagger` for a generator that never ends or logs: it is not polled until an operation is due. */
+/**
+ * Like `stagger`, but faster, because it polls `generator` only when an operation is due. The generator must
+ * never end or log.
+ */
 export function staggerEndless(meanDelay: Nanoseconds, generator: Generator): Generator {
   return staggerFrom({ meanDelay, isEndless: true }, null, generator);
 }
@@ -136,7 +143,7 @@ interface StaggerOptions {
   readonly isEndless: boolean;
 }
 
-/** Lateness up to this counts as timer lag and is compensated. Anything beyond it is a stall. */
+/** The longest delay that `stagger` makes up for as timer lag. A longer delay counts as a stall. */
 const MAX_TIMER_LAG_NS: Nanoseconds = milliseconds(5);
 
 /** @param nextDue - when the next operation is due, or null before the first one */
@@ -250,12 +257,14 @@ function withStreams(getStream: GetOpStream, opIndex: number, generator: Generat
   });
 }
 
-/** Returns an operation's stream, positioned at its first number. It is valid until the next call. */
+/**
+ * Returns an operation's random stream, rewound to the start. The stream is valid only until the next call.
+ */
 type GetOpStream = (opIndex: number) => Random;
 
 /**
- * Caches the latest stream. Splitting costs more than drawing, and the same operation is polled several times
- * in a row, mostly without a draw.
+ * Caches the latest operation's random stream, because creating a stream costs more than drawing from it. The
+ * same operation is polled several times in a row, and most polls draw no numbers.
  */
 function createOpStreams(random: Random): GetOpStream {
   let cached: { readonly opIndex: number; readonly stream: Random } | null = null;

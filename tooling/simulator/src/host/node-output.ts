@@ -43,7 +43,7 @@ export function isOutgoingMessageLine(
   nodeId: string | undefined,
   loopbackTypes: ReadonlySet<string>,
 ): boolean {
-  // Skip the slow parse for lines that cannot be a JSON object, which covers most logs.
+  // Skip the slow parse if the line cannot be a JSON object. Most log lines return here.
   if (!line.trimStart().startsWith("{")) return false;
   const output = parseOutputLine(line);
   const isMessage = "message" in output && output.message.body !== null && output.trailing === null;
@@ -62,7 +62,7 @@ export function quoteLine(line: string): string {
   return `${line.slice(0, MAX_QUOTED_CHARS)}… (${line.length - MAX_QUOTED_CHARS} characters more)`;
 }
 
-/** Quotes a line of which only a prefix was read, so that its length is unknown. */
+/** Quotes the start of a line. Unlike `quoteLine`, it omits the length, because the rest was never read. */
 export function quotePrefix(prefix: string): string {
   return `${prefix.slice(0, MAX_QUOTED_CHARS)}… (truncated)`;
 }
@@ -95,8 +95,8 @@ interface RawEnvelope {
 }
 
 function isEnvelope(value: ExactJson): value is RawEnvelope & ExactRecord {
-  // Fast path: validate most envelopes without a copy. The `isExactRecord` checks exclude a `Float`, which
-  // the schema would accept as an object.
+  // Fast path: most envelopes can be validated without copying them. Check `isExactRecord` first, because the
+  // schema would mistake our `Float` number wrapper for a JSON object.
   const isPlainlyValid = isExactRecord(value) && isExactRecord(value.body) && checkEnvelope(value) === null;
   return isPlainlyValid || findEnvelopeViolation(value) === null;
 }
@@ -111,8 +111,8 @@ function findEnvelopeViolation(value: ExactJson): Violation | null {
 }
 
 /**
- * Sends a message without serializing it. Returns false instead if it may violate the protocol, because the
- * fault report needs the serialized line.
+ * Sends a message without serializing it. If the message may violate the protocol, sends nothing and returns
+ * false. The caller must then serialize it, because a fault report quotes the line.
  */
 export function sendIfFaultless(
   value: ExactJson,
@@ -172,9 +172,9 @@ function toAddressFault(
 }
 
 /**
- * Classifies a line that still has no newline when the run ends. A complete reply to a client is a fault,
- * because the client has given up by then. Any other text is ignored, because the node may still be writing
- * it.
+ * Classifies a line that still has no newline when the run ends. If the line is a complete reply to a client,
+ * reports a fault, because the client has given up waiting. Ignores any other text, because the node may
+ * still be writing it.
  */
 export function classifyUnfinishedLine(line: string): NodeFault | null {
   const output = parseOutputLine(line);

@@ -50,7 +50,9 @@ export interface Impairment {
   readonly loss: number;
   /** The probability that a message between nodes arrives twice. */
   readonly duplicate: number;
-  /** Each copy gets an independent extra delay, uniform in [0, reorderMs), so that others can overtake it. */
+  /**
+   * Reorders messages by delaying each delivery independently. The extra delay is uniform in [0, reorderMs).
+   */
   readonly reorderMs: number;
   /** The extra delay of all messages to and from each slow node. */
   readonly slowMs: ReadonlyMap<string, number>;
@@ -61,7 +63,8 @@ export type Delays = readonly number[];
 
 /**
  * Creates a sampler of message faults. Each kind of fault has its own random stream and always makes the same
- * number of draws per message. So disabling or weakening one kind leaves the others on the same messages.
+ * number of draws per message. If you disable or weaken one kind, the other kinds still hit the same
+ * messages.
  * @param nodes - the addresses of all nodes; other addresses are clients or services
  */
 export function createDelaySampler(
@@ -88,7 +91,10 @@ export function createDelaySampler(
   };
 }
 
-/** Takes control of message delivery from the random faults, to explore interleavings systematically. */
+/**
+ * Decides when each message is delivered, replacing the random faults. Used to explore interleavings
+ * systematically.
+ */
 export interface MessageScheduler {
   /**
    * Receives each message among nodes and services. The message stays in flight until `release` is called.

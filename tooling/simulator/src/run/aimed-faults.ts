@@ -44,7 +44,8 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
       const downtime = random.choice([QUICK_RESTART_NS, drawDuration(options)]);
       return triggers.crash(kind, event, downtime);
     }
-    // The nemesis can only end all network faults of a kind together, so they must not overlap.
+    // Skip this fault if the previous one is still active. The nemesis ends all network faults of a kind at
+    // once, so they must not overlap.
     if (isInForce) return false;
     isInForce = true;
     const target = random.choice([event.node, triggers.findBusiestNode() ?? event.node]);
@@ -59,7 +60,7 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
     return true;
   };
 
-  // Arm each trigger without waiting for the previous one, which may be waiting for a rare event.
+  // Arm the next trigger even if the previous trigger has not fired, because its event may be rare.
   const armNext = (): void => {
     triggers.runAfter(Math.ceil(random.float() * 2 * interval), armNext);
     const eventKind = isInForce ? undefined : drawEventKind(isCrash, options);
@@ -70,9 +71,9 @@ export function aimFaults(kind: AimedKind, options: AimOptions): void {
 }
 
 /**
- * Restarts a node after it sends a message type that is new, or has not been seen for `interval`. This
- * suggests a phase change, such as an election. Durable state is often written only then, too rarely for the
- * other triggers to catch.
+ * Restarts a node after it sends a message type that is new, or has not been seen for `interval`. Such a
+ * message suggests a phase change, such as an election. Nodes often write durable state only during these
+ * rare changes, so the other triggers would miss those writes.
  */
 function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, random }: AimOptions): void {
   const restartIfDue = (event: NodeEvent): boolean => {
@@ -88,9 +89,11 @@ function restartAtChanges(verb: "kill" | "power-loss", { triggers, interval, ran
 }
 
 /**
- * Lists the event kinds that a fault may target. Half of the crashes target disk events, because message
- * types would otherwise outnumber the four kinds of disk event. Omits "before a send": to peers and the disk,
- * a fault there looks the same as a fault after the previous event.
+ * Lists the event kinds that a fault may target. We reserve half of the crashes for disk events, because
+ * there are only four kinds of them, but many message types.
+ *
+ * We never target "before a send". Peers and the disk could not tell such a fault from a fault after the
+ * previous event.
  */
 function listCandidates(isCrash: boolean, { triggers, random }: AimOptions): readonly [string, EventKind][] {
   const seen = [...triggers.seenKinds];
@@ -100,8 +103,8 @@ function listCandidates(isCrash: boolean, { triggers, random }: AimOptions): rea
 }
 
 /**
- * Draws an event kind with weights that are random per run, as in swarm testing. A bug may need several
- * faults at the same kind of event.
+ * Draws an event kind. Each run weights the kinds randomly, as in swarm testing. A run therefore favours a
+ * few kinds, and can find bugs that need repeated faults at the same kind.
  */
 export function drawEventKind(isCrash: boolean, options: AimOptions): EventKind | undefined {
   const { random } = options;

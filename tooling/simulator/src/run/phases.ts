@@ -23,7 +23,7 @@ export const DEFAULT_RECOVERY_NS: Nanoseconds = seconds(10);
 /** The kinds of fault that can start and stop at random times. */
 type TimedKind = Exclude<FaultKind, "straggle"> | "partition";
 
-/** The value of each operation that starts a fault is one of its kind's variants, drawn at random. */
+/** The variants of each fault kind. An operation that starts a fault picks a random variant as its value. */
 const VARIANTS: { readonly [kind in TimedKind]: readonly string[] } = {
   partition: PARTITION_KINDS,
   "one-way": ONE_WAY_KINDS,

@@ -15,8 +15,8 @@ import type { Cluster } from "./cluster.ts";
 export type EventKind = Omit<CrashPoint, "occurrence">;
 
 /**
- * A nemesis operation that runs some time after an event. A fault is a list of steps. The last entry must be
- * a stop, and must have the longest delay.
+ * One step of a fault: a nemesis operation that runs some time after the triggering event. A fault's last
+ * step must be a `stop`, and must have the longest delay.
  */
 export interface FaultStep {
   readonly after: Nanoseconds;
@@ -45,8 +45,8 @@ export interface TriggersOptions {
 }
 
 /**
- * The number of messages that `findBusiestNode` considers. This covers a few protocol rounds, but still
- * reveals a takeover quickly.
+ * The number of recent messages that `findBusiestNode` considers. The window covers a few protocol rounds,
+ * but is short enough to notice a new leader quickly.
  */
 const RECENT_SENDS = 32;
 
@@ -79,7 +79,10 @@ export class Triggers {
     this.#armed.add({ kind, trigger });
   }
 
-  /** Reports an event, from inside the node's call. A trigger may halt the node before this returns. */
+  /**
+   * Reports an event while the node's send or disk call is still running. A trigger may halt the node before
+   * this method returns.
+   */
   notice(node: string, kind: EventKind, dest: string | null = null): void {
     const now = this.#options.clock.now();
     if (now !== this.#instant) this.#eventsOfInstant = [];

@@ -100,8 +100,8 @@ function adviseOnChallengeId(command: Command, operand: string): string | null {
 }
 
 /**
- * Web pages and editors turn hyphens into dashes, which users then copy: `–-nemesis partition`. Maelstrom
- * passes such arguments to the program, so the run silently has no partitions.
+ * Catches an option with a typographic dash, such as `–-nemesis partition`. Web pages and editors introduce
+ * these dashes. Maelstrom would pass the argument to the program, and silently run without partitions.
  */
 function adviseOnTypographicDash({ options }: Command, argv: readonly string[]): string | null {
   const misspelt = argv.find((argument) => /^-?[\u2010-\u2015\u2212]/.test(argument));

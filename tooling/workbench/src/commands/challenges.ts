@@ -126,7 +126,8 @@ export const challenges = defineCommand({
     store: textOption("--store <dir>", "folder for stored runs", "store"),
   },
   moreOptions: [...listForwardedOptions("challenges"), ...resultOptions],
-  // Whether there is a program depends on the working directory, so `read` decides.
+  // Always accept them here, and validate them later. Only the working directory tells us whether there is a
+  // program.
   acceptsProgramArgs: () => true,
   help: `Examples:
   glomers challenges                       in your repository: run every part that has a program

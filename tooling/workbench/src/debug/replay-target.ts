@@ -1,18 +1,18 @@
 /**
  * Finds the part of a node's transcript to replay, and the messages to stop before.
  *
- * Both come from the steps of the first finding's explanation, which name messages by id. New kinds of
- * findings therefore need no change here. A step is *guilty* if it is the root cause, and *wrong* if it is an
- * incorrect reply to a client. The *focus* is the line of the transcript that is closest to the mistake.
+ * We derive both from the first finding's explanation. Its steps cite messages by id, so new kinds of
+ * findings need no change here. A step has `isGuilty` if it is the root cause, and `isWrong` if it is an
+ * incorrect reply to a client. The *focus* is the transcript line closest to the mistake.
  *
- * For example, with this transcript:
+ * For example, in this transcript the read loses the value 7:
  *
  *     0 in   init          2 in   broadcast 7      4 in   read            6 in   broadcast 8
  *     1 out  init_ok       3 out  broadcast_ok     5 out  read_ok []      7 out  broadcast_ok
  *
  *     the finding                              focus   replayed   stops before   wrong output
- *     cites 2, and 5 as wrong (7 is lost)      5       0-5        2 and 4        5
- *     cites 2, then a guilty omission          2       0-3        2              none
+ *     cites line 2, and marks line 5 as wrong  5       0-5        2 and 4        5
+ *     cites line 2, and blames an omission     2       0-3        2              none
  *     does not mention this node               none    0-7        0              none
  */
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
@@ -70,8 +70,8 @@ export function findReplayTarget(
   const replayed = transcript.slice(start, end + 1);
 
   const inRange = (focus === null ? [] : [focus, ...cited]).filter((at) => start <= at && at <= end);
-  // Prefer cited messages to faults, such as an exit. For an exit we would stop at the last input, but the
-  // node may never have read that input. The finding cites the input that really caused the exit.
+  // If the finding cites messages, stop at those, and ignore node faults such as an exit. An exit would point
+  // us to the last input, but the node may have exited before reading it. The cited input is the real cause.
   const messages = inRange.filter((at) => transcript[at] !== undefined && !isNodeFault(transcript[at]));
   const evidence = messages.length > 0 ? messages : inRange;
   return {
@@ -94,7 +94,8 @@ function sortByRelevance(steps: readonly StoryStep[]): readonly StoryStep[] {
   const guilty = steps.find(({ isGuilty }) => isGuilty === true);
   const wrong = steps.filter(({ isWrong }) => isWrong === true);
   if (guilty === undefined) return [...wrong, ...steps];
-  // An omission has no message of its own. The closest evidence is in the steps just before it.
+  // If the root cause is something that the node failed to do, its step cites no message. The preceding steps
+  // are then the best evidence.
   const leadUp = steps.slice(0, steps.indexOf(guilty)).toReversed();
   return [guilty, ...wrong, ...leadUp, ...steps];
 }
@@ -115,8 +116,9 @@ function findUncitedFocus(
 }
 
 /**
- * Returns the last line to replay. If the focus is an input, the replay goes on to the node's reaction: the
- * most relevant cited output after it, or else whatever the node wrote before its next input.
+ * Returns the last line to replay. If `focus` is an input, the replay also includes the node's reaction. It
+ * ends at the most relevant later output that the finding cites. If there is none, it ends just before the
+ * next input.
  */
 function findLastLine(
   transcript: readonly TranscriptLine[],
@@ -131,8 +133,9 @@ function findLastLine(
 }
 
 /**
- * Returns the last replayed line if it is a wrong reply or a protocol violation. A message in a guilty step
- * does not count, because it may be correct: if the network lost it, the mistake is the missing retry.
+ * Returns the last replayed line if it is a wrong reply or a protocol violation. Ignores `isGuilty`, because
+ * the root-cause step may cite a correct message. For example, the network lost the message, and the node's
+ * mistake was not to retry.
  */
 function findWrongOutput(replayed: readonly TranscriptLine[], steps: readonly StoryStep[]): Output | null {
   const last = replayed.at(-1);

@@ -38,7 +38,7 @@ export async function measureHistory(path: string, max: HistorySize): Promise<Me
   for await (const chunk of readText(path)) {
     bytes += chunk.length;
     operations += chunk.toString("latin1").match(INVOCATION)?.length ?? 0;
-    // Copy the chunk, or a short read would keep its whole backing buffer alive.
+    // Copy the chunk. After a short read, it is a view of a larger buffer, and would keep that buffer alive.
     chunks?.push(Buffer.from(chunk));
     if (bytes > max.bytes || operations > max.operations) break;
   }

@@ -74,8 +74,8 @@ ${handlers.join("\n\n")}
 }
 
 /**
- * Returns the library's export for a workload: its name in camel case, except that `linKv` is taken by the
- * service client.
+ * Returns the name under which the library exports a workload. This is normally the camel-case name, but
+ * `linKv` already names the service client.
  */
 function getContractName(workload: WorkloadName): string {
   if (workload === "lin-kv") return "linKvWorkload";
@@ -121,8 +121,8 @@ ${handlers.join("\n\n")}
 }
 
 function renderPython(title: string, requests: readonly Request[]): string {
-  // Use a helper, so that the user has one line to replace. Ruff would spread an inline error over five
-  // lines.
+  // Return the error through `not_written`, so that the user only has to replace one line. Ruff would format
+  // an inline error as five lines.
   const renderResult = (request: Request): string =>
     request.task === null ? `{${renderReply(request)}}` : "maelstrom.not_written(body)";
   const branches = requests.map(

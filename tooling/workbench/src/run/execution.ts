@@ -1,4 +1,4 @@
-/** A host's input for one run, and its result. */
+/** The configuration and result types for executing one run on a host. */
 import type { MachineLoad, RunConfig, RunOutcome } from "@gossip-glomers/engine";
 import type { IoReach } from "@gossip-glomers/guests/node";
 import type { SavedFile } from "@gossip-glomers/history";

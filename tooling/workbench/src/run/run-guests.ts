@@ -63,8 +63,8 @@ export async function exploreGuests(
     latest = progress;
     onProgress(progress);
   });
-  // A worker that exceeded a limit was ended before it could report its totals. Its latest progress stands in
-  // for them, plus one for the run that was under way.
+  // If the worker exceeded a limit, we stopped it before it could report its totals. Use its last progress
+  // report instead, and add one for the unfinished run.
   const effort = exploration ?? { states: latest.states, runs: latest.runs + 1, deviations: 0 };
   return { ...effort, failure: run };
 }

@@ -21,7 +21,10 @@ import { findCompletions } from "./extract-script.ts";
 
 interface Arrivals {
   readonly script: Script;
-  /** The main phase's messages among nodes and services. Their delays exclude those of scripted faults. */
+  /**
+   * The messages that nodes and services exchanged during the main phase. Their `delays` exclude any delay
+   * that a scripted fault added.
+   */
   readonly pins: readonly Required<Pin>[];
 }
 
@@ -33,7 +36,8 @@ interface Transit {
 
 /**
  * @param options - the options of `run`, converted to a script
- * @param breaksTies - spaces the deliveries of one instant a nanosecond apart, which preserves their order
+ * @param breaksTies - whether to space simultaneous deliveries one nanosecond apart, so that a replay
+ * preserves their order
  */
 export function recordArrivals(
   run: Run,
@@ -73,7 +77,7 @@ function listTransits(run: Run, breaksTies: boolean): ReadonlyMap<number, Transi
   let lastDelivery = -1;
   for (const event of run.events) {
     if (event.kind === "send") {
-      // If a delivery has been moved, the messages that its handler sends move with it.
+      // If tie-breaking postponed a delivery, also postpone the messages that its handler sends.
       const at = Math.max(event.at, lastDelivery);
       transits.set(event.id, { pin: { ...createPin(event), at }, arrivals: [] });
     } else if (event.kind === "recv" || (event.kind === "drop" && event.reason === "down")) {
@@ -141,8 +145,8 @@ function findEndOfMainPhase(run: Run, options: TestOptions): Nanoseconds {
   const completions = run.history
     .filter(({ process }) => process !== "nemesis")
     .slice(0, 2 * operations.length);
-  // Include the last lost message. Once operations have been removed, a pinned network may lose a message
-  // after the last remaining operation.
+  // Extend the phase to the last lost message. A pinned network replays recorded losses. After the shrinker
+  // removes operations, such a loss may come after the last remaining operation.
   const lastLoss = [...run.drops.values()].findLast(({ reason }) => reason === "loss");
   const faultEnds = faults.map(({ to }) => to).filter(Number.isFinite);
   return Math.max(completions.at(-1)?.time ?? 0, lastLoss?.at ?? 0, ...faultEnds);

@@ -3,8 +3,10 @@
  * them.
  *
  * For example, a two-second `repeat` may duplicate dozens of heartbeats and only one relevant request. We
- * move each end of the interval inwards by binary search over the message times. Outages keep their length:
- * with a brief outage, a single retry would pass the regression test without fixing the bug.
+ * move each end of the interval inwards by binary search over the message times.
+ *
+ * We do not shorten outages. If an outage were brief, the user could pass the regression test by adding a
+ * single retry, without fixing the bug.
  */
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
 import { expandToLinks, milliseconds, type ScriptedFault } from "@gossip-glomers/simulator";

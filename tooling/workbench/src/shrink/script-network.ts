@@ -36,7 +36,8 @@ export function listScriptedNetworks(
     const added = [...groupBy(pins, formatLink)]
       .flatMap(([link, onLink]) => listLinkFaults(link, onLink, baseMs, winner))
       .toSorted((a, b) => a.from - b.from);
-    // The adjusted times of `script` are only meant for a network without latency.
+    // `recordArrivals` adjusted the times in `script` for zero latency. With any other latency, use the
+    // original script.
     const { faults, operations } = baseMs === 0 ? script : getScript(options);
     return withScript(withLatency(reliable, baseMs), { operations, faults: [...faults, ...added] });
   };
@@ -84,7 +85,7 @@ function listLinkFaults(
   return faults;
 }
 
-/** Lists what happened to a message beyond what the latency explains. */
+/** Lists the faults that reproduce one message's loss, duplication or delay beyond `latencyMs`. */
 function listEffects([firstMs, secondMs]: Delays, latencyMs: number): readonly Effect[] {
   if (firstMs === undefined) return [{ verb: "lose" }];
   const effects: Effect[] = [];

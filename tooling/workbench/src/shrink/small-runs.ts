@@ -1,4 +1,7 @@
-/** Searches for small random runs with a known failure, as further starting points for the shrinker. */
+/**
+ * Tries to reproduce a known failure in small random runs. The shrinker uses these runs as extra starting
+ * points.
+ */
 import type { TestOptions } from "@gossip-glomers/engine";
 import { Random } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
@@ -6,8 +9,8 @@ import type { TestCase } from "../run/test.ts";
 import type { Trials } from "./trials.ts";
 
 /**
- * The largest size to try. Random collisions need about this many operations. We skip this size if a smaller
- * run reproduces the failure.
+ * The largest run size to try. Bugs that depend on a random collision need about this many operations. We
+ * skip this size if a smaller run reproduces the failure.
  */
 const MAX_OPERATIONS = 1000;
 
@@ -20,7 +23,10 @@ const SIZES = [
   { operations: MAX_OPERATIONS, runs: 50 },
 ];
 
-/** The search's share of the remaining budget. The rest is for simplifying what it has found. */
+/**
+ * The fraction of the remaining budget that this search may use. The rest is reserved for shrinking the runs
+ * that it finds.
+ */
 const SEARCH_SHARE = 0.5;
 
 /**

@@ -19,7 +19,7 @@ import {
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
 import { delayOptimization } from "./delay-optimization.ts";
 
-/** Processes in real time are mostly idle. */
+/** Several real-time runs can share a processor, because their nodes are mostly idle. */
 const PROCESS_RUNS_PER_PROCESSOR = 6;
 
 /**
@@ -31,8 +31,8 @@ const MAX_BATCH_SIZE = 384;
 
 export interface SeedCase extends TestCase {
   /**
-   * Options for a second run with this seed, which is skipped if the first run fails. It never replaces the
-   * first run, whose result the sweep uses to choose options for later seeds.
+   * Options for a second run with the same seed. We skip the second run if the first fails. We always do the
+   * first run, because the sweep uses its result to choose options for later seeds.
    */
   readonly secondOptions: TestOptions | null;
 }
@@ -55,7 +55,10 @@ export interface SeedResult {
   readonly secondFailure: CompletedRun | null;
 }
 
-/** In virtual time, `jobs` affects neither the runs nor the order of their results. */
+/**
+ * Runs the seeds concurrently. In virtual time, the results and their order are the same for any `jobs`
+ * value.
+ */
 export async function runSeeds(
   seeds: readonly number[],
   { code, signal, jobs, drawCase, shouldStop }: SeedsConfig,

@@ -8,7 +8,7 @@ import type { CycleEdge } from "./witness.ts";
 
 /** The two micro-operations behind a data dependency. */
 export interface DependencyExplanation {
-  /** `:type`, `:key`, `:value` and, unless the type is wr, `:value'`. */
+  /** Contains `:type`, `:key` and `:value`. For ww and rw, it also contains `:value'`. */
   readonly record: DatumRecord;
   readonly fromStep: MicroOperation;
   readonly toStep: MicroOperation;

@@ -1,9 +1,9 @@
 /**
  * Decides whether a history of transactions satisfies a guarantee, by the guarantee's definition.
  *
- * Elle looks for cycles among the dependencies that it can infer, so it misses whatever depends on the order
- * of blind writes. These checks are complete: valid means that an execution was found. The cheapest come
- * first.
+ * Elle only looks for cycles among the dependencies that it can infer. It therefore misses violations that
+ * depend on the order of blind writes. Our checks are complete: a history is valid only if we find a legal
+ * execution. The cheapest checks run first:
  *
  * 1. reads-from.ts links each read to its write, and finds reads that are impossible in any order.
  * 2. dependency-graph.ts collects the dependencies that are certain. A cycle among them is a violation, and
@@ -39,8 +39,8 @@ export interface Violated {
 export type Undecided = SearchUnfinished | RepeatedValues;
 
 /**
- * The search stopped before it had ordered the blind writes. No impossible read, and no cycle of known
- * dependencies, was found.
+ * The search stopped before it found an order for the blind writes. The earlier checks passed: every read is
+ * possible, and the known dependencies are acyclic.
  */
 export interface SearchUnfinished {
   readonly valid: "unknown";
@@ -83,9 +83,9 @@ export function checkGuarantee(
 }
 
 /**
- * A shortcut for guarantees that need a search: checks the real-time variant, with half the budget. If that
- * variant holds, so does the requested guarantee. Many stores satisfy it, and it leaves far fewer orders to
- * search.
+ * Tries the stricter real-time variant of the guarantee first, using half the budget. If that variant holds,
+ * the requested guarantee holds too. This often saves time, because many stores respect real-time order, and
+ * there are far fewer orders to search. Applies only to guarantees that need a search.
  */
 function holdsInRealTime(readsFrom: ReadsFrom, { level, order }: Guarantee, meter: WorkMeter): boolean {
   if (order === "realtime" || !isAtLeast(level, "snapshot-isolation")) return false;

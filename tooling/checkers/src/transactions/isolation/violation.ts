@@ -19,7 +19,7 @@ export type ReadViolation =
   | ReorderedAppends
   | IncompatibleOrder;
 
-/** The read returned `value`, or a list with that element, and no transaction wrote it to the key. */
+/** The read returned `value`, alone or in a list, but no transaction wrote that value to the key. */
 export interface GarbageRead {
   readonly kind: "garbage-read";
   readonly read: Access;
@@ -43,7 +43,7 @@ export interface InternalInconsistency {
   readonly earlier: Access;
 }
 
-/** The list that was read has the element of `write` more than once. */
+/** `write` appended an element once, but `read` returned that element several times. */
 export interface DuplicateElement {
   readonly kind: "duplicate-elements";
   readonly read: Access;
@@ -51,7 +51,8 @@ export interface DuplicateElement {
 }
 
 /**
- * One transaction appended `first` and then `second`, but the list has `second` without `first` before it.
+ * One transaction appended `first` and then `second`. The read returned `second`, but `first` was missing or
+ * came later.
  */
 export interface ReorderedAppends {
   readonly kind: "reordered-appends";
@@ -60,7 +61,7 @@ export interface ReorderedAppends {
   readonly second: Access;
 }
 
-/** Two reads of a list of which neither is a prefix of the other. */
+/** Two reads of the same list disagree: neither result is a prefix of the other. */
 export interface IncompatibleOrder {
   readonly kind: "incompatible-order";
   readonly read: Access;
@@ -96,8 +97,11 @@ export interface ClientDependency {
 }
 
 /**
- * Adya's direct dependencies: `to` read what `from` wrote (wr), wrote a later version than `from` wrote (ww),
- * or wrote a later version than `from` read (rw).
+ * One of Adya's direct dependencies:
+ *
+ * - wr: `from` wrote a version, and `to` read it.
+ * - ww: `from` wrote a version, and `to` wrote a later version.
+ * - rw: `from` read a version, and `to` wrote a later version.
  */
 export interface DataDependency {
   readonly type: "wr" | "ww" | "rw";
@@ -109,6 +113,9 @@ export interface DataDependency {
   readonly source?: Access;
   /** For ww and rw, a read that reveals the order of the two versions. */
   readonly revealedBy?: Access;
-  /** For ww and rw, if no read reveals the order: the cycle that the opposite order would close. */
+  /**
+   * Justifies a ww or rw dependency when no read reveals the version order. The opposite order would create
+   * this cycle.
+   */
   readonly otherwise?: Cycle;
 }

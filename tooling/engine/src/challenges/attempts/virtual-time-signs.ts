@@ -25,8 +25,8 @@ export async function readVirtualTimeSigns(
   const signs = readTraceSigns(part, evidence, run);
   const mayHaveMetGap =
     isForeign && signs.symptom !== undefined && !signs.hasCrashed && evidence.problem !== "storm";
-  // Count the run as failed if we suspect an error in our runtime emulation. Otherwise, if one handler always
-  // failed, an extra test would be excused as too short.
+  // Count the run as failed if we suspect a bug in our runtime emulation. Such a bug may break one handler on
+  // every call, and an extra test would otherwise blame its own short duration.
   if (!signs.hasFailed && !mayHaveMetGap) return signs;
   const { outcome } = run;
   const isComplete = outcome.kind === "judged" && outcome.judged.interrupted === null;

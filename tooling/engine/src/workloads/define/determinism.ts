@@ -2,7 +2,7 @@
  * Stops a workload's code from using the clock or unseeded randomness, which would make runs unrepeatable.
  */
 
-/** Thrown at the call of a forbidden function, so its stack has the caller's line. */
+/** Thrown when a workload calls a forbidden function. The stack trace points to that call. */
 export class ForbiddenCall extends Error {
   override readonly name: string = "ForbiddenCall";
   /** The function as a user writes it, such as `Math.random()`. */
@@ -14,7 +14,10 @@ export class ForbiddenCall extends Error {
   }
 }
 
-/** Checked on every call, because a library may keep a guarded function and call it after the guard ends. */
+/**
+ * Whether guarded functions should throw right now. They check this on every call, because a library may keep
+ * a reference to them after the guard ends.
+ */
 let isGuarding = false;
 
 /** Runs synchronous code in which the clock and `Math.random` throw `ForbiddenCall`. */

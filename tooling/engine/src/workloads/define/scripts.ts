@@ -43,9 +43,9 @@ const MAX_PAIRS = 3;
 const MAX_DRAWS = 200;
 
 /**
- * Generates two conflicting operations per request type. It finds the types by calling `generate` for a
- * client with no earlier calls. To force conflicts, both operations share a seed, and all pairs use the same
- * key.
+ * Generates a pair of conflicting operations for each request type. To discover the types, we call `generate`
+ * repeatedly, as if for a new client. To force conflicts, both operations in a pair share a seed, and all
+ * pairs use the same key.
  */
 export function listConflictingOperations(definition: Definition, nodeCount: number): readonly string[] {
   const pairs = new Map<string, readonly OpSpec[]>();

@@ -61,7 +61,7 @@ export function updateUnread(unread: Offsets, operation: Operation): Offsets {
 /** Removes the targets that a poll has reached. Returns the same map if it has reached none. */
 export function withoutReached(targets: Offsets, polled: Offsets): Offsets {
   const reached = [...polled].filter(([key, offset]) => (targets.get(key) ?? Infinity) <= offset);
-  // Most polls reach nothing new, and there may be hundreds of targets to copy.
+  // Avoid copying the map. It may contain hundreds of targets, and most polls reach none of them.
   if (reached.length === 0) return targets;
   const remaining = new Map(targets);
   for (const [key] of reached) remaining.delete(key);

@@ -29,7 +29,7 @@ type Undo = () => void;
 /** Drops what nodes print through `console`, until the returned function is called. */
 export const muteNodeConsole: () => Undo = shareOverrides(() => CONSOLE_METHODS.map(muteConsoleMethod));
 
-/** The globals are replaced from the start of the first node until the end of the last. */
+/** Replaces the globals when the first node starts, and restores them when the last node stops. */
 export const nodeGuard: NodeGuard = { enter: shareOverrides(replaceGlobals), runAsNode };
 
 /** Runs may overlap, so the first user installs the overrides, and the last one undoes them. */

@@ -51,8 +51,8 @@ export class RunFolders {
   }
 
   /**
-   * Returns the working directory for a program. Maelstrom starts nodes in the system's temporary directory,
-   * so a program that may depend on files in there starts there too.
+   * Returns a program's working directory. Maelstrom starts nodes in the system's temporary directory. We do
+   * the same only if the program may need files from that directory.
    */
   prepareWorkingDirectory(program: string, args: readonly string[]): string {
     return mayUseSystemTempFiles(program, args) ? tmpdir() : this.prepareOwnWorkingDirectory();
@@ -118,7 +118,10 @@ export class RunFolders {
   }
 }
 
-/** Whether the program is itself in the temporary directory, or an argument is a path relative to it. */
+/**
+ * Whether the program is in the system's temporary directory, or an argument is a relative path that exists
+ * in that directory.
+ */
 function mayUseSystemTempFiles(program: string, args: readonly string[]): boolean {
   if (realpathSync(dirname(program)) === realpathSync(tmpdir())) return true;
   const values = args.map((arg) => arg.replace(/^--?[\w-]+=/, ""));

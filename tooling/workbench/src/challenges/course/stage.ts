@@ -27,11 +27,11 @@ export interface Stage {
   /** Null if the round has not passed, or if no later part remains. */
   readonly nextStep: Step | null;
   /**
-   * The step that skips past parts with performance limits. Set only if the current or next part has such
+   * How to skip ahead to a part without performance limits. Set only if the current or next part has such
    * limits.
    */
   readonly skipStep: Step | null;
-  /** The step back to the first unsolved part before this one. */
+  /** How to return to the earliest part that the user has left unsolved. Only parts before `part` count. */
   readonly backStep: Step | null;
 }
 

@@ -1,4 +1,4 @@
-/** `challenges --hint`: finds out which hint of which part is meant, and prints it. */
+/** Implements `challenges --hint`: determines the part and the hint number, and prints that hint. */
 import { type Option, OptionError, PARTS, type Part } from "@gossip-glomers/engine";
 import { getCliName } from "../../cli/cli-name.ts";
 import type { Context } from "../../cli/context.ts";
@@ -18,8 +18,9 @@ export const hintOption: Option<string | true | null> = {
 };
 
 /**
- * Prints a hint. If the command names no part, `value` may be a part, as in `--hint 3b`. `--hint 3` could
- * mean challenge 3 or the third hint. We choose the hint if it exists and we know the user's current part.
+ * Prints a hint. If the command names no part, `value` may be a part, as in `--hint 3b`. A number is
+ * ambiguous: `--hint 3` could mean challenge 3 or the third hint. We treat it as a hint number if that hint
+ * exists and we know the user's current part.
  *
  * @throws {OptionError} if there is no such hint, or it is not clear which part is meant
  */
@@ -61,7 +62,10 @@ export async function printHint(
   return exitCode.valid;
 }
 
-/** For a whole challenge, such as 3, picks the user's current part, or else the first. */
+/**
+ * Picks one part when the user names a whole challenge, such as 3. Prefers their current part, and defaults
+ * to the first.
+ */
 async function chooseAmong(
   named: readonly Part[],
   options: ChallengesOptions,
@@ -75,9 +79,9 @@ async function chooseAmong(
 }
 
 /**
- * Returns the part that follows the user's furthest pass. Considers only parts that have a program. Earlier
- * parts are skipped even if they are `changed` or `failed`, because users keep extending one program, and a
- * solution to 3e may fail 3d.
+ * Finds the most advanced part that the user has passed, and returns the next part. Considers only parts that
+ * have a program. Ignores earlier parts even if they are `changed` or `failed`. Users keep extending one
+ * program, so their solution to 3e may now fail 3d.
  */
 async function findCurrentPart(
   parts: readonly Part[],

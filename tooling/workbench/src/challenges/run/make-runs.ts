@@ -56,7 +56,8 @@ export async function makeRuns(
 
   function openGuest(guest: TestSubject): void {
     const executor = createExecutor(task, guest, context, onProgress);
-    // Plan a process run only for the user's programs, because our solutions are tested on Maelstrom.
+    // Only the user's programs need a confirming run with real processes. Our own solutions are already
+    // tested on Maelstrom.
     if (guest.kind === "guest" && task.presentation.isOwnProgram)
       plan = planRuns(part, { isOfficialOnly, processRun: guest.runtime.processRun });
     const official = plan.find(({ kind }) => kind === "official");
@@ -92,7 +93,8 @@ export async function makeRuns(
       if (mayMove && resolved.kind === "guest" && resolved.realTimeNeed !== undefined)
         return { conditions, signs: { hasFailed: true, realTimeNeed: resolved.realTimeNeed } };
       if (resolved.kind === "bin") runners.real = openProcess({ subject, resolved });
-      // Disable the fallback loader, because moving to real time gives a more reliable verdict.
+      // Disable `loadFallback`. This program can fall back to real time instead, where the verdict is more
+      // reliable.
       else if (mayMove && resolved.kind === "guest") openGuest({ ...resolved, loadFallback: undefined });
       else openGuest(resolved);
       return { conditions, signs: { hasFailed: false } };
@@ -105,7 +107,7 @@ export async function makeRuns(
 
   async function openRunner({ planned, earlier }: Position, conditions: Conditions): Promise<Runner | null> {
     if (planned.name === "process") {
-      // The run may have to wait for a build of its own.
+      // Show progress now, because the process run may have to wait for a separate build.
       onProgress({
         caption: captionRun(part, planned),
         text: "preparing the process run…",
@@ -128,8 +130,8 @@ export async function makeRuns(
   }
 
   const first = await load(getFirstConditions(task.subject.kind === "bin" ? "real" : "virtual", mayMove));
-  // Pass a signal that never aborts, because even an interrupted part needs a runner. That runner then ends
-  // the run immediately.
+  // Pass a signal that never aborts, so that loading completes even after an interrupt. The part still needs
+  // a runner, and the runner will end the run immediately.
   const { counted } = await makeAttempts(
     first,
     ({ conditions }) => load(conditions),

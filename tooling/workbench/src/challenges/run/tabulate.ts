@@ -70,9 +70,9 @@ function tabulatePart(part: Part, results: PartResults, lookUpMetrics: LookUpMet
 }
 
 /**
- * Finds the baseline for a requirement such as "fewer messages than in 5b". Prefers a stored pass from
- * different code over the current results. The current command runs the same code for both parts, so its
- * results would only compare that code with itself.
+ * Finds the baseline for a requirement such as "fewer messages than in 5b". If different code passed 5b
+ * earlier, we prefer that stored result. The current command runs the same code for both parts, so using its
+ * results would compare the code with itself.
  */
 function createMetricsLookup(
   parts: readonly Part[],
@@ -86,8 +86,8 @@ function createMetricsLookup(
     if (result?.kind !== "decided") return stored;
     if (result.verdict.outcome !== "passed") return `part ${id} has not passed`;
     const isSameProgram = parts.some((part) => part.id === id);
-    // Skip the comparison if the same workspace solution runs both parts, because there is no earlier version
-    // to compare it with.
+    // Skip the comparison if one workspace solution solves both parts. Solutions have no stored passes, so
+    // there is no earlier version to compare with.
     if (isSameProgram && lookUpStored === null) return `same arguments as in part ${id}`;
     return { metrics: new Map(result.verdict.metrics), name: id, isSameProgram };
   };

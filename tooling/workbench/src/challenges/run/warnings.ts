@@ -53,8 +53,8 @@ export async function listException(
 }
 
 /**
- * Whether to show the code behind an exception warning. Skips timeouts during a network fault, which are
- * expected, and whose listing would push the warnings off the screen.
+ * Whether to print a code listing with an exception warning. Timeouts during a network fault get no listing.
+ * They are expected, and the listing would push the warnings off the screen.
  */
 function needsListing(finding: Finding): boolean {
   return showsException(finding) && getTraits(finding).isDueToFault !== true;
@@ -66,8 +66,8 @@ function describeWarning({ story }: Finding): string {
 }
 
 /**
- * Returns the findings of a valid run. They are all warnings. Returns nothing for an extra test that is not
- * valid, because those findings are artifacts of the test's short duration.
+ * Returns the findings of a valid run, which are all warnings. If an extra test is not valid, its findings
+ * only reflect that the test was too short, so we omit them.
  */
 export function listFindings({ outcome }: CompletedRun): readonly Finding[] {
   return outcome.kind === "judged" && outcome.judged.valid === true ? outcome.judged.findings : [];

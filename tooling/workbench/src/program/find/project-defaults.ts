@@ -28,8 +28,8 @@ interface Default {
 }
 
 /**
- * Supplies `-w` when testing the node of a `glomers new` project. With `--bin`, Maelstrom's default workload
- * still applies.
+ * Fills in a missing `-w` when testing a `glomers new` project. If the user passes `--bin`, we keep
+ * Maelstrom's default workload instead.
  */
 export function withProjectWorkload(command: Command): Command {
   return withDefault(command, async (line) => {
@@ -113,8 +113,8 @@ async function findNamedProject(file: string, { directory, env }: CommandLine): 
 function selectWorkload({ template, node }: Project): string | null {
   if (node.mayServeLinKv) return MAELSTROM_DEFAULT_WORKLOAD;
   const original = workloadNames.find((name) => name === template.workload);
-  // If the node handles no workload yet, use the workloads that its code mentions. An `--empty` template
-  // mentions its request type without replying.
+  // If the node handles no workload yet, use the workloads that its code mentions. For example, a fresh
+  // `--empty` template names its request types, but does not implement them.
   const shown = node.workloads.length > 0 ? node.workloads : node.mentionedWorkloads;
   if (original !== undefined && (!hasWorkloadSigns(original) || shown.includes(original))) return original;
   const [handled = null, ...others] = node.workloads;

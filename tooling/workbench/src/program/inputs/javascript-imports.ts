@@ -8,7 +8,7 @@ import { statIfPresent } from "../files/stat.ts";
 import type { DiskCache } from "./disk-cache.ts";
 import { getStem, TOOL_FOLDERS } from "./file-kinds.ts";
 
-/** The specifier is missing if the argument is computed. */
+/** Matches a `require` call. Captures the specifier only if the argument is a string literal. */
 const REQUIRE = /\brequire\s*\(\s*(?:["']([^"'\n]+)["']\s*\))?/g;
 
 /** With these modules, a program can run a file that it does not import. */

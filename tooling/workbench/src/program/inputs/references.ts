@@ -11,8 +11,8 @@ import { type InputScope, isInProject } from "./scope.ts";
 
 export interface Reference {
   /**
-   * `project` is a whole folder of inputs, `version` is an installed package's manifest, and `tsconfig` is a
-   * compiler config.
+   * What `path` points to: a path named in the code (`named`), a whole folder of inputs (`project`), an
+   * installed package's manifest (`version`), or a compiler config (`tsconfig`).
    */
   readonly kind: "named" | "project" | "version" | "tsconfig";
   readonly path: string;
@@ -65,8 +65,8 @@ function isLocalPackage(path: string, disk: DiskCache): boolean {
 }
 
 /**
- * Whether a mentioned path may be data that the program reads. For example, /etc/node.json may be, but /tmp
- * and /usr/bin/env are not.
+ * Whether a path found in the source could be the program's input data. For example, true for /etc/node.json,
+ * but false for /tmp and /usr/bin/env.
  */
 function mayBeRead(path: string, mention: string, file: string, scope: InputScope): boolean {
   const isSystemPath = mention.startsWith("/") && !isInProject(path, scope);

@@ -15,7 +15,10 @@ import { isCommandLine, listNamedFiles } from "../command-line.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
 import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 
-/** A missing file may be our fault, because the process run sees only a partial copy of the disk. */
+/**
+ * Matches errors about a missing file. These may be our fault, because the confirming process runs on a
+ * partial copy of the user's files.
+ */
 const MISSING_FILE = /\b(File|Module)NotFoundError\b|No such file or directory|No module named/;
 
 export const PYTHON: Runtime<PythonProgram> = {
@@ -56,9 +59,9 @@ function planProcess({ subject, path }: LocatedGuest, directory: string): Subjec
 }
 
 /**
- * Plans the real process that confirms a virtual-time pass. It starts the interpreter directly, by the path
- * that the build resolved. The process has a temporary home folder, so a wrapper such as uv would not find
- * Python.
+ * Plans the real process that confirms a virtual-time pass. We start Python directly, using the interpreter
+ * path from the build. A wrapper such as uv would not find Python, because the process gets a temporary home
+ * folder.
  */
 async function planConfirmation(
   guest: LocatedGuest,
@@ -106,8 +109,8 @@ async function build({ subject, path }: LocatedGuest, options: BuildOptions): Pr
 }
 
 /**
- * Returns the Python script that `--bin` starts. For a command line, returns null unless virtual time would
- * use the same interpreter.
+ * Returns the Python script that `--bin` starts, or null. If `--bin` is a command line, it must use the same
+ * interpreter that virtual time would use.
  */
 async function findSource(bin: Subject, directory: string): Promise<string | null> {
   const paths = isCommandLine(bin, directory)

@@ -18,7 +18,7 @@ export interface ThreadTimes {
 export interface TreeReading {
   /** The living threads, by id. */
   readonly threads: ReadonlyMap<string, ThreadTimes>;
-  /** The processor time of all threads and children, also of those that have ended. */
+  /** The total CPU time of all threads and child processes, including those that have exited. */
   readonly ranMs: number;
   /**
    * Whether the tree is only a client, such as `docker` or `ssh`, for a program whose processes we cannot
@@ -31,7 +31,7 @@ export interface SchedulerReading {
   /** The number of processors that we may use, and their idle time. */
   readonly processors: number;
   readonly idleMs: number;
-  /** The processor time that a cgroup's quota has withheld from us and the nodes. */
+  /** The CPU time that glomers and the nodes have lost to cgroup throttling. */
   readonly throttledMs: number;
   /** The thread that delivers the messages. */
   readonly ownThread: ThreadTimes;

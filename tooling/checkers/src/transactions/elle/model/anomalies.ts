@@ -33,7 +33,7 @@ const OTHER_IMPLICATIONS: Readonly<Record<string, readonly string[]>> = {
   G1b: ["G1"],
   // If two reads fit no single order of appends, one of them saw a version that never committed.
   "incompatible-order": ["G1a"],
-  // Reading one's own later write is a cycle of one wr edge.
+  // If a transaction reads its own later write, it has a wr edge to itself. That edge is a cycle.
   "future-read": ["G1c"],
   // Appending to an aborted version amounts to reading it.
   "dirty-update": ["G1a"],
@@ -61,7 +61,7 @@ export function impliedAnomalies(anomalies: Iterable<string>): ReadonlySet<strin
   return reachable(implies, anomalies);
 }
 
-/** `anomalies` and all that imply one of them. */
+/** Returns the given anomalies, plus every anomaly that implies any of them. */
 export function anomaliesImplying(anomalies: Iterable<string>): ReadonlySet<string> {
   return reachable(impliedBy, anomalies);
 }

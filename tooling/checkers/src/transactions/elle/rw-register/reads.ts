@@ -1,4 +1,6 @@
-/** The anomalies of rw-register that single reads show: G1a, G1b and `internal` (MAELSTROM.md 15.4). */
+/**
+ * Finds the rw-register anomalies that a single read can prove: G1a, G1b and `internal` (MAELSTROM.md 15.4).
+ */
 import { type Identity, identityOf, isSameDatum } from "../../../datum/identity.ts";
 import { operationRecord } from "../../../datum/operation-record.ts";
 import { isWrite, type MicroOperation, type Transaction } from "../../transaction.ts";
@@ -18,7 +20,7 @@ export function addReadAnomalies(
       const write = keys.get(step.keyIdentity)?.hiddenWrites.get(identityOf(step.value));
       if (write === undefined) continue;
       const { transaction: writer, operation, isFinal } = write;
-      // A read can be both G1a and G1b. Its witness then names the abort, which is the more basic fault.
+      // If a read is both G1a and G1b, describe it as an aborted read, because that is the more basic fault.
       const isAborted = writer.status === "fail";
       const kind = isAborted ? "aborted-read" : "intermediate-read";
       const dirtyRead = readCase(
@@ -38,7 +40,8 @@ function findInconsistentRead(reader: Transaction): readonly AnomalyCase[] {
     const previous = previousSteps.get(step.keyIdentity);
     previousSteps.set(step.keyIdentity, step);
     if (isWrite(step) || previous === undefined) continue;
-    // Elle 0.2.2 takes nil and false to mean that nothing is known, and allows anything after them.
+    // Accept any read after a nil or false value. Elle 0.2.2 does too, because it treats those values as
+    // unknown.
     if (previous.value === null || previous.value === false) continue;
     if (isSameDatum(previous.value, step.value)) continue;
     return [

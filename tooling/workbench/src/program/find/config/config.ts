@@ -14,7 +14,9 @@ export interface ConfigEntry {
 export interface Config {
   /** Keyed exactly as in the file. `part-keys.ts` parses the keys. */
   readonly parts: ReadonlyMap<string, ConfigEntry>;
-  /** Whether the entries are a workspace's packages, which run as with `--solutions`. */
+  /**
+   * Whether the entries are packages in a workspace. If so, they run as if the user had passed `--solutions`.
+   */
   readonly isSolutions: boolean;
 }
 

@@ -18,7 +18,10 @@ import { listCommandFiles, listTaskNames, type OwnerCommand, parseOwnerCommands 
 import { createExecutableCandidate, findExecutables, findScripts } from "./scripts.ts";
 import { identifyTemplate, type Template } from "./template.ts";
 
-/** Skipped, because CMake stores compiler probes here, and timestamp files that end in `.ts`. */
+/**
+ * We skip this folder, because its files only look like programs. CMake stores compiler probes and `.ts`
+ * timestamp files there.
+ */
 const CMAKE_FILES = /(^|\/)CMakeFiles\//;
 
 export interface FolderContents {
@@ -28,7 +31,10 @@ export interface FolderContents {
   readonly hasCode: boolean;
   /** Whether any of that code speaks Maelstrom's protocol. */
   readonly hasNodeCode: boolean;
-  /** Whether all nodes here belong to a copy of glomers, and none of the user's commands runs them. */
+  /**
+   * Whether the folder contains only the nodes bundled with glomers. False if one of the user's commands runs
+   * such a node.
+   */
   readonly hasOnlyOurNodes: boolean;
   /**
    * Whether the folder counts as a project. The home folder and its ancestors count only if `isCheckout`
@@ -42,7 +48,7 @@ export interface FolderContents {
   readonly templates: ReadonlyMap<string, Template>;
   /** The user's Maelstrom commands. */
   readonly commands: readonly OwnerCommand[];
-  /** Pairs each of those commands with the programs that it may refer to. */
+  /** Pairs each entry of `commands` with the programs that it may run. */
   readonly targets: readonly CommandTarget[];
   /** The names of the user's scripts and rules, such as `test-3e`. */
   readonly taskNames: readonly string[];
@@ -61,8 +67,8 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
   const userFiles = files.filter((path) => !ourPaths.some((ours) => isWithin(path, ours)));
   const contents = readContents(folder, userFiles, env, { isComplete, hasOnlyOurNodes: false });
   if (ourPaths.length === 0) return contents;
-  // Keep our bundled nodes if a Maelstrom command of the user's runs any of them. The user may have edited
-  // that solution.
+  // Keep our bundled nodes if the user's Maelstrom commands run any of them, because the user may have edited
+  // that node.
   const bins = contents.commands.map(({ file, bin }) => join(dirname(file), bin));
   const namesOurs = bins.some((bin) => ourPaths.some((ours) => bin.includes(ours)));
   if (contents.hasNodeCode && !namesOurs) return contents;
@@ -127,8 +133,8 @@ export function findCandidates(tree: SourceTree, env: NodeJS.ProcessEnv = proces
 }
 
 /**
- * Finds executables that a command names but the scan missed, since most users add build output to
- * `.gitignore`.
+ * Finds executables that the user's commands mention but that the file scan missed. The scan respects
+ * `.gitignore`, and most users ignore their build output.
  */
 function findIgnoredExecutables(
   commands: readonly OwnerCommand[],
@@ -155,8 +161,8 @@ function containsHome(folder: string, env: NodeJS.ProcessEnv): boolean {
 }
 
 /**
- * Whether a home folder is a project's checkout. A dotfiles repository is not: it has no manifest and tracks
- * no node.
+ * Whether a home folder is a Git checkout of a project. It must contain a manifest or a tracked node, so that
+ * a dotfiles repository does not count.
  */
 function isCheckout({ root, manifests }: SourceTree, candidates: readonly Candidate[]): boolean {
   if (!existsSync(join(root, ".git"))) return false;
