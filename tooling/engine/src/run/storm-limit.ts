@@ -37,7 +37,7 @@ const MAX_MESSAGES = 500_000;
 const MAX_MESSAGES_PER_OPERATION = 1_000;
 
 /**
- * Traffic below this rate is always allowed. In a long run with few operations, heartbeats alone can exceed
+ * Keeps heartbeats from counting as a storm. In a long run with few operations, heartbeats alone can exceed
  * both limits above, but they stay far below this rate.
  */
 const MAX_MESSAGES_PER_SECOND = 2_000;

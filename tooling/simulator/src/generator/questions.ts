@@ -13,7 +13,7 @@ export interface Attempt {
 }
 
 export interface Question {
-  /** @param attempts - the earlier, unsuccessful attempts */
+  /** @param attempts - the earlier attempts, which did not settle the question */
   createOp(attempts: readonly Attempt[], random: Random): OpSpec;
   isSettledBy(attempt: Attempt): boolean;
 }

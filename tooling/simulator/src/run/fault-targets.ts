@@ -12,7 +12,7 @@ export type PartitionKind = (typeof PARTITION_KINDS)[number];
 
 /**
  * Picks a random partition. As in Maelstrom, some partitions cut no links: `minority-third` with up to three
- * nodes, and any partition of a single node.
+ * nodes, and every kind in a one-node cluster.
  */
 export function drawGrudge(kind: PartitionKind, nodes: readonly string[], random: Random): Grudge {
   switch (kind) {
