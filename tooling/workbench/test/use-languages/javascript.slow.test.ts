@@ -441,7 +441,7 @@ describe("commands", () => {
     const { code, out } = await glomers(path, "explore", "-w", "broadcast", "--module", "node");
     expect(code).toBe(1);
     expect(out).toMatch(toPattern(phrase("step-but-lost", { step: ANY_PHRASE }), "node/node.mjs:10)"));
-    expect(out).toMatch(/^▶ {3}node\/node\.mjs:10 .*send\(/m);
+    expect(out).toMatch(/^▶ {3}node\.mjs:10 .*send\(/m);
     expect(out).not.toContain("maelstrom.mjs");
   });
 
