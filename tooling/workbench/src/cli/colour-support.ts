@@ -1,4 +1,3 @@
-
 export interface ColourConditions {
   readonly isTerminal: boolean;
   readonly argv: readonly string[];
