@@ -17,6 +17,9 @@
  * have its message. An offset that is lost in a crash, and assigned again, has therefore never been seen.
  * With `eager` too, that wait is one round trip, and not a gossip round in each direction.
  *
+ * If `acks` covers all peers, waiting also keeps the offsets in order. By the time the client learns its
+ * offset, every node has seen that offset, and will assign only higher ones.
+ *
  * A restarted node serves no client until it has recovered from all others: see `recovery.ts`, next to
  * `watermark.ts`. A new node need not wait: see `first-start.ts`.
  */

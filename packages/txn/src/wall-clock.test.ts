@@ -1,4 +1,4 @@
-/** Pins down how last-write-wins depends on the wall clock, as the README describes it. */
+/** Pins down how last-write-wins depends on the wall clock, as protocol's docs/gossip.md describes it. */
 import { cluster } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { server } from "./index.ts";

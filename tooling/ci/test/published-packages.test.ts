@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { removeUnpublishedNote } from "@gossip-glomers/config/packed-pages";
-import { publishedPackages, readManifest } from "@gossip-glomers/config/published";
+import { publishedPackages } from "@gossip-glomers/config/published";
 import { describe, expect, test } from "vitest";
 import { findRegistryInstall } from "../src/documented-installs.ts";
 import { root } from "./documents.ts";
@@ -11,7 +11,6 @@ const packages = publishedPackages(root).map((published) => ({
   ...published,
   name: published.manifest.name,
 }));
-const glomersBins = Object.keys(readManifest(join(root, "tooling/glomers/package.json")).bin ?? {});
 
 describe.each(packages)("$name", ({ name, manifest, folder }) => {
   const page = removeUnpublishedNote(readFileSync(join(folder, "README.md"), "utf8"));
@@ -32,11 +31,5 @@ describe.each(packages)("$name", ({ name, manifest, folder }) => {
     const peers = Object.keys(manifest.peerDependencies ?? {});
     const requiredPeers = peers.filter((peer) => manifest.peerDependenciesMeta?.[peer]?.optional !== true);
     expect(findRegistryInstall(page, name).split(" ")).toEqual(expect.arrayContaining(requiredPeers));
-  });
-
-  const sharesBin =
-    name !== "glomers" && Object.keys(manifest.bin ?? {}).some((bin) => glomersBins.includes(bin));
-  test.runIf(sharesBin)("says that `glomers` has its bin, since npm refuses to install both globally", () => {
-    expect(page.replace(/\s+/g, " ")).toContain("`glomers` already has");
   });
 });

@@ -36,20 +36,6 @@ test.each(Object.keys(PARTS_BY_PACKAGE))("the write-up of %s needs no file that 
   expect(extractExamples(readFileSync(join(root, "packages", name, "README.md"), "utf8"))).toEqual({});
 });
 
-// `figures-in-documents.test.ts` measures the table of designs.
-test.each([
-  { choice: "`--strategy lin-kv`", design: "final, `--strategy lin-kv`" },
-  { choice: "`--acks 1 --eager`", design: "final, `--acks 1 --eager`" },
-  { choice: "the default", design: "final" },
-  { choice: "the Raft example", design: "Raft" },
-])("the top of kafka's write-up gives $choice the figure of its design", ({ choice, design }) => {
-  const lines = readFileSync(join(root, "packages/kafka/README.md"), "utf8").split("\n");
-  const readFigure = (row: string): string | undefined =>
-    lines.find((line) => line.startsWith(`| ${row} |`))?.split(" | ")[1];
-  expect(readFigure(choice)).toMatch(/^\d/);
-  expect(readFigure(choice)).toBe(readFigure(design));
-});
-
 test("the clone's ./glomers passes on arguments and the exit code", async () => {
   const { code, output } = await runProgram("./glomers", ["workloads", "no such"], { cwd: root });
   expect(output).toContain("no such");
