@@ -23,6 +23,9 @@ export type LogLevel = "debug" | "info" | "warn" | "error";
 
 /**
  * A node's access to the outside world: clocks, timers, randomness and output.
+ *
+ * To run a node in another environment, implement this interface, call `new Node(runtime)`, and deliver
+ * messages with `node.receive(message)`.
  * @category Timers, logging and the runtime
  */
 export interface Runtime {
