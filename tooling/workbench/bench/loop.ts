@@ -12,8 +12,7 @@
  * round took. The *range* has the lowest and the highest ratio of two measurements in the same round.
  *
  * A failure is timed under `--watch`, from saving an edited handler to the end of the report. A pass uses a cached
- * build. The Rust nodes do not use tokio. In docs/reference/speed.md, the virtual-time failures are the best of three
- * rounds, and Python's 2, 3c, 3d and 6c the best of five. The other passes in that table are single rounds.
+ * build, and includes the extra tests. The Rust nodes do not use tokio. pass.ts measures CPU time instead.
  *
  * The rows `course`, `classes` and `solutions` (see course.ts) have their own table, with the medians of CPU time, wall
  * time and peak memory. They need GNU time. `--cores` runs several of them at once, each pinned to one core.
@@ -22,6 +21,7 @@
  * - In virtual time, mostly the one thread that simulates the official test. A short pass waits instead for the process
  *   that confirms it. In Python, the official test of 5b moves to real time.
  * - In real time, the first extra test, the official test's load, and the 10 s of recovery if the workload has one.
+ *   On a busy machine, or with `--jobs 1`, the extra tests make the wait longer.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

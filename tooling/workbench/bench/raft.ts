@@ -2,6 +2,9 @@
  * Plants each bug of raft-bugs.ts, and counts the seeds until a sweep with all faults finds it. `--bug NAME`
  * selects one, and `--against FILE` also sweeps with the `bin.js` of another build. Arguments after `--` go to
  * the sweep, as in `node bench/raft.ts -- --from 1001 --seeds 500`.
+ *
+ * The sweep uses no custom invariants. Its 100 seeds may miss two bugs: counting the votes of an earlier term,
+ * and forgetting the vote in a restart. Both need overlapping elections, which random faults seldom cause.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -8,6 +8,9 @@
  * The warm time is the best of 20 rounds in that process.
  *
  * To measure the example `kv` without `leadsTo`, copy its source, delete that function, and pass the copy as WORKLOAD.
+ * Porcupine has no such optimisation. To measure it on the histories in its `test_data/kv`, run this in its clone:
+ *
+ *     go test -run '^$' -bench 'Kv[0-9]' -cpu 1
  */
 import { spawnSync } from "node:child_process";
 import { basename } from "node:path";

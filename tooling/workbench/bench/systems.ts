@@ -11,6 +11,9 @@
  *     --against FILE              also use the `bin.js` of another build
  *     --shrink                    shrink each failure, and count its operations before the final phase
  *     --keep FOLDER               keep the programs, stores and output in a new subfolder of this folder
+ *
+ * Four bugs were not used to tune the sweep: ignores-writer-id, reuses-timestamp, forgets-view-change and
+ * presumes-abort-early. Their results are the better guide to how a sweep does on a new system.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

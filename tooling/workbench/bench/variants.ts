@@ -3,8 +3,10 @@
  * `pnpm bench`, or with `node bench/variants.ts kafka` for one workload. `--against FILE` also sweeps with the
  * `bin.js` of another build.
  *
- * The table in docs/reference/speed.md covers the 30 solutions with one bug each. The benchmark also sweeps a Raft in
- * Python, and four stores that fail only under machine faults.
+ * The median covers the 30 solutions with one bug each. The benchmark also sweeps a Raft in Python, and four
+ * stores that fail only under machine faults.
+ *
+ * One node generates 256 distinct IDs before it repeats one, so its run cannot shrink below 257 operations.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -5,8 +5,8 @@
  *
  * `setup` gets the node, and a function that says whether a bug is selected. By default, none is.
  *
- * The bugs are deliberate, and each module's header lists them. Tests and the figures in
- * docs/reference/speed.md depend on the exact runs, so a change to a constant, a message or a call of
+ * The bugs are deliberate, and each module's header lists them. Tests and the results of
+ * bench/variants.ts depend on the exact runs, so a change to a constant, a message or a call of
  * `random` changes those too.
  */
 export function variants(bugs, setup) {
