@@ -139,6 +139,7 @@ function excuseMiss(samples: readonly LoadSample[], requirement: Requirement, me
   const valueMs = toMilliseconds(measure, value);
   const excessMs = toMilliseconds(measure, value - requirement.than);
   if (valueMs !== null && excessMs !== null) {
+    // For a time limit, the wait must be longer than the amount by which the node missed the limit.
     const wait = findLongestWait(samples, valueMs, measureLostTime);
     return wait.waitedMs > Math.max(excessMs, NEGLIGIBLE_MS) ? wait : null;
   }
