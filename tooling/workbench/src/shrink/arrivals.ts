@@ -91,6 +91,8 @@ function listTransits(run: Run, breaksTies: boolean): ReadonlyMap<number, Transi
 /** @param active - the scripted faults on the message's link when it was sent */
 function computeDelays(run: Run, { pin, arrivals }: Transit, active: readonly ScriptedFault[]): Delays {
   if (arrivals.length === 0 && run.drops.has(pin.id)) {
+    // An empty list pins the message as lost. If a scripted fault dropped it, pin a delivery instead, so that
+    // removing the fault lets the message through.
     const isScripted = active.some(({ verb }) => verb === "lose" || verb === "cut");
     return isScripted ? [0] : [];
   }

@@ -264,6 +264,7 @@ async function reduceWithPinnedNetwork(start: CompletedRun, trials: Trials): Pro
     // `pinArrivals`, because the result of `pinDraws` depends on the seed.
     const hasPowerLoss = getScript(start.options).faults.some(({ verb }) => verb === "power-loss");
     await search.applyFirst(listNeighbourEdits(search.best), hasArrivals && hasPowerLoss ? 2 : 1);
+    // Pinned arrivals survive removals better than pinned draws, so try them again on the smaller run.
     if (!hasArrivals) await tryPinning(search, pinArrivals);
     await search.applyFirst([removeIdleFaults(search.best)]);
     await search.repeatUntilMinimal((run) => [...listOperationRemovals(run), cutTime(run, 1)]);
