@@ -57,6 +57,11 @@ def create_debugger(terminal):
                 self.has_prompted = True
                 super().interaction(*arguments)
 
+        def user_opcode(self, frame):
+            """Newer Pythons stop at the first instruction after `set_trace`, even in a skipped module."""
+            if self.stop_here(frame):
+                super().user_opcode(frame)
+
     def report_unless_quit(kind, *error):
         if kind is not bdb.BdbQuit:
             sys.__excepthook__(kind, *error)
