@@ -3,7 +3,7 @@ Pauses a node in pdb when it receives SIGUSR2, which `glomers debug` sends befor
 this file automatically, before the node's program.
 
 The node's stdin carries its messages, so pdb opens the terminal directly. pdb skips the standard library and
-the template's, so it stops in the node's own code, just after the message has been read.
+`maelstrom.py`, so it stops in the node's own code, just after the message has been read.
 """
 
 import os
@@ -58,11 +58,12 @@ def create_debugger(terminal):
                 super().interaction(*arguments)
 
         def user_opcode(self, frame):
-            """Newer Pythons stop at the first instruction after `set_trace`, even in a skipped module."""
+            """Ignores a stop in a skipped module. Python 3.15 makes one at the first instruction after `set_trace`."""
             if self.stop_here(frame):
                 super().user_opcode(frame)
 
     def report_unless_quit(kind, *error):
+        """Quitting pdb raises `BdbQuit`, which is not an error in the node."""
         if kind is not bdb.BdbQuit:
             sys.__excepthook__(kind, *error)
 
