@@ -35,6 +35,7 @@ export const LESSON_DEFINES: Readonly<Record<string, string>> = Object.fromEntri
 /** The files of `glomers new --library` that are the same for every workload. */
 export const PROJECT_TEMPLATE: Readonly<Record<string, string>> = {
   "package.json": readTemplate("library/package.json"),
+  "package-lock.json": readTemplate("library/package-lock.json"),
   "tsconfig.json": readTemplate("library/tsconfig.json"),
   ".gitignore": readTemplate("library/gitignore"),
   ".npmrc": readTemplate("library/npmrc"),

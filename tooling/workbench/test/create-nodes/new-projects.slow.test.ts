@@ -1,6 +1,6 @@
 /** The projects that `glomers new` creates must work without changes. */
 import { execFile, spawnSync } from "node:child_process";
-import { appendFileSync, copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -66,6 +66,27 @@ it("a clone of a project on our library runs, although it has no node_modules", 
   copyFileSync(fixture("cas-counter.ts"), join(folder, "server.ts"));
   rmSync(join(folder, "node_modules"), { recursive: true });
   await expectCounterToPass(join(folder, "server.ts"));
+});
+
+it("npm installs our library from vendor in a clone, with the lockfile of the first install", async () => {
+  const folder = await runNew(directory, "locked", "ts", "echo", "--library");
+  // Remove the build tools, so that npm needs no registry.
+  const manifestPath = join(folder, "package.json");
+  const manifest = JSON.parse(readFileSync(manifestPath, "utf8"));
+  writeFileSync(manifestPath, JSON.stringify({ ...manifest, devDependencies: {} }));
+  const flags = [
+    "--offline",
+    "--no-audit",
+    "--no-update-notifier",
+    "--cache",
+    join(directory.path, "npm-cache"),
+  ];
+
+  await run("npm", ["install", ...flags], { cwd: folder });
+  rmSync(join(folder, "node_modules"), { recursive: true });
+  await run("npm", ["ci", ...flags], { cwd: folder });
+
+  expect(readdirSync(join(folder, "node_modules/@gossip-glomers"))).toEqual(["kv-client", "protocol"]);
 });
 
 it("the library's bin.ts keeps stdout for messages, although its server prints as it loads", async () => {
