@@ -1,5 +1,5 @@
 import { execFileSync, execSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { strFromU8, unzipSync } from "fflate";
@@ -14,7 +14,7 @@ import { getStep } from "./steps.ts";
 import { zipProject } from "./take-home.ts";
 
 const TSC = join(import.meta.dirname, "../../../../node_modules/.bin/tsc");
-const ESBUILD = join(import.meta.dirname, "../../node_modules/.bin/esbuild");
+const ESBUILD = join(import.meta.dirname, "../../node_modules/esbuild");
 const TYPE_ROOTS = join(import.meta.dirname, "../../node_modules/@types");
 
 const commonFiles = await collectProjectFiles();
@@ -55,6 +55,11 @@ test("a project has the files of `glomers new --library`, with the learner's nod
   expect(project.get("README.md")).toContain("kv.update");
 });
 
+test("a project needs only packages that are known to have no install script, which pnpm would reject", () => {
+  const { devDependencies } = JSON.parse(unzipProject("3c").get("package.json") ?? "");
+  expect(Object.keys(devDependencies)).toEqual(["@types/node", "esbuild-wasm", "typescript"]);
+});
+
 test("`glomers` recognizes a project as one of the library's template", () => {
   expect(findTemplateLanguage(writeProject(unzipProject("3c")))).toBe("library");
 });
@@ -82,7 +87,9 @@ export const server = (node) => new Counter(node);`,
   project.set("counter.ts", "export class Counter { log = this.node.log; constructor(private node) {} }");
   const cwd = writeProject(project);
   const { scripts } = JSON.parse(project.get("package.json") ?? "");
-  execSync(scripts.build.replace("esbuild", ESBUILD), { cwd, stdio: "pipe" });
+  // The native package has the same API, and is already installed.
+  symlinkSync(ESBUILD, join(cwd, "node_modules/esbuild-wasm"));
+  execSync(scripts.build, { cwd, stdio: "pipe" });
   expectAnswerToInit(cwd, "dist/bin.js");
 });
 
