@@ -25,3 +25,12 @@ test("a cache whose folder cannot be created stays empty, without an error", () 
   cache.write("key", new Uint8Array(1));
   expect(cache.read("key")).toBeNull();
 });
+
+test("an entry that exceeds the capacity is dropped, and evicts nothing", () => {
+  const folder = createDirectory().path;
+  const cache = new BuildCache(folder, 25);
+  cache.write("small", new Uint8Array(10));
+  utimesSync(join(folder, "small"), 0, 0);
+  cache.write("large", new Uint8Array(26));
+  expect(readdirSync(folder)).toEqual(["small"]);
+});

@@ -1,7 +1,7 @@
 /**
  * Caches built programs and passed self-tests, keyed by a hash of their inputs.
  *
- * An entry appears atomically and never changes, so concurrent commands need no lock. The cache only saves
+ * An entry appears or is replaced atomically, so concurrent commands need no lock. The cache only saves
  * time: if it cannot be read or written, the program is built again.
  */
 import { randomUUID } from "node:crypto";
@@ -22,9 +22,9 @@ import { cacheFolder, homeFolder } from "@gossip-glomers/maelstrom";
 const DEFAULT_CAPACITY_BYTES = 256 * 2 ** 20;
 
 /** Returns a folder beside Maelstrom's in the user's cache, such as `~/.cache/glomers/go`. */
-export function findCacheFolder(language: "go" | "python" | "rust" | "typescript"): string {
+export function findCacheFolder(name: "go" | "packages" | "python" | "rust" | "typescript"): string {
   const maelstromFolder = cacheFolder({ env: process.env, platform: process.platform, home: homeFolder() });
-  return join(dirname(maelstromFolder), language);
+  return join(dirname(maelstromFolder), name);
 }
 
 export class BuildCache {
@@ -48,11 +48,20 @@ export class BuildCache {
   }
 
   write(key: string, content: Uint8Array): void {
+    this.writeAll(new Map([[key, content]]));
+  }
+
+  /** Cheaper than separate writes, each of which scans the whole cache. */
+  writeAll(contentsByKey: ReadonlyMap<string, Uint8Array>): void {
     try {
       mkdirSync(this.#folder, { recursive: true });
-      const temporary = join(this.#folder, `${randomUUID()}.partial`);
-      writeFileSync(temporary, content);
-      renameSync(temporary, join(this.#folder, key));
+      for (const [key, content] of contentsByKey) {
+        // Skip an entry that cannot fit, because it would evict all the others.
+        if (content.length > this.#capacityBytes) continue;
+        const temporary = join(this.#folder, `${randomUUID()}.partial`);
+        writeFileSync(temporary, content);
+        renameSync(temporary, join(this.#folder, key));
+      }
       this.#evictLeastRecentlyUsed();
     } catch {
       // Ignore a full or read-only disk. Normal eviction will remove any leftover `.partial` file.

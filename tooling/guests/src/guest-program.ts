@@ -30,6 +30,8 @@ export interface GuestBuildOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Shows the user a notice, which may quote their code. */
   readonly notify: (text: string) => void;
+  /** Tells the user that a slow build is still running. */
+  readonly showProgress?: (text: string) => void;
 }
 
 /** How many leading bytes to read to find a file's shebang, or to recognise a binary. */
@@ -62,7 +64,7 @@ export async function buildJavaScriptGuest(
   otherRuntime: OtherRuntime | null,
 ): Promise<JavaScriptProgram> {
   const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
-  return buildJavaScriptProgram(path, args, options.directory, otherRuntime, options.env);
+  return buildJavaScriptProgram(path, args, options, otherRuntime, options.env);
 }
 
 /** Returns the contents of a JavaScript program's own files, even if it does not build. */
@@ -86,7 +88,7 @@ export async function buildServerGuest(
   options: GuestBuildOptions,
 ): Promise<ServerProgram> {
   const { buildServerProgram } = await import("./server/build-server.ts");
-  return buildServerProgram(path, args, options.directory);
+  return buildServerProgram(path, args, options);
 }
 
 /** Builds a `server` module as a standalone program, so that each node has its own globals. */
@@ -95,7 +97,7 @@ export async function buildIsolatedServerGuest(
   options: GuestBuildOptions,
 ): Promise<JavaScriptProgram> {
   const { buildIsolatedServer } = await import("./server/build-isolated.ts");
-  return buildIsolatedServer(server, options.directory);
+  return buildIsolatedServer(server, options);
 }
 
 /** Returns the file that an import of the package in this folder would load, or null if `exports` has none. */

@@ -7,7 +7,9 @@
  */
 import { realpathSync } from "node:fs";
 import { posix, sep } from "node:path";
-import { buildWholeProgram, ModuleGraph } from "../javascript/build/build.ts";
+import { buildWholeProgram } from "../javascript/build/build.ts";
+import type { BuildSettings } from "../javascript/build/build-modules.ts";
+import { ModuleGraph } from "../javascript/build/module-graph.ts";
 import { type CompiledModule, type JavaScriptProgram, MACHINE_ROOT } from "../javascript/run/program.ts";
 import { assertExports } from "./build-server.ts";
 
@@ -22,12 +24,12 @@ export interface IsolatedServer {
 /** @throws {InvalidValue} with the reason and a remedy, if the program cannot run in virtual time */
 export async function buildIsolatedServer(
   server: IsolatedServer,
-  directory: string,
+  settings: BuildSettings,
 ): Promise<JavaScriptProgram> {
+  const { directory } = settings;
   const path = realpathSync(server.path);
-  const graph = new ModuleGraph(path);
-  graph.files.unshift(server.launcher);
-  const program = await buildWholeProgram(graph, server.listArguments(toSeenPath(path)), directory);
+  const graph = new ModuleGraph(path, { launcher: server.launcher });
+  const program = await buildWholeProgram(graph, server.listArguments(toSeenPath(path)), settings);
   for (const [index, { isDependency, imports }] of program.modules.entries()) {
     if (!isDependency) assertExports(graph.files[index] ?? "", imports, graph);
   }

@@ -12,9 +12,10 @@ import { adviseOnImport } from "@gossip-glomers/engine";
 import { parse } from "acorn";
 import { ImportType } from "es-module-lexer";
 import { CompileError } from "../compile-error.ts";
-import { buildModules, ModuleGraph } from "../javascript/build/build.ts";
+import { type BuildSettings, buildModules } from "../javascript/build/build-modules.ts";
 import { locateImport } from "../javascript/build/compile-errors.ts";
 import { listLocalExports } from "../javascript/build/hoist-exports.ts";
+import { ModuleGraph } from "../javascript/build/module-graph.ts";
 import { findProgramFolder } from "../javascript/build/program-folder.ts";
 import { resolveUrl } from "../javascript/build/resolve.ts";
 import type { SourceFile } from "../javascript/build/source-file.ts";
@@ -38,17 +39,18 @@ const LIBRARY_PACKAGES: ReadonlySet<unknown> = new Set([
 export async function buildServerProgram(
   path: string,
   args: readonly string[],
-  directory: string,
+  settings: BuildSettings,
   computedFiles: readonly string[] = [],
 ): Promise<ServerProgram> {
+  const { directory } = settings;
   const entry = realpathSync(path);
   const folder = findProgramFolder(entry);
-  const graph = new ModuleGraph(entry, (file) => isPackageFile(file, folder));
+  const graph = new ModuleGraph(entry, { isExternal: (file) => isPackageFile(file, folder) });
   for (const file of computedFiles) graph.add(file);
   const isBuild = (file: string): boolean => graph.sources.get(file)?.texts !== undefined;
   const hasSource = (file: string): boolean =>
     isBuild(file) || (isAuthorsFile(entry, folder) && isAuthorsFile(file, folder));
-  const modules = (await buildModules(graph, directory)).map((module): CompiledModule => {
+  const modules = (await buildModules(graph, settings)).map((module): CompiledModule => {
     const file = join(folder, module.path);
     // Node.js treats any file with `import` or `export` as an ES module.
     const format = module.format === "transpiled" ? "module" : module.format;

@@ -16,11 +16,24 @@ const POSITION_SUFFIX = / \(\d+:\d+\)$/;
 /** The file is valid in the latest version of the language, but our build or the running Node cannot compile it. */
 export class NewerSyntaxError extends CompileError {}
 
+/** Runs a build step for one file, and converts its error to one that points into that file. */
+export async function locateErrors<Result>(
+  path: string,
+  entry: string | undefined,
+  step: () => Result | Promise<Result>,
+): Promise<Result> {
+  try {
+    return await step();
+  } catch (error) {
+    throw await createSyntaxError(path, error, entry);
+  }
+}
+
 /**
  * @param cause - the error of the step that has failed
  * @param entry - the program's main file
  */
-export async function createSyntaxError(path: string, cause: unknown, entry = path): Promise<CompileError> {
+async function createSyntaxError(path: string, cause: unknown, entry = path): Promise<CompileError> {
   const text = readText(path).replace(/^#!.*/, "");
   let script: Compiled = { code: text };
   if (isTypeScript(path)) {

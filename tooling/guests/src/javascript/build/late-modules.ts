@@ -21,8 +21,10 @@ import {
   PROGRAM_DIRECTORY,
 } from "../run/program.ts";
 import { type Condition, searchSpecifier } from "./node-resolver.ts";
+import { PackageScopes } from "./package-scopes.ts";
 import { isJavaScriptExtension, lexModuleSync, stripShebang } from "./source-file.ts";
-import { buildJsonModule, buildScriptModule } from "./unlinked-module.ts";
+import { toCommonJs } from "./to-commonjs.ts";
+import { buildJsonModule, describeScript, locateModule } from "./unlinked-module.ts";
 
 /**
  * @param built - the modules that are already compiled. A computed specifier may resolve to one of them.
@@ -71,7 +73,9 @@ function findFile(
 function compileFile(file: string, root: BuildRoot): CompiledModule {
   if (file.endsWith(".json")) return buildJsonModule(file, root);
   const script = readScript(file, root);
-  return buildScriptModule(file, { ...script, ...lexModuleSync(script.code, file) }, root);
+  const source = { ...script, ...lexModuleSync(script.code, file) };
+  const module = describeScript(file, locateModule(file, root), source, root, new PackageScopes());
+  return { ...module, code: toCommonJs(source) };
 }
 
 function readScript(file: string, { entry, isForeign }: BuildRoot): MappedCode {

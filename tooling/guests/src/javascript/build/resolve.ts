@@ -12,6 +12,8 @@ import type { Condition } from "./node-resolver.ts";
 
 const RELATIVE_PATH = /^\.\.?\//;
 
+const WITHOUT_EXTENSION = /\/[\w-]+$/;
+
 /**
  * Returns the real path of the file, or null if there is none.
  *
@@ -24,7 +26,11 @@ export async function resolveSpecifier(
   entry: string = importer,
 ): Promise<string | null> {
   const found = await searchFile(importer, specifier, condition, entry);
-  if (found !== null) return found;
+  return found ?? askLoaders(importer, specifier, condition);
+}
+
+/** Like `resolveSpecifier`, but only with Node's loaders. */
+export function askLoaders(importer: string, specifier: string, condition: Condition): string | null {
   const url = resolveWithLoaders(importer, specifier, condition);
   return url?.protocol === "file:" ? realpathSync(fileURLToPath(url)) : null;
 }
@@ -40,7 +46,10 @@ export async function searchFile(
     const path = join(dirname(importer), specifier);
     const source = prefersTypeScript(importer) ? path.replace(/(?<=\.[cm]?)js$/, "ts") : path;
     // If a wrapper `node.ts` imports "./node.js", do not resolve the import back to `node.ts`.
-    const file = (source === importer ? [path] : [source, path]).find(isFile);
+    const candidates = source === importer || source === path ? [path] : [source, path];
+    // CommonJS packages omit the extension in most imports, and the full resolver is far slower.
+    if (!prefersTypeScript(importer) && WITHOUT_EXTENSION.test(specifier)) candidates.push(`${path}.js`);
+    const file = candidates.find(isFile);
     if (file !== undefined) return realpathSync(file);
   }
   const { searchSpecifier } = await import("./node-resolver.ts");
@@ -63,7 +72,7 @@ export async function resolveUrl(importer: string, specifier: string): Promise<s
 /** Never throws, because a specifier may not be a valid path. */
 export function isFile(path: string): boolean {
   try {
-    return statSync(path).isFile();
+    return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
   } catch {
     return false;
   }

@@ -4,7 +4,7 @@ import { extname } from "node:path";
 import { type ImportSpecifier, init, parse } from "es-module-lexer";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import type { MappedCode } from "../compile/source-map.ts";
-import { createSyntaxError } from "./compile-errors.ts";
+import { locateErrors } from "./compile-errors.ts";
 
 /** A lexed file, whose `code` is JavaScript without a shebang. */
 export interface SourceFile extends MappedCode {
@@ -32,13 +32,15 @@ export interface ReadOptions {
 
 /** @throws {CompileError} if a syntax error prevents us from listing the file's imports */
 export async function readSourceFile(path: string, options: ReadOptions = {}): Promise<SourceFile> {
+  const script = await readJavaScript(path, options);
+  const lexed = await locateErrors(path, options.entry, () => lexModule(script.code, path));
+  return { ...script, ...lexed };
+}
+
+/** @throws {CompileError} if a TypeScript file has a syntax error */
+export function readJavaScript(path: string, options: ReadOptions): Promise<MappedCode> {
   const text = stripShebang(readFileSync(path, "utf8"));
-  try {
-    const script = await toJavaScript(text, path, options);
-    return { ...script, ...(await lexModule(script.code, path)) };
-  } catch (error) {
-    throw await createSyntaxError(path, error, options.entry);
-  }
+  return locateErrors(path, options.entry, () => toJavaScript(text, path, options));
 }
 
 export function stripShebang(text: string): string {

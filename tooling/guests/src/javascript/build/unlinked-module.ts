@@ -6,16 +6,16 @@ import { ImportType } from "es-module-lexer";
 import { toUserPath } from "../../files.ts";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import type { BuildRoot, CompiledModule, Origin } from "../run/program.ts";
-import { isDeclaredEsModule } from "./program-folder.ts";
+import type { PackageScopes } from "./package-scopes.ts";
 import type { SourceFile } from "./source-file.ts";
-import { toCommonJs } from "./to-commonjs.ts";
 
 const COMMONJS_NAMES = /\b(require|module|exports|__dirname|__filename)\b/;
 
-export function locateModule(
-  file: string,
-  { folder, directory }: BuildRoot,
-): Pick<CompiledModule, "path" | "userPath" | "isDependency"> {
+export type ModuleLocation = Pick<CompiledModule, "path" | "userPath" | "isDependency">;
+
+export type UncompiledModule = Omit<CompiledModule, "code">;
+
+export function locateModule(file: string, { folder, directory }: BuildRoot): ModuleLocation {
   const path = relative(folder, file).replaceAll(sep, "/");
   const isDependency = /^\.\.\/|(^|\/)node_modules\//.test(path);
   return { path, userPath: toUserPath(file, directory), isDependency };
@@ -32,13 +32,16 @@ export function buildJsonModule(file: string, root: BuildRoot): CompiledModule {
   };
 }
 
-/** @throws {SyntaxError} if an ES module does not parse */
-export function buildScriptModule(file: string, source: SourceFile, root: BuildRoot): CompiledModule {
-  const location = locateModule(file, root);
+export function describeScript(
+  file: string,
+  location: ModuleLocation,
+  source: SourceFile,
+  root: BuildRoot,
+  scopes: PackageScopes,
+): UncompiledModule {
   return {
     ...location,
-    format: chooseFormat(file, source, root.isForeign),
-    code: toCommonJs(source),
+    format: scopes.isDeclaredEsModule(file) ? "module" : inferFormat(file, source, root.isForeign),
     script: location.isDependency ? undefined : source.code,
     origins: source.origins && toUserOrigins(source.origins, root.directory),
     staticImports: listStaticImports(source),
@@ -47,7 +50,7 @@ export function buildScriptModule(file: string, source: SourceFile, root: BuildR
   };
 }
 
-export function listStaticImports({ imports }: SourceFile): readonly string[] {
+function listStaticImports({ imports }: SourceFile): readonly string[] {
   return imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
 }
 
@@ -63,12 +66,11 @@ function toUserOrigins(
   return origins.map((origin) => origin && { ...origin, file: convert(origin.file) });
 }
 
-function chooseFormat(
+function inferFormat(
   file: string,
   { hasEsSyntax, code }: SourceFile,
   isForeign: boolean,
 ): CompiledModule["format"] {
-  if (isDeclaredEsModule(file)) return "module";
   // Default to an ES module for Deno and Bun, because they allow top-level `await` even in a file without
   // imports.
   if (!hasEsSyntax && isForeign && !COMMONJS_NAMES.test(code)) return "module";

@@ -48,9 +48,10 @@ export function compileModule(module: CompiledModule, variables: readonly string
   if (module.format !== "module") parameters.push(...COMMONJS_PARAMETERS);
   const body =
     module.format === "json" ? `module.exports = JSON.parse(${JSON.stringify(module.code)});` : module.code;
-  // The inner function lets a module declare its own `require` or `__dirname`.
+  // The inner function lets a module declare its own `require` or `__dirname`. The parentheses make V8
+  // compile both functions at once. Otherwise it would parse the whole module again for each of them.
   const compile = (keyword: string, code: string): Script =>
-    new Script(`${scope}(${parameters.join(", ")}) => ${keyword} () {\n${code}\n}`, {
+    new Script(`${scope}(function (${parameters.join(", ")}) { return (${keyword} () {\n${code}\n}) })`, {
       filename: module.path,
       lineOffset: -1,
     });
