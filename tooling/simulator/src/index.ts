@@ -33,6 +33,7 @@ export {
   type PinnedNetwork,
 } from "./network/pinned-network.ts";
 export { SimulatedNetwork } from "./network/simulated-network.ts";
+export { Jitter } from "./random/jitter.ts";
 export { SetupError } from "./run/cluster.ts";
 export type {
   Observer,

@@ -18,6 +18,7 @@ import {
   type TraceSink,
 } from "@gossip-glomers/history";
 import type { Clock, Scheduled } from "../clock/clock.ts";
+import type { Jitter } from "../random/jitter.ts";
 import type { Random } from "../random/random.ts";
 import { milliseconds } from "../vocabulary.ts";
 import { type Baseline, replayDraws } from "./baseline.ts";
@@ -82,6 +83,8 @@ export interface SimulatedNetworkOptions {
   readonly scheduler?: MessageScheduler;
   /** Whether each link delivers its messages in send order. */
   readonly isFifo?: boolean;
+  /** Adds processing time to the latency of messages among nodes and services. */
+  readonly jitter?: Jitter | undefined;
   /**
    * The original run, if this is a modified rerun. A message that occurs in both runs gets the same latency
    * and faults.
@@ -100,6 +103,7 @@ export class SimulatedNetwork {
   readonly #scheduler: MessageScheduler | undefined;
   readonly #baseline: Baseline | undefined;
   readonly #pins: PinMatcher | undefined;
+  readonly #jitter: Jitter | undefined;
   readonly #fifoOrder: FifoOrder | null;
   /**
    * Slows down long series of round trips, so that the clock advances on a zero-latency network. Null if
@@ -111,6 +115,8 @@ export class SimulatedNetwork {
   readonly #detached = new Set<string>();
   /** Addresses of killed nodes that will restart. */
   readonly #down = new Set<string>();
+  /** For each node that has not started yet, the messages that wait for it. */
+  readonly #heldMessages = new Map<string, { readonly message: Envelope; readonly latencyMs: number }[]>();
   /** For each cause, maps a receiver to the sources whose messages it drops. */
   readonly #blockedLinks: { readonly [cause in BlockCause]: Map<string, Set<string>> } = {
     partition: new Map(),
@@ -143,6 +149,7 @@ export class SimulatedNetwork {
     this.#fifoOrder = options.isFifo === true ? new FifoOrder() : null;
     this.#roundTrips = options.latency.mean === 0 ? new RoundTrips() : null;
     this.#baseline = options.baseline;
+    this.#jitter = options.jitter;
     this.#pins = options.pins;
     this.#sampleLatency = this.#followBaseline(createLatencySampler(options.latency, options.random));
     // Duplicates use a separate stream, so that they do not shift the latencies of other messages.
@@ -172,6 +179,18 @@ export class SimulatedNetwork {
       },
     });
     this.#mailboxes.set(address, mailbox);
+  }
+
+  /** Accepts messages for a node that has not started yet, and holds them until `releaseMessages`. */
+  holdMessages(address: string): void {
+    this.#heldMessages.set(address, []);
+  }
+
+  /** Delivers the held messages as if they had just been sent. The address must be attached by now. */
+  releaseMessages(address: string): void {
+    const held = this.#heldMessages.get(address) ?? [];
+    this.#heldMessages.delete(address);
+    for (const { message, latencyMs } of held) this.#enqueue(message, latencyMs);
   }
 
   /** Unregisters `address` and discards its undelivered messages. Sending to or from it is then an error. */
@@ -228,7 +247,7 @@ export class SimulatedNetwork {
     // Maelstrom assigns the id before it checks the addresses. Doing the same keeps ids comparable.
     const id = this.#nextId++;
     if (!this.#mailboxes.has(src)) throw new UnknownAddressError(src, "source", this.#detached.has(src));
-    if (!this.#mailboxes.has(dest) && !this.#down.has(dest)) {
+    if (!this.#mailboxes.has(dest) && !this.#down.has(dest) && !this.#heldMessages.has(dest)) {
       throw new UnknownAddressError(dest, "destination", this.#detached.has(dest));
     }
 
@@ -237,7 +256,7 @@ export class SimulatedNetwork {
     this.#trace.write(createSendEvent(this.#clock.now(), message, source, writer));
     this.#pins?.match(message);
     const waitMs = this.#roundTrips?.measureLatencyMs(message, this.#clock.now()) ?? 0;
-    const latencyMs = this.#capLatency(this.#sampleLatency(message)) + waitMs;
+    const latencyMs = this.#capLatency(this.#sampleLatency(message)) + waitMs + this.#getJitterMs(message);
     if (this.#scheduler !== undefined && !involvesClient(message)) {
       this.#scheduler.hold(message, (delays) => this.#transmit(message, latencyMs, delays));
     } else if (!this.#mayDelayMessages) {
@@ -313,6 +332,11 @@ export class SimulatedNetwork {
     return Math.min(latencyMs, Math.max(CALM_LATENCY_MS, this.#meanLatencyMs - elapsedMs / 2));
   }
 
+  #getJitterMs(route: Route): number {
+    if (this.#jitter === undefined || involvesClient(route)) return 0;
+    return this.#jitter.getHopDelayMs(route.src, route.dest);
+  }
+
   #computeDelays(message: Envelope): Delays {
     let delays = this.#pins?.findDelays(message) ?? this.#sampleDelays?.(message) ?? [0];
     for (const [src, dest, delayMs, copies] of this.#linkFaults) {
@@ -350,6 +374,7 @@ export class SimulatedNetwork {
     const mailbox = this.#mailboxes.get(message.dest);
     if (mailbox !== undefined) mailbox.enqueue(message, this.#clock.now() + milliseconds(latencyMs));
     else if (this.#down.has(message.dest)) this.#drop(message, "down");
+    else this.#heldMessages.get(message.dest)?.push({ message, latencyMs });
   }
 
   #dropIfBlocked(message: Envelope): boolean {

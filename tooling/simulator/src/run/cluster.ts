@@ -18,6 +18,9 @@ import type { ExitFault, NodeRecorder } from "./node-recorder.ts";
 
 type ClusterContext = ClientContext & { readonly clock: { now(): Nanoseconds } };
 
+/** Resolves when it is the node's turn. */
+type WaitForTurn = (node: string) => Promise<void>;
+
 const INIT_TIMEOUT_NS = seconds(10);
 
 const LIBRARY_INIT_ADVICE = "The library replies to init once every onInit hook has finished.";
@@ -48,7 +51,7 @@ export class SetupError extends Error {
  *     down      `#down`                kill                     restart
  *     exited    `#recorder.hasExited`  the node's own exit      nothing
  *
- * Call `start`, `initialise` and `setUpClients` once each, in that order. After that, calls of `pause`,
+ * Call `start` and `initialise` (or else `startStaggered`), then `setUpClients`. After that, calls of `pause`,
  * `resume`, `kill` and `restart` must not overlap. The class does not check this: it relies on the nemesis,
  * which is one thread and so has one operation in flight. A restarting node counts as down until its host has
  * started it, and as running from then on, even before it has replied to `init`.
@@ -101,16 +104,38 @@ export class Cluster {
   }
 
   /**
+   * Starts each node at its own time, and sends it `init` at once. On Maelstrom, `init` is already waiting
+   * when a process has booted, so neither a timer nor a peer's message comes before it.
+   * @throws {SetupError} if a node does not reply with `init_ok` in time
+   */
+  async startStaggered(waitForTurn: WaitForTurn): Promise<void> {
+    const { nodes, network } = this.#context;
+    const boot = async (node: string): Promise<void> => {
+      network.holdMessages(node);
+      await waitForTurn(node);
+      await this.#start(node);
+      const initialised = this.#initialise(node);
+      network.releaseMessages(node);
+      await initialised;
+    };
+    await Promise.all(nodes.map(boot));
+  }
+
+  /**
    * Runs the workload's setup, with one client per node that stays open until shutdown.
    * @throws {SetupError} if the setup of a node fails
    */
-  async setUpClients(): Promise<void> {
+  async setUpClients(waitForTurn?: WaitForTurn): Promise<void> {
     const clients = this.#context.nodes.map((node) => openClient(this.#context, node));
     for (const client of clients) {
       this.#clients.add(client.network);
       this.#setupClients.set(client.node, client);
     }
-    await Promise.all(clients.map((client) => this.#setUp(client)));
+    const setUp = async (client: OpenClient): Promise<void> => {
+      if (waitForTurn !== undefined) await waitForTurn(client.node);
+      await this.#setUp(client);
+    };
+    await Promise.all(clients.map(setUp));
     await this.#applyToEach(this.#context.nodes, (hosted) => void this.#ready.set(hosted.name, hosted));
   }
 

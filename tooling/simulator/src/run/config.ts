@@ -5,6 +5,7 @@ import type { TurnOptions } from "../generator/turns.ts";
 import type { Host } from "../host/host.ts";
 import type { Impairment } from "../network/message.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
+import type { Jitter } from "../random/jitter.ts";
 import type { Random } from "../random/random.ts";
 import type { FaultKind } from "../vocabulary.ts";
 import type { FatalMistake } from "./early-end.ts";
@@ -19,6 +20,8 @@ import type { FinalStage, RecoveryProbe, Workload } from "./workload.ts";
 export interface SimulationConfig {
   readonly workload: Workload;
   readonly nodes: readonly string[];
+  /** Staggers the start of the nodes. By default, they all start at once. */
+  readonly jitter?: Jitter | undefined;
   /** The number of client threads. Thread i sends its requests to node i mod n. */
   readonly concurrency: number;
   /** By default, threads take turns as in Jepsen. */

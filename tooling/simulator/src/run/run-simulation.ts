@@ -5,6 +5,7 @@
  * The clock, network and host are injected, so the same code runs processes in real time and modules in
  * virtual time.
  */
+import type { Nanoseconds } from "@gossip-glomers/history";
 import { FailedRequestLog } from "../client/failed-requests.ts";
 import { NetworkClient } from "../client/network-client.ts";
 import type { Clock, Scheduled } from "../clock/clock.ts";
@@ -57,10 +58,8 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   const runPhases = async (): Promise<void> => {
     // Start the nodes in a new macrotask. Otherwise the caller's uncaught errors would be blamed on an
     // in-process node.
-    await new Promise<void>((resolve) => clock.schedule(clock.now(), resolve));
-    await unlessAborted(signal, () => cluster.start());
-    await unlessAborted(signal, () => cluster.initialise());
-    await unlessAborted(signal, () => cluster.setUpClients());
+    await sleep(clock, 0);
+    for (const step of listBootSteps(cluster, config)) await unlessAborted(signal, step);
     await unlessAborted(signal, async () => config.ready?.());
     // Start the progress timer only after setup. With this timer pending, the virtual clock could not detect
     // a deadlock during setup.
@@ -102,6 +101,23 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     interrupted,
     ...(fatalMistake !== null && { fatalMistake }),
   };
+}
+
+function listBootSteps(
+  cluster: Cluster,
+  { clock, jitter }: SimulationConfig,
+): readonly (() => Promise<void>)[] {
+  if (jitter === undefined) {
+    return [() => cluster.start(), () => cluster.initialise(), () => cluster.setUpClients()];
+  }
+  return [
+    () => cluster.startStaggered((node) => sleep(clock, jitter.getStartDelay(node))),
+    () => cluster.setUpClients((node) => sleep(clock, jitter.getSetupDelay(node))),
+  ];
+}
+
+function sleep(clock: Clock, duration: Nanoseconds): Promise<void> {
+  return new Promise((resolve) => clock.schedule(clock.now() + duration, resolve));
 }
 
 function createComponents(config: SimulationConfig, earlyEnd: EarlyEnd | null) {
