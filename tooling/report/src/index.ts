@@ -8,4 +8,4 @@ export { listShownExecutions } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";
 export { buildPageData, buildShrunkPage, leadWithPart } from "./summary/build-page-data.ts";
-export { describeNarrowPass } from "./terminal/challenge-verdict.ts";
+export { describeCloseVerdict } from "./terminal/challenge-verdict.ts";

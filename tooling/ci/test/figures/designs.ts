@@ -26,7 +26,7 @@ const formatCount = (count: number): string => Math.round(count).toLocaleString(
 
 export const BROADCAST: Comparison = {
   packageName: "broadcast",
-  load: { workload: "broadcast", nodes: 25, latency: 100, rate: 100, options: "--concurrency 1n" },
+  load: { workload: "broadcast", nodes: 25, latency: 100, rate: 100, options: "--concurrency 1n --jitter" },
   designs: [
     { name: "flooding, `--part 3b`", server: createBroadcast({ part: "3b" }) },
     { name: "retries, `--part 3c`", server: createBroadcast({ part: "3c" }) },

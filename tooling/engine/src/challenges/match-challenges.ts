@@ -7,7 +7,7 @@ import { PARTS, type Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
 /** Options that do not affect which challenge a run matches. */
-const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv", "even-turns", "start-date"];
+const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv", "even-turns", "start-date", "jitter"];
 /** The challenges allow these options, but they distort the metrics that we compare with the limits. */
 const DISTORTING_OPTIONS = ["preempt", "probe-recovery"];
 /** Together, these options add a final phase. Everything before that phase still matches Maelstrom's run. */

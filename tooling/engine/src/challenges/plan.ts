@@ -9,7 +9,7 @@
 import { withoutOptions } from "../options/command-line.ts";
 import { runOptions } from "../options/test-options.ts";
 import { selectWorkload } from "../workloads/registry.ts";
-import type { Part } from "./challenges.ts";
+import { limitsLatency, type Part } from "./challenges.ts";
 import { describeProcessRun, type ExtraTest, type ExtraTestName, listExtraTests } from "./extra-tests.ts";
 import { type MessageBudget, planMessageBudget } from "./message-budget.ts";
 import { getOfficialOptions } from "./official-options.ts";
@@ -58,7 +58,7 @@ export function planRuns(
     difference: null,
     askedBy: null,
     // A solution must cope with the behaviour of Maelstrom's own seq-kv.
-    args: [...part.args.split(" "), "--seq-kv", "wrapping"],
+    args: [...listOfficialArguments(part, isRealTime), "--seq-kv", "wrapping"],
   };
   if (isOfficialOnly) return [maelstromRun];
 
@@ -83,6 +83,12 @@ export function planRuns(
   const runs = isHealthy ? [...extraTests, official] : [...extraTests, official, followUp];
   if (isRealTime) return runs.map((run) => withoutNeedlessWaits(run, part));
   return processRun === undefined ? runs : [...runs, planProcessRun(part, processRun)];
+}
+
+/** Returns Maelstrom's arguments for a part, plus `--jitter` if virtual time must reproduce its latencies. */
+export function listOfficialArguments(part: Part, isRealTime = false): readonly string[] {
+  const args = part.args.split(" ");
+  return limitsLatency(part) && !isRealTime ? [...args, runOptions.jitter.flags] : args;
 }
 
 /** Plans a run with real processes, because virtual time's shims may accept what the real runtime rejects. */

@@ -69,6 +69,7 @@ export function noteUnusedOptions(
   const verbs = [...options.faults, ...(options.script?.faults ?? []).map(({ verb }) => verb)];
   const hasKills = verbs.includes("kill") || verbs.includes("power-loss");
   noteIf("--max-down", !hasKills, "without the faults kill or power-loss");
+  noteIf("--jitter", options.subject.kind === "bin", "in real time");
   noteIf("--official-figures", !options.finalPhase, "without --final-phase");
   noteIf("--probe-recovery", workload.probeRecovery === undefined, `on ${workload.name}`);
   noteIf("--latency-dist", !isGiven("--latency"), "without a --latency");

@@ -5,6 +5,7 @@ import type { MachineLoad, Nanoseconds, TraceEvent, TraceSink } from "@gossip-gl
 import {
   attachServices,
   type BaselineSend,
+  Jitter,
   type MessageScheduler,
   type Observer,
   PIN_REACH_NS,
@@ -97,6 +98,9 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
   let readyAt: Nanoseconds | null = null;
   const trace: TraceSink = { write: (event) => sink.write(shiftToOrigin(event, readyAt ?? event.at)) };
   const random = Random.fromSeed(config.seed);
+  // Real processes have jitter of their own.
+  const hasJitter = options.jitter && options.subject.kind === "module";
+  const jitter = hasJitter ? new Jitter(random.split("jitter")) : undefined;
   const { clock, host } = config.environment({
     random: random.split("nodes"),
     startDate: options.startDate ?? undefined,
@@ -109,6 +113,8 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     clock,
     latency: { mean: options.latencyMs, distribution: options.latencyDistribution },
     isFifo: options.fifo,
+    // Pinned arrival times already include the jitter.
+    jitter: options.pinnedNetwork?.kind === "arrivals" ? undefined : jitter,
     random: random.split("latency"),
     trace,
     ...(scheduler !== undefined && { scheduler }),
@@ -129,6 +135,7 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
   return {
     workload: config.endsEarly === true ? withoutFinalPhase : workload,
     nodes: options.nodes,
+    jitter,
     concurrency: options.concurrency,
     turns: { isEven: options.evenTurns, nemesisTurns: baseline?.nemesisTurns },
     rate: options.rate,

@@ -15,7 +15,7 @@ import {
   shellQuote,
   type Verdict,
 } from "@gossip-glomers/engine";
-import { describeNarrowPass } from "@gossip-glomers/report";
+import { describeCloseVerdict } from "@gossip-glomers/report";
 import type { LimitExplanation, RunResponse } from "../worker/messages.ts";
 import { createWorkspace, type RunSettings } from "../workspace/workspace.ts";
 import { getPart, type Step } from "./steps.ts";
@@ -83,8 +83,8 @@ export async function gradeStep(
     }
     const verdict = decide(part, evidence);
     if (verdict.outcome !== "passed") return { failure: explainFailure(latest, verdict), warning };
-    const narrowPass = describeNarrowPass(verdict.narrowPass);
-    warning ??= narrowPass && { headline: narrowPass.headline, because: narrowPass.cause };
+    const [close] = describeCloseVerdict(verdict);
+    if (close !== undefined) warning ??= { headline: close.headline, because: close.cause };
   }
   return { failure: null, warning };
 }
@@ -93,7 +93,10 @@ function explainFailure(graded: GradedRun, verdict?: Verdict): StepGrade["failur
   const violation = verdict?.violation;
   if (violation) return { ...graded, headline: violation.headline, because: violation.because };
   const headline = describeProblem(graded.response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
-  return { ...graded, headline, because: explainViolatedLimit(graded.response)?.because ?? "" };
+  const cause = explainViolatedLimit(graded.response)?.because ?? "";
+  const [close] = verdict === undefined ? [] : describeCloseVerdict(verdict);
+  const because = close === undefined ? cause : `${cause} ${close.headline} ${close.cause}`.trim();
+  return { ...graded, headline, because };
 }
 
 function describeProblem(response: RunResponse): string | null {

@@ -6,7 +6,13 @@
  * The texts state what must hold, and leave the code to the hints in `guides.ts`. They use the markup of
  * `app/markup.tsx`.
  */
-import { PARTS, type Part, withoutTargets, workloadNames } from "@gossip-glomers/engine";
+import {
+  listOfficialArguments,
+  PARTS,
+  type Part,
+  withoutTargets,
+  workloadNames,
+} from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 
 export interface Step {
@@ -23,7 +29,8 @@ export interface Step {
 }
 
 const BROADCAST_OPTIONS = "-w broadcast --time-limit 10 --rate 5 --latency 20 --recovery 5";
-const LARGE_BROADCAST_OPTIONS = "-w broadcast --node-count 25 --time-limit 3 --latency 100 --recovery 3";
+const LARGE_BROADCAST_OPTIONS =
+  "-w broadcast --node-count 25 --time-limit 3 --latency 100 --jitter --recovery 3";
 const KAFKA_OPTIONS = "-w kafka --time-limit 5 --rate 20 --concurrency 2n --latency 5 --recovery 2";
 const TXN_OPTIONS =
   "-w txn-rw-register --time-limit 6 --rate 50 --concurrency 2n --latency 5 --latency-dist exponential --fifo --availability total";
@@ -195,9 +202,9 @@ export function getWorkload({ options }: Step): WorkloadName {
   return workload;
 }
 
-/** Returns the arguments of the step's official test. */
+/** Returns the arguments of the step's official test, in virtual time. */
 export function getOfficialOptions(step: Step): string {
-  return getPart(step).args;
+  return listOfficialArguments(getPart(step)).join(" ");
 }
 
 export function getPart(step: Step): Part {

@@ -5,7 +5,7 @@
  * use the same template. The editor's code is saved unchanged as `server.ts`.
  */
 import { strToU8, type Zippable, zipSync } from "fflate";
-import { getOfficialOptions, type Step } from "./steps.ts";
+import { getPart, type Step } from "./steps.ts";
 
 // A zip entry keeps its Unix mode in the upper 16 bits of its attributes.
 const ZIP_OS_UNIX = 3;
@@ -39,7 +39,7 @@ export function zipProject(
 }
 
 function createReadme(step: Step): string {
-  const maelstromOptions = getOfficialOptions(step).replace(/^-w \S+/, "$& --bin dist/bin.js");
+  const maelstromOptions = getPart(step).args.replace(/^-w \S+/, "$& --bin dist/bin.js");
   return `# ${step.id} ${step.title}
 
 \`server.ts\` is your node. Run this command in this folder. It tests the node, and again after each change:

@@ -6,12 +6,16 @@
 import type { Validity } from "@gossip-glomers/checkers";
 import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
 import {
+  type CloseFigure,
+  dependsOnExactTimers,
   describeMeasure,
   excuseMisses,
+  findCloseFigures,
   findNarrowPass,
   formatMetric,
   type Grade,
   gradeRun,
+  limitsLatency,
   type MetricName,
   type Metrics,
   matchParts,
@@ -19,6 +23,7 @@ import {
   type Part,
   type ReportedMetrics,
   readReportedMetrics,
+  type Verdict,
   withoutTargets,
 } from "@gossip-glomers/engine/data";
 import { NS_PER_MS, type Run } from "@gossip-glomers/history";
@@ -36,12 +41,20 @@ export interface PartVerdict {
   readonly missedLimit: boolean;
 }
 
+const EXACT_TIMERS_WARNING =
+  "These latencies may be far from Maelstrom's. Your nodes send from timers, and in this run, all nodes " +
+  "started at once, so their timers fired in step. Add --jitter, as `glomers challenges` does.";
+
 export function renderPartVerdict(measured: MeasuredRun, palette: Palette): PartVerdict {
   const { header, results, valid, run, machineLoad } = measured;
   const metrics = readReportedMetrics(results);
   const missed: Grade["missed"][number][] = [];
   const lines: string[] = [];
-  for (const part of matchParts(header).map(withoutTargets)) {
+  const warn = (text: string) => lines.push(`${palette.yellow("warning:")} ${text}`);
+  const parts = matchParts(header).map(withoutTargets);
+  const isTooExact = valid === true && parts.some(limitsLatency) && dependsOnExactTimers(header, run);
+  const isEstimate = valid === true && header.clock === "virtual" && !isTooExact;
+  for (const part of parts) {
     const grade = gradeRun(part, valid, metrics);
     missed.push(...grade.missed);
     const mayBeDueToLoad = valid === true && excuseMisses(machineLoad, grade.missed, metrics) !== null;
@@ -49,9 +62,13 @@ export function renderPartVerdict(measured: MeasuredRun, palette: Palette): Part
     const colour = grade.passed ? palette.green : palette.red;
     const outcome = colour(`${part.id}: ${describeOutcome(valid, grade)}${caveat}.`);
     lines.push([outcome, ...describeLimits(part, grade, metrics)].join(" "));
-    const warning = grade.passed ? describeNarrowPass(findNarrowPass(part, metrics)) : null;
-    if (warning !== null) lines.push(`${palette.yellow("warning:")} ${warning.headline} ${warning.cause}`);
+    const warnings = describeCloseVerdict({
+      narrowPass: grade.passed ? findNarrowPass(part, metrics) : null,
+      closeFigures: isEstimate ? findCloseFigures(part, metrics) : [],
+    });
+    for (const { headline, cause } of warnings) warn(`${headline} ${cause}`);
   }
+  if (isTooExact) warn(EXACT_TIMERS_WARNING);
   const missedLimit = valid === true && missed.length > 0;
   if (missedLimit) lines.push(...explainMissedLimits(run, header.nodes, missed));
   return { lines, missedLimit };
@@ -94,6 +111,25 @@ export function describeMissedLimits({ missed }: Pick<Grade, "missed">, metrics:
     const demand = isAtBound ? `this must be less than ${bound}` : `the limit is ${bound}`;
     return `${capitalize(describeMeasure(limit.measure, value))}; ${demand}.`;
   });
+}
+
+/** Returns the warnings that Maelstrom may give the other verdict. There are none if the verdict is clear. */
+export function describeCloseVerdict({
+  narrowPass,
+  closeFigures,
+}: Pick<Verdict, "narrowPass" | "closeFigures">): readonly ResultFinding[] {
+  const warnings = [describeNarrowPass(narrowPass), describeCloseFigures(closeFigures)];
+  return warnings.filter((warning) => warning !== null);
+}
+
+function describeCloseFigures(figures: readonly CloseFigure[]): ResultFinding | null {
+  if (figures.length === 0) return null;
+  const sentences = figures.map(
+    ({ measure, value, limit, errorPercent }) =>
+      `${capitalize(describeMeasure(measure, value))} is within ${errorPercent} % of the limit of ${formatMetric(measure, limit)}.`,
+  );
+  const cause = "Timing can change a figure by that much, so Maelstrom may decide otherwise.";
+  return { ...describeMessage("close-to-limit", sentences.join(" ")), severity: "warning", cause };
 }
 
 /** Returns the warning for a pass that is close to the limit on messages, or null. */

@@ -25,7 +25,12 @@ export {
   renderStatusSuffix,
   resultsToJson,
 } from "./challenge-table.ts";
-export { describeMissedLimits, describeNarrowPass, explainMissedLimits } from "./challenge-verdict.ts";
+export {
+  describeCloseVerdict,
+  describeMissedLimits,
+  describeNarrowPass,
+  explainMissedLimits,
+} from "./challenge-verdict.ts";
 export {
   buildCheckRow,
   type CheckRow,

@@ -19,13 +19,37 @@ test.each([
 ] as const)(
   "$profile: 25 nodes need at most $maxMessages messages per operation and $maxLatencyMs ms",
   async (target) => {
-    const load = { workload: "broadcast", nodes: 25, latency: 100, rate: 100, seeds: 2 } as const;
+    const load = {
+      workload: "broadcast",
+      nodes: 25,
+      latency: 100,
+      rate: 100,
+      seeds: 2,
+      options: "--jitter",
+    } as const;
     await simulate(createServer({ profile: target.profile }), load, ({ messagesPerOperation, latency }) => {
       expect(messagesPerOperation).toBeLessThanOrEqual(target.maxMessages);
       expect(latency.max).toBeLessThanOrEqual(target.maxLatencyMs);
     });
   },
 );
+
+test("with --jitter, part 3e gets the figures that Maelstrom 0.2.4 measured", async () => {
+  const load = {
+    workload: "broadcast",
+    nodes: 25,
+    latency: 100,
+    rate: 100,
+    timeLimit: 20,
+    seeds: 5,
+  } as const;
+  const options = "--concurrency 1n --jitter";
+  await simulate(createServer({ part: "3e" }), { ...load, options }, ({ messagesPerOperation, latency }) => {
+    expect(Math.abs(messagesPerOperation / 2.1 - 1)).toBeLessThan(0.1);
+    expect(Math.abs(latency.median / 485 - 1)).toBeLessThan(0.15);
+    expect(Math.abs(latency.max / 884 - 1)).toBeLessThan(0.15);
+  });
+});
 
 test.each([400, 2_000])("at a latency of %d ms, all gossip still goes through the hub", async (latency) => {
   await simulate(server, { workload: "broadcast", nodes: 5, latency, rate: 50, seeds: 1 }, ({ messages }) => {

@@ -1,6 +1,7 @@
 /** The last lines of `challenges`: the verdict, and what to do next. */
 import { buildRepeatCommand, nameRun, type Part, shellQuote } from "@gossip-glomers/engine";
 import {
+  describeCloseVerdict,
   describeDate,
   type PartSummary,
   renderCommand,
@@ -66,10 +67,8 @@ export function concludePass(
   if (subject.kind === "module" && limited !== undefined && !hasRunInRealTime(attempts.get(limited.id))) {
     const command = listRealTimeCommand(limited, program, sharedWords, context);
     const offer = command.length === 0 ? "" : " To measure them in real time:";
-    lines.push(
-      ...wrapText(`This pass counts. ${REAL_TIME_NOTE}${offer}`, context.output.columns),
-      ...command,
-    );
+    const assurance = parts.some(({ id }) => isCloseToLimit(attempts.get(id))) ? "" : "This pass counts. ";
+    lines.push(...wrapText(`${assurance}${REAL_TIME_NOTE}${offer}`, context.output.columns), ...command);
   }
   if (program.language?.offersSweep === true) {
     const isSingleNode = listNodes(last).length === 1;
@@ -98,6 +97,10 @@ export function concludePass(
   if (afterLimits !== undefined)
     lines.push(layOutCommand(`To skip to challenge ${afterLimits.id}: ${formatStepTo(afterLimits)}`, output));
   return [...lines, `To begin ${next.id}:`, layOutCommand(formatStepTo(next), output)];
+}
+
+function isCloseToLimit(attempt: PartResult | undefined): boolean {
+  return attempt?.kind === "decided" && describeCloseVerdict(attempt.verdict).length > 0;
 }
 
 function hasRunInRealTime(attempt: PartResult | undefined): boolean {
