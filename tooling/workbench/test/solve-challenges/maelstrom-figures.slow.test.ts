@@ -1,0 +1,55 @@
+/** Checks one design of each kind against Maelstrom's figures. The nightly test checks all, on five seeds. */
+import { splitShellWords } from "@gossip-glomers/engine";
+import { expect, test } from "vitest";
+import { createTestDirectory, glomers } from "../utils/glomers.ts";
+import { DESIGNS, expectMaelstromFigures, measure, selectProgram } from "../utils/maelstrom-figures.ts";
+
+const TREE = "node.mjs tree 5 120";
+const WITHOUT_TIMER = "node.mjs tree 4 0";
+const HUB = "hub.mjs --delay 200";
+const KINDS = [TREE, WITHOUT_TIMER, HUB, "node.mjs random 3 350"];
+
+const OFFICIAL_TEST = "test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
+
+async function print(command: string, program: string): Promise<string> {
+  const args = [...command.split(" "), "--seed", "1", ...selectProgram(program)];
+  const { out } = await glomers(createTestDirectory().path, ...args);
+  return out.replaceAll("\n", " ");
+}
+
+test.each(DESIGNS.filter(({ program }) => KINDS.includes(program)))(
+  "$program gets Maelstrom's figures and verdict",
+  (design) => expectMaelstromFigures(design, [1]),
+);
+
+test("the printed command repeats the figures", async () => {
+  const { measures, again } = await measure(HUB, "3d", 1);
+  const words = splitShellWords(again);
+  const args = words.slice(words.indexOf("test") + 1);
+  const { out } = await glomers(createTestDirectory().path, "test", "--json", ...args);
+  expect(JSON.parse(out).tests[0].measures).toMatchObject({
+    "msgs/op": measures["msgs/op"],
+    "median latency": measures["median latency"],
+    "max latency": measures["max latency"],
+  });
+});
+
+test.each([
+  ["hub.mjs --delay 100", true],
+  ["hub.mjs --delay 450", false],
+])("only a pass with room to spare is said to count: %s", async (program, hasRoom) => {
+  const out = await print("challenges 3d --official", program);
+  expect(out).toContain("1 part passed");
+  expect(out.includes("This pass counts")).toBe(hasRoom);
+  expect(out.includes("Maelstrom may decide otherwise")).toBe(!hasRoom);
+});
+
+test.each([
+  [HUB, "", true],
+  [HUB, " --jitter", false],
+  [WITHOUT_TIMER, "", false],
+])("`test` advises --jitter only if timers fired in step: %s%s", async (program, flag, isAdvised) => {
+  const out = await print(OFFICIAL_TEST + flag, program);
+  expect(out).toContain("3d: met");
+  expect(out.includes("Add --jitter")).toBe(isAdvised);
+});
