@@ -19,6 +19,9 @@ export interface Clock {
    */
   readonly macrotaskCount?: number;
 
+  /** Whether an event, or a microtask or tick that follows it, is running. In virtual time only. */
+  readonly isInEvent?: boolean;
+
   /**
    * Runs `callback` at `at`, or as soon as possible if that time has passed, but never synchronously.
    * Callbacks for the same time run in the order in which they were scheduled.

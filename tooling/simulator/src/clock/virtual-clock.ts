@@ -27,6 +27,8 @@ export class VirtualClock implements Clock {
   #eventsAtThisInstant = 0;
   #eventCount = 0;
   #macrotaskCount = 0;
+  /** The value of `#macrotaskCount` during the latest event. */
+  #eventMacrotask = -1;
   readonly #beforeTimePasses: (next: Nanoseconds) => void;
 
   /**
@@ -47,6 +49,10 @@ export class VirtualClock implements Clock {
 
   get macrotaskCount(): number {
     return this.#macrotaskCount;
+  }
+
+  get isInEvent(): boolean {
+    return this.#eventMacrotask === this.#macrotaskCount;
   }
 
   schedule(at: Nanoseconds, callback: () => void): Scheduled {
@@ -124,6 +130,7 @@ export class VirtualClock implements Clock {
       this.#eventsAtThisInstant = 0;
     }
     this.#eventCount += 1;
+    this.#eventMacrotask = this.#macrotaskCount;
     this.#eventsAtThisInstant += 1;
     if (this.#eventsAtThisInstant > MAX_EVENTS_PER_INSTANT) {
       throw new Error(

@@ -32,6 +32,8 @@ export interface RunningNode {
   readonly name: string;
   readonly globals: SimulatedGlobals;
   readonly print: Print;
+  /** Whether the node has run during the current event of the virtual clock. */
+  readonly hasRunInThisEvent?: boolean;
 }
 
 /** A module that is evaluated again each time a node starts, so that node instances share no variables. */
@@ -199,6 +201,8 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   #nodeId: string | undefined;
   /** The types of message that the node has sent to itself through the library. */
   readonly #loopbackTypes = new Set<string>();
+  /** The clock's `macrotaskCount` when the node last ran. */
+  #lastMacrotask: number | undefined;
   #isHalted = false;
   #isKilled = false;
 
@@ -218,6 +222,11 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
       if (!this.#isHalted)
         writeExceptionLog(context.events, this.name, toExceptionLog(exception, locateError));
     };
+  }
+
+  get hasRunInThisEvent(): boolean {
+    const { clock } = this.#context;
+    return clock.isInEvent === true && clock.macrotaskCount === this.#lastMacrotask;
   }
 
   get globals(): SimulatedGlobals {
@@ -366,6 +375,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   #runAsNode<T>(task: () => T): T {
     const { clock, guard } = this.#context;
     const { macrotaskCount } = clock;
+    this.#lastMacrotask = macrotaskCount;
     return guard.runAsNode(this, task, (error) => {
       // The node's code runs only within this macrotask. An error in a later macrotask comes from the
       // simulator or a test.

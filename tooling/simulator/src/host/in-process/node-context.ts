@@ -5,6 +5,11 @@
  * node's code runs synchronously or in the microtasks that follow, and virtual time stands still until those
  * are done (see `virtual-clock.ts`). So it is enough to remember the node until the microtask queue is empty.
  *
+ * `process.nextTick` callbacks run outside that queue. During an event of the virtual clock, they belong to the
+ * node that ran last. That rule cannot cover setup, where all nodes start before the first event, so
+ * `node-guard.ts` also binds each tick to its node. Binding alone is not enough either, because Vitest puts the
+ * original `nextTick` back whenever it talks to its main process.
+ *
  * We avoid `AsyncLocalStorage`, because it costs a tenth of the run time before Node 24. It would also cover
  * real I/O, but simulated nodes never wait for real I/O. Our approach has one drawback: if a test or other
  * code awaits a node's promise, that code counts as the node until the next macrotask.
@@ -20,6 +25,7 @@ const { nextTick } = process;
 const resolved = Promise.resolve();
 
 let activeNode: RunningNode | undefined;
+let lastNode: RunningNode | undefined;
 let isResetScheduled = false;
 
 type ClaimError = (error: unknown) => boolean;
@@ -33,6 +39,7 @@ let claimErrorOfLastNode: ClaimError | undefined;
 /** Runs `work`, and the microtasks that it causes, as code of `node`. */
 export function runAsNode<T>(node: RunningNode, work: () => T, claimError?: ClaimError): T {
   claimErrorOfLastNode = claimError;
+  lastNode = node;
   const outer = activeNode;
   activeNode = node;
   // This microtask is queued first, so it runs before any that `work` queues.
@@ -49,9 +56,23 @@ export function runAsNode<T>(node: RunningNode, work: () => T, claimError?: Clai
   }
 }
 
+/** Makes `task` run as code of the node that is running now, if any. That node also gets the task's error. */
+export function bindToNode(task: CallableFunction): CallableFunction {
+  const node = activeNode;
+  const claimError = claimErrorOfLastNode;
+  if (node === undefined) return task;
+  return (...args: readonly unknown[]) => {
+    try {
+      runAsNode(node, () => Reflect.apply(task, undefined, args), claimError);
+    } catch (error) {
+      if (claimError?.(error) !== true) throw error;
+    }
+  };
+}
+
 /** Returns the node whose code is running, if any. */
 export function currentNode(): RunningNode | undefined {
-  return activeNode;
+  return activeNode ?? (lastNode?.hasRunInThisEvent === true ? lastNode : undefined);
 }
 
 /**
@@ -69,6 +90,7 @@ export function offerErrorToNode(error: unknown): boolean {
 
 /** Drops the reference to the node that ran last, so that its run can be garbage-collected. */
 export function forgetLastNode(): void {
+  lastNode = undefined;
   claimErrorOfLastNode = undefined;
 }
 

@@ -7,9 +7,11 @@
  */
 import { createRequire, syncBuiltinESMExports } from "node:module";
 import { isAbsolute, relative } from "node:path";
+import { runInThisContext } from "node:vm";
 import { parseStack } from "@gossip-glomers/history";
 import type { NodeGuard } from "./in-process-host.ts";
-import { currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
+import { bindToNode, currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
+import { createTimeoutSignal, readHrtime, readNanoseconds } from "./process-time.ts";
 import { type SimulatedGlobals, SimulatedTimer } from "./simulated-globals.ts";
 import { type SimulatedModules, simulatedModules } from "./simulated-modules.ts";
 
@@ -23,6 +25,9 @@ const TIMER_CLEARS = ["clearTimeout", "clearInterval", "clearImmediate"] as cons
 const RANDOM_FUNCTIONS = ["randomBytes", "randomFill", "randomFillSync", "randomInt", "randomUUID"] as const;
 
 const modulesByGlobals = new WeakMap<SimulatedGlobals, SimulatedModules>();
+
+/** The proxies that `wrap` has installed. */
+const proxies = new WeakSet<object>();
 
 type Undo = () => void;
 
@@ -51,25 +56,40 @@ function shareOverrides(install: () => readonly Undo[]): () => Undo {
 }
 
 function replaceGlobals(): readonly Undo[] {
+  // Jest gives each test file a copy of `process`, but Node's own modules use the original.
+  const realProcess: NodeJS.Process = runInThisContext("process");
   return [
-    ...redirectClockAndRandomness(),
-    ...redirectTimers(globalThis),
-    overrideProperty(globalThis, "Date", redirectDate(Date)),
+    ...redirectGlobals(),
+    keepTicksInNode(realProcess),
     forbidExit("exit"),
     forbidExit("abort"),
-    interceptUncaughtErrors(),
+    interceptUncaughtErrors(realProcess),
     forgetLastNode,
   ];
 }
 
-function redirectClockAndRandomness(): readonly Undo[] {
+function redirectGlobals(): readonly Undo[] {
   return [
+    ...redirectTimers(globalThis),
+    keepTicksInNode(process),
+    redirect(AbortSignal, "timeout", (globals) => (ms: number) => createTimeoutSignal(globals, ms)),
+    redirect(process, "uptime", (globals) => () => globals.performance.now() / 1000),
+    redirect(process.hrtime, "bigint", (globals) => () => readNanoseconds(globals)),
+    redirect(process, "hrtime", (globals) => readHrtime.bind(null, globals)),
+    redirectDate(),
     redirect(Date, "now", (globals) => globals.Date.now),
     redirect(Math, "random", (globals) => globals.Math.random),
     redirect(performance, "now", (globals) => globals.performance.now),
     redirect(crypto, "randomUUID", (globals) => globals.crypto.randomUUID),
     redirect(crypto, "getRandomValues", (globals) => globals.crypto.getRandomValues),
   ];
+}
+
+/** Node's streams continue in ticks, which would otherwise run outside the node that queued them. */
+function keepTicksInNode(owner: NodeJS.Process): Undo {
+  const apply: Trap = (target, self, [callback, ...args]) =>
+    Reflect.apply(target, self, [typeof callback === "function" ? bindToNode(callback) : callback, ...args]);
+  return wrap(owner, "nextTick", { apply });
 }
 
 function redirectTimers(owner: object): readonly Undo[] {
@@ -84,12 +104,14 @@ function redirectTimers(owner: object): readonly Undo[] {
 /**
  * Redirects Node's modules, the clock and randomness for the rest of the process. A server imported by a test
  * needs this, because its dependencies may capture functions at load time, before any run: Yjs binds
- * `getRandomValues`, and lodash stores `Math.random`. Code outside nodes still reaches the originals.
+ * `getRandomValues`, and memdown stores `setImmediate`. Code outside nodes still reaches the originals.
  */
 export function redirectBuiltins(): void {
   const load = createRequire(import.meta.url);
   const timerPromises: { readonly scheduler: object } = load("node:timers/promises");
-  redirectClockAndRandomness();
+  redirectGlobals();
+  // Keep `date.constructor === Date` true, now that `Date` is a proxy.
+  overrideProperty(Date.prototype, "constructor", Date);
   redirectTimers(load("node:timers"));
   redirectExports(timerPromises, TIMER_STARTS, (modules) => modules["timers/promises"]);
   redirectExports(
@@ -121,12 +143,12 @@ function getModules(globals: SimulatedGlobals): SimulatedModules {
  * Routes a node's uncaught errors to that node by patching `process.emit`. With a listener, the workbench or
  * test runner would also see the error and treat it as its own.
  */
-function interceptUncaughtErrors(): Undo {
-  const original: CallableFunction = process.emit;
-  return overrideProperty(process, "emit", (event: string, ...args: readonly unknown[]) => {
+function interceptUncaughtErrors(owner: NodeJS.Process): Undo {
+  const original: CallableFunction = owner.emit;
+  return overrideProperty(owner, "emit", (event: string, ...args: readonly unknown[]) => {
     const isThrownByNode = event === "uncaughtException" && currentNode() !== undefined;
     if ((isThrownByNode || event === "unhandledRejection") && offerErrorToNode(args[0])) return true;
-    return Reflect.apply(original, process, [event, ...args]);
+    return Reflect.apply(original, owner, [event, ...args]);
   });
 }
 
@@ -146,13 +168,24 @@ function redirect(
   key: string,
   select: (globals: SimulatedGlobals, args: readonly unknown[]) => CallableFunction | undefined,
 ): Undo {
-  const original: CallableFunction = Reflect.get(owner, key);
   const apply: Trap = (target, self, args) => {
     const node = currentNode();
     const simulated = node === undefined ? undefined : select(node.globals, args);
     return Reflect.apply(simulated ?? target, self, args);
   };
-  return overrideProperty(owner, key, new Proxy(original, { apply }));
+  return wrap(owner, key, { apply });
+}
+
+/**
+ * Replaces a function with a proxy, unless it already is one of ours. A run may still find a plain function
+ * after `redirectBuiltins`, because a test runner's fake timers replace the same globals.
+ */
+function wrap(owner: object, key: string, handler: ProxyHandler<CallableFunction>): Undo {
+  const original: unknown = Reflect.get(owner, key);
+  if (typeof original !== "function" || proxies.has(original)) return () => {};
+  const proxy = new Proxy(original, handler);
+  proxies.add(proxy);
+  return overrideProperty(owner, key, proxy);
 }
 
 /** Detects a real timer handle, because a node may clear a timer that was set before the run. */
@@ -160,11 +193,14 @@ function isRealTimer(timer: unknown): boolean {
   return typeof timer === "object" && !(timer instanceof SimulatedTimer);
 }
 
-function redirectDate(original: DateConstructor): DateConstructor {
-  return new Proxy(original, {
-    apply: () => new original(original.now()).toString(),
-    construct: (target, args, newTarget) =>
-      Reflect.construct(target, args.length === 0 ? [original.now()] : args, newTarget),
+function redirectDate(): Undo {
+  function addNodeTime(args: readonly unknown[]): readonly unknown[] {
+    const node = currentNode();
+    return node === undefined || args.length > 0 ? args : [node.globals.Date.now()];
+  }
+  return wrap(globalThis, "Date", {
+    apply: (target) => String(Reflect.construct(target, addNodeTime([]))),
+    construct: (target, args, newTarget) => Reflect.construct(target, addNodeTime(args), newTarget),
   });
 }
 
