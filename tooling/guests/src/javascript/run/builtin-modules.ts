@@ -9,6 +9,7 @@ import { createConsole, createOs, createPerformance, createProcess, type Process
 import { overrideReal, requireReal } from "./real-modules.ts";
 import { createTimers } from "./timers.ts";
 import { REASONS } from "./unsupported.ts";
+import { createZlib } from "./zlib.ts";
 
 /** Modules that use no time, randomness or I/O. All nodes share the real implementations. */
 const PURE_MODULES =
@@ -96,7 +97,7 @@ export class BuiltinModules {
       case "v8":
         return unsupported.completeModule(name, REASONS.missing, pickReal(name, /^(de)?serialize$/));
       case "zlib":
-        return unsupported.completeModule(name, REASONS.background, pickReal(name, /Sync$|^crc32$/));
+        return createZlib(this.#parts);
       case "worker_threads":
         return unsupported.completeModule(name, REASONS.process, {
           isMainThread: true,

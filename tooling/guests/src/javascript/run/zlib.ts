@@ -1,0 +1,29 @@
+/** Implements `node:zlib` without its streams. A call with a callback does its work in a later turn. */
+import type { ProcessParts } from "./process.ts";
+import { requireReal } from "./real-modules.ts";
+import { REASONS } from "./unsupported.ts";
+
+export function createZlib({ loop, unsupported }: ProcessParts): object {
+  function withCallback(transform: CallableFunction): CallableFunction {
+    return (...args: unknown[]): void => {
+      const callback = args.pop();
+      if (typeof callback !== "function")
+        throw new TypeError('The "callback" argument must be of type function');
+      loop.defer(() => callback(...toCallbackArguments(() => transform(...args))));
+    };
+  }
+  const supported: Record<string, unknown> = {};
+  for (const [name, real] of Object.entries(requireReal("zlib"))) {
+    if (name === "crc32" || name.endsWith("Sync")) supported[name] = real;
+    if (name.endsWith("Sync")) supported[name.replace(/Sync$/, "")] = withCallback(real);
+  }
+  return unsupported.completeModule("zlib", REASONS.background, supported);
+}
+
+function toCallbackArguments(work: () => unknown): readonly unknown[] {
+  try {
+    return [null, work()];
+  } catch (error) {
+    return [error];
+  }
+}
