@@ -21,7 +21,8 @@ function toPlainJson(json: ExactJson): Json {
 export function isPlainObject(value: unknown): value is { readonly [name: string]: unknown } {
   if (typeof value !== "object" || value === null) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === null || prototype === Object.prototype;
+  // Not `=== Object.prototype`: under Jest, a value from a worker thread belongs to another realm.
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
 /** Thrown for a value that is or contains something uninspectable, such as a function or a class instance. */

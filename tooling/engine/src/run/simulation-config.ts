@@ -63,8 +63,8 @@ export interface RunConfig {
   /** Skips expensive warnings that cannot change the verdict. For callers that never display a valid run. */
   readonly omitsCostlyWarnings?: boolean;
   /**
-   * Whether a message storm ends the run. This is off for `simulate`. It is also off in the playground, where
-   * other limits apply.
+   * Whether a message storm ends the run. This is off if `simulate` is given a function, and in the
+   * playground, where other limits apply.
    */
   readonly limitsStorms?: boolean;
   /** Ends the run if the nodes exceed this many messages before the final operations begin. */

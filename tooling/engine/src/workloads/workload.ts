@@ -5,6 +5,7 @@
 import type { Checker } from "@gossip-glomers/checkers";
 import type { Datum, Operation, ReplyContract } from "@gossip-glomers/history";
 import type { Workload as Clients, RecoveryProbe } from "@gossip-glomers/simulator/workloads";
+import type { ClientDefinition } from "./define/requests.ts";
 import type { FinalPhase } from "./final-phase.ts";
 import type { WorkloadOptions } from "./workload-options.ts";
 
@@ -16,6 +17,8 @@ export interface Workload {
   readonly functions: readonly string[];
   /** Creates the simulator's operation generators, and the clients that turn operations into requests. */
   createClients(options: WorkloadOptions): Clients;
+  /** Set by `defineWorkload`. It lets the clients run in another thread: see `define/remote.ts`. */
+  readonly clientDefinition?: ClientDefinition;
   createChecker(options: Pick<WorkloadOptions, "consistencyModels">): Checker;
   /** Whether the workload's checker requires linearizability. */
   readonly checksLinearizability: boolean;

@@ -39,6 +39,15 @@ export class Random {
     return new Random(mix64(word64(seed)));
   }
 
+  /** Recreates a stream from its `key`, for example in another thread. It starts at its first draw. */
+  static fromKey(key: Word64): Random {
+    return new Random(key);
+  }
+
+  get key(): Word64 {
+    return this.#key;
+  }
+
   /** Derives the child stream named `purpose`. It is independent of the draws made from this stream. */
   split(purpose: string): Random {
     // Mix the key before adding the name, so that the order of splits matters. Splitting by "a" then "b" is

@@ -10,6 +10,7 @@ import { createChecker } from "./checker.ts";
 import { createClients, describeReplies } from "./clients.ts";
 import { parseDefinition } from "./definition.ts";
 import { createFinalPhase } from "./final-phase.ts";
+import { toClientDefinition } from "./requests.ts";
 import { listConflictingOperations, validateOperation } from "./scripts.ts";
 import type { Locate } from "./workload-error.ts";
 
@@ -20,14 +21,16 @@ import type { Locate } from "./workload-error.ts";
 export function buildWorkload(input: unknown, locate: Locate): Workload {
   const definition = parseDefinition(input, locate);
   const { name, messages, model } = definition;
+  const clientDefinition = toClientDefinition(definition);
   return {
     kind: "workload",
     name,
     functions: [...messages.keys()],
-    createClients: ({ latencyMs }) => createClients(definition, latencyMs),
+    createClients: ({ latencyMs }) => createClients(clientDefinition, latencyMs),
+    clientDefinition,
     createChecker: () => createChecker(definition),
     checksLinearizability: model !== null,
-    finalPhase: createFinalPhase(definition),
+    finalPhase: createFinalPhase(clientDefinition),
     validateOperation: (f, value) => validateOperation(definition, f, value),
     listConflictingOperations: (nodeCount) => listConflictingOperations(definition, nodeCount),
     replies: describeReplies(messages),

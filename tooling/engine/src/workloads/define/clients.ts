@@ -16,16 +16,21 @@ import {
   unfold,
 } from "@gossip-glomers/simulator/workloads";
 import { readCall } from "./calls.ts";
-import { type Definition, ENVELOPE_FIELDS, type Message, type Messages } from "./definition.ts";
+import { ENVELOPE_FIELDS, type Message, type Messages } from "./definition.ts";
 import { decodeValue, encodeValue, type Payload } from "./operation-value.ts";
-import { type CallList, generateFinalOperations, generateOperation } from "./requests.ts";
+import {
+  type CallList,
+  type ClientDefinition,
+  generateFinalOperations,
+  generateOperation,
+} from "./requests.ts";
 import { findViolation, type Schema, sketchSchema } from "./schema.ts";
 
 /** The same timeout as in lin-kv. It is short so that clients keep sending requests during a partition. */
 const MIN_TIMEOUT_MS = 1000;
 const TIMEOUT_IN_LATENCIES = 10;
 
-export function createClients(definition: Definition, latencyMs: number): Clients {
+export function createClients(definition: ClientDefinition, latencyMs: number): Clients {
   const { name, messages, final, timeoutMs } = definition;
   const readOnlyTypes = [...messages.values()].filter(({ isReadOnly }) => isReadOnly).map(({ type }) => type);
   return {
@@ -105,7 +110,7 @@ interface GeneratorState {
 }
 
 /** Calls `generate` to get a request for each idle client, and tracks every client's past calls. */
-function generateMainPhase(definition: Definition): Generator {
+function generateMainPhase(definition: ClientDefinition): Generator {
   const initial: GeneratorState = { index: 0, clients: new Map() };
   return unfold(
     initial,

@@ -10,9 +10,14 @@ import type { Operation } from "@gossip-glomers/history";
 import type { OpSpec } from "@gossip-glomers/simulator/workloads";
 import { type Ask, createStage, type FinalOptions, type FinalPhase, mapNodes } from "../final-phase.ts";
 import { findDeclaredError, readCall, readCalls } from "./calls.ts";
-import type { Definition, Messages } from "./definition.ts";
+import type { Messages } from "./definition.ts";
 import { encodeValue } from "./operation-value.ts";
-import { type CallList, generateFinalOperations, generateOperation } from "./requests.ts";
+import {
+  type CallList,
+  type ClientDefinition,
+  generateFinalOperations,
+  generateOperation,
+} from "./requests.ts";
 
 /**
  * These errors show that the store works. They count as answers even if the workload does not declare them.
@@ -23,7 +28,7 @@ const RESULTS: ReadonlySet<unknown> = new Set([
   "precondition-failed",
 ]);
 
-export function createFinalPhase(definition: Definition): FinalPhase {
+export function createFinalPhase(definition: ClientDefinition): FinalPhase {
   const { messages, final } = definition;
   const rules: FinalPhaseRules = {
     allowsSingleLeader: true,
@@ -56,7 +61,7 @@ export function createFinalPhase(definition: Definition): FinalPhase {
 
 /** One client per node sends another request from `generate`. Each retry generates a new request. */
 function listGeneratedAsks(
-  definition: Definition,
+  definition: ClientDefinition,
   options: FinalOptions,
   history: readonly Operation[],
 ): readonly (readonly Ask[])[] {

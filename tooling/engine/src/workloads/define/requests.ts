@@ -20,8 +20,58 @@ export interface Turn {
   readonly calls: CallList | null;
 }
 
+/** A request that matches its message's schema. */
+export interface ValidRequest {
+  readonly type: string;
+  readonly payload: Payload;
+}
+
+/** Returns a list of requests for each client. */
+type ListFinalRequests = (
+  history: readonly Call[],
+  clientCount: number,
+) => readonly (readonly ValidRequest[])[];
+
+/** The part of a definition that clients need during a run. */
+export interface ClientDefinition extends Pick<Definition, "name" | "messages" | "timeoutMs"> {
+  readonly generate: (turn: Turn) => ValidRequest;
+  readonly final: ListFinalRequests | null;
+}
+
+export function toClientDefinition(definition: Definition): ClientDefinition {
+  const { name, messages, timeoutMs, final } = definition;
+  return {
+    name,
+    messages,
+    timeoutMs,
+    generate: (turn) => callGenerate(definition, turn),
+    final: final && ((history, clientCount) => callFinal(definition, final, history, clientCount)),
+  };
+}
+
+export function generateOperation({ generate, messages }: ClientDefinition, turn: Turn): OpSpec {
+  return toOperation(generate(turn), messages);
+}
+
+export function generateFinalOperations(
+  { messages }: ClientDefinition,
+  final: ListFinalRequests,
+  operations: readonly Operation[],
+  clientCount: number,
+): readonly (readonly OpSpec[])[] {
+  return final(readCalls(messages, operations), clientCount).map((requests) =>
+    requests.map((request) => ({ ...toOperation(request, messages), final: true })),
+  );
+}
+
+function toOperation({ type, payload }: ValidRequest, messages: Messages): OpSpec {
+  const message = messages.get(type);
+  if (message === undefined) throw new TypeError(`${type}: the request was not validated; this is a bug`);
+  return { f: type, value: encodeValue(message, payload) };
+}
+
 /** @throws {WorkloadError} if `generate` fails, is not deterministic, or returns an invalid request */
-export function generateOperation({ generate, messages, locate }: Definition, turn: Turn): OpSpec {
+function callGenerate({ generate, messages, locate }: Definition, turn: Turn): ValidRequest {
   const { random, client, index, calls } = turn;
   const caller = new UserFunction(locate, ["generate"]);
   const request = caller.callPure(
@@ -38,17 +88,16 @@ export function generateOperation({ generate, messages, locate }: Definition, tu
       }),
     () => `client ${client}, index ${index} and last ${quote(calls?.last)}`,
   );
-  return toOperation(request, messages, caller);
+  return validateRequest(request, messages, caller);
 }
 
-export function generateFinalOperations(
+function callFinal(
   { messages, locate }: Definition,
   final: UncheckedFunction,
-  operations: readonly Operation[],
+  history: readonly Call[],
   clientCount: number,
-): readonly (readonly OpSpec[])[] {
+): ReturnType<ListFinalRequests> {
   const caller = new UserFunction(locate, ["final"]);
-  const history = readCalls(messages, operations);
   return Array.from({ length: clientCount }, (_, client) => {
     const requests = caller.callPure(
       () => final({ client, history: [...history] }),
@@ -56,7 +105,7 @@ export function generateFinalOperations(
     );
     if (!Array.isArray(requests))
       throw caller.mistake(`must return a list of requests, not ${quote(requests)}`);
-    return requests.map((request) => ({ ...toOperation(request, messages, caller), final: true }));
+    return requests.map((request) => validateRequest(request, messages, caller));
   });
 }
 
@@ -76,7 +125,7 @@ function toArray(calls: CallList | null): readonly Call[] {
   return newestFirst.reverse();
 }
 
-function toOperation(request: unknown, messages: Messages, caller: UserFunction): OpSpec {
+function validateRequest(request: unknown, messages: Messages, caller: UserFunction): ValidRequest {
   const { type, ...payload } = isPlainObject(request) ? request : {};
   const message = typeof type === "string" ? messages.get(type) : undefined;
   if (message === undefined) {
@@ -86,7 +135,7 @@ function toOperation(request: unknown, messages: Messages, caller: UserFunction)
   assertFits(message.request, payload, (violation) =>
     caller.mistake(`returned ${quote(request)}, which breaks messages.${type}.request: ${violation}`),
   );
-  return { f: message.type, value: encodeValue(message, payload) };
+  return { type: message.type, payload };
 }
 
 function assertFits(

@@ -8,7 +8,7 @@ import { InvalidValue } from "../../options/parsers.ts";
 import type { Definition, Message } from "./definition.ts";
 import { findKey } from "./model.ts";
 import { decodeValue, sketchValue } from "./operation-value.ts";
-import { generateOperation } from "./requests.ts";
+import { generateOperation, toClientDefinition } from "./requests.ts";
 
 /** @throws {InvalidValue} if the workload has no such operation, or the value has the wrong shape */
 export function validateOperation({ name, messages }: Definition, f: string, value: Datum): void {
@@ -49,12 +49,13 @@ const MAX_DRAWS = 200;
  */
 export function listConflictingOperations(definition: Definition, nodeCount: number): readonly string[] {
   const pairs = new Map<string, readonly OpSpec[]>();
+  const clients = toClientDefinition(definition);
   let sharedKey: unknown;
   for (let draw = 0; draw < MAX_DRAWS && pairs.size < MAX_PAIRS; draw++) {
     const random = Random.fromSeed(draw);
     const indices = [2 * pairs.size, 2 * pairs.size + 1];
     const pair = indices.map((index) =>
-      generateOperation(definition, { random, client: index % nodeCount, index, calls: null }),
+      generateOperation(clients, { random, client: index % nodeCount, index, calls: null }),
     );
     const [first] = pair;
     if (first === undefined || pairs.has(first.f)) continue;
