@@ -48,7 +48,7 @@ export type { ServerProgram } from "./server/program.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";
 export { TEMPLATE_LIBRARY_OPENING } from "./template-library.ts";
 export { createUnsupportedError } from "./unsupported.ts";
-export { GuestPool, takeServerWorker } from "./worker/guest-pool.ts";
+export { GuestPool, type PoolOptions, takeServerWorker } from "./worker/guest-pool.ts";
 export { GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";
 export { readGuestLimits } from "./worker/limits.ts";
 export { digestRun, type RecordingRequest } from "./worker/record-run.ts";

@@ -3,7 +3,8 @@ import { getOrAdd, type SourceFile } from "@gossip-glomers/history";
 import { readImportedSource } from "../files.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
-import type { JobResult, TestCase } from "./worker-protocol.ts";
+import { realTimers } from "./real-timers.ts";
+import type { JobResult, JobService, TestCase } from "./worker-protocol.ts";
 
 /** How long to keep an idle worker. Reusing it saves compiling and optimizing the code again. */
 const IDLE_TIMEOUT_MS = 10_000;
@@ -12,6 +13,10 @@ type Variables = Readonly<Record<string, string>>;
 
 export interface PoolOptions extends WorkerOptions {
   readonly program: GuestProgram;
+  /** Whether to share workers with the other pools that set this, if their programs are of the same kind. */
+  readonly sharesWorkers?: boolean;
+  /** Called once per job. */
+  readonly createService?: (() => JobService) | undefined;
 }
 
 class IdleWorkers {
@@ -22,7 +27,7 @@ class IdleWorkers {
       this.#timers.delete(worker);
       worker.end();
     };
-    this.#timers.set(worker, setTimeout(retire, IDLE_TIMEOUT_MS).unref());
+    this.#timers.set(worker, realTimers.setTimeout(retire, IDLE_TIMEOUT_MS).unref());
   }
 
   /** @param program - prefer a worker that has loaded it, because its code is already optimized there */
@@ -30,7 +35,7 @@ class IdleWorkers {
     const workers = [...this.#timers.keys()];
     const loaded = workers.filter((worker) => worker.program === program);
     for (const worker of [...loaded, ...workers]) {
-      clearTimeout(this.#timers.get(worker));
+      realTimers.clearTimeout(this.#timers.get(worker));
       this.#timers.delete(worker);
       if (!worker.hasEnded) return worker;
     }
@@ -57,6 +62,18 @@ export function takeServerWorker(options: WorkerOptions, env: Variables): GuestW
   return getServerWorkers(options, env).take();
 }
 
+const sharedWorkers = new Map<string, IdleWorkers>();
+
+function selectIdleWorkers(options: PoolOptions): IdleWorkers {
+  const { program, directory, limits, sharesWorkers = false } = options;
+  if (sharesWorkers) {
+    // A worker copies the environment when it starts, and a test may have changed it since.
+    const key = JSON.stringify([program.language, directory, limits, program.env, process.env]);
+    return getOrAdd(sharedWorkers, key, () => new IdleWorkers());
+  }
+  return program.language === "server" ? getServerWorkers(options, program.env) : new IdleWorkers();
+}
+
 /**
  * The workers of one program. Each running job gets a worker, so the callers' concurrency determines the pool
  * size.
@@ -70,20 +87,17 @@ export class GuestPool {
    * @throws {InvalidValue} if a server's module throws, or lacks an export
    * @throws {NeedsIsolation} if that module cannot be evaluated twice
    */
-  static async create(
-    options: PoolOptions,
-    firstWorker: GuestWorker = new GuestWorker(options),
-  ): Promise<GuestPool> {
+  static async create(options: PoolOptions, firstWorker?: GuestWorker): Promise<GuestPool> {
     const pool = new GuestPool(options);
-    await firstWorker.load(options.program, options.directory);
-    pool.#idle.add(firstWorker);
+    const worker = firstWorker ?? pool.#takeWorker();
+    await worker.load(options.program, options.directory);
+    pool.#idle.add(worker);
     return pool;
   }
 
   private constructor(options: PoolOptions) {
-    const { program } = options;
     this.#options = options;
-    this.#idle = program.language === "server" ? getServerWorkers(options, program.env) : new IdleWorkers();
+    this.#idle = selectIdleWorkers(options);
   }
 
   get program(): GuestProgram {
@@ -108,11 +122,20 @@ export class GuestPool {
     listener: JobListener<Note>,
     signal?: AbortSignal,
   ): Promise<JobResult<Summary>> {
-    const worker = this.#idle.take(this.program) ?? new GuestWorker(this.#options);
+    const worker = this.#takeWorker();
     await worker.load(this.program, this.#options.directory);
-    const result = await worker.perform<Note, Summary>(job, listener, signal);
+    const result = await worker.perform<Note, Summary>(
+      job,
+      listener,
+      signal,
+      this.#options.createService?.(),
+    );
     if (!worker.hasEnded) this.#idle.add(worker);
     return result;
+  }
+
+  #takeWorker(): GuestWorker {
+    return this.#idle.take(this.program) ?? new GuestWorker(this.#options);
   }
 
   /** Removes a worker from the pool. The caller may load another program into it. */

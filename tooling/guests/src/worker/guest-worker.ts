@@ -1,6 +1,6 @@
 /** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
 
-import { Worker } from "node:worker_threads";
+import { MessageChannel, threadId, Worker } from "node:worker_threads";
 import { InvalidValue, type RealTimeNeed, WorkloadError } from "@gossip-glomers/engine";
 import { explainStop, type StopCause, Watchdog } from "@gossip-glomers/engine/watchdog";
 import type { TraceEvent } from "@gossip-glomers/history";
@@ -13,10 +13,13 @@ import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
 import { decodeBatch } from "./event-batch.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { type GuestLimits, getRunSeconds } from "./limits.ts";
+import { realTimers } from "./real-timers.ts";
 import {
+  type BlockingReport,
   decodeTestCase,
   encodeTestCase,
   type JobResult,
+  type JobService,
   LAST_WORDS_FUNCTION,
   type Output,
   type Report,
@@ -80,21 +83,25 @@ let workerCount = 0;
 
 export class GuestWorker {
   /** `interruptWorker` finds the thread by this name, so it must be unique in the process. */
-  readonly #name = `glomers guest ${++workerCount}.`;
+  readonly #name = `glomers guest ${threadId}.${++workerCount}.`;
   readonly #status = new Int32Array(
     new SharedArrayBuffer(Object.keys(SLOT).length * Int32Array.BYTES_PER_ELEMENT),
   );
   readonly #limits: GuestLimits;
   readonly #thread: Worker;
+  readonly #results = new MessageChannel();
   #program: GuestProgram | null = null;
   #hasEnded = false;
 
   constructor({ url, limits }: WorkerOptions) {
     this.#limits = limits;
-    const workerData: WorkerData = { status: this.#status };
+    const workerData: WorkerData = { status: this.#status, results: this.#results.port2 };
     this.#thread = new Worker(url, {
       name: this.#name,
       workerData,
+      transferList: [workerData.results],
+      // This differs from the default under Jest, where a test sets variables on a copy of `process`.
+      env: { ...process.env },
       // The flags of this process, such as --input-type or --import, are not meant for the worker.
       execArgv: [],
       resourceLimits: {
@@ -159,6 +166,7 @@ export class GuestWorker {
     job: TestCase,
     { onEvent, onLogFile, onNote, mutesOutput = false }: JobListener<Note>,
     signal: AbortSignal | undefined,
+    service?: JobService,
   ): Promise<JobResult<Summary>> {
     const listener = (report: Report<Note, Summary>): void => {
       if (report.kind === "note") onNote(report.note);
@@ -167,19 +175,23 @@ export class GuestWorker {
       if (report.kind !== "events") return;
       // Acknowledge the batch on the next event loop iteration, because Node handles no signals while
       // messages keep arriving.
-      setImmediate(() => {
+      realTimers.setImmediate(() => {
         Atomics.sub(this.#status, SLOT.pendingBatches, 1);
         Atomics.notify(this.#status, SLOT.pendingBatches);
       });
       for (const event of decodeBatch(report.batch)) onEvent(event);
     };
     const abort = (): void => this.#send({ kind: "abort", reason: describeReason(signal?.reason) });
-    this.#send({ kind: "job", job: encodeTestCase(job) });
+    this.#send({ kind: "job", job: encodeTestCase(job), hasService: service !== undefined });
     if (signal?.aborted === true) abort();
     signal?.addEventListener("abort", abort);
     this.#thread.on("message", listener);
     try {
-      const resultOrCause = await this.#supervise<Summary>(getRunSeconds(this.#limits, job.options), signal);
+      const resultOrCause = await this.#supervise<Summary>(
+        getRunSeconds(this.#limits, job.options),
+        signal,
+        service,
+      );
       if ("run" in resultOrCause) {
         const { run } = resultOrCause;
         return { ...resultOrCause, run: run === null ? null : decodeTestCase(run) };
@@ -202,10 +214,11 @@ export class GuestWorker {
     }
   }
 
-  #changeDirectory(path: string): void {
-    process.chdir(path);
-    Atomics.store(this.#status, SLOT.awaitsChdir, 0);
-    Atomics.notify(this.#status, SLOT.awaitsChdir);
+  #unblock(report: BlockingReport, service: JobService | undefined): void {
+    if (report.kind === "chdir") process.chdir(report.path);
+    else this.#results.port1.postMessage(service?.[report.method]?.(...report.args));
+    Atomics.store(this.#status, SLOT.isBlocked, 0);
+    Atomics.notify(this.#status, SLOT.isBlocked);
   }
 
   #send(request: Request): void {
@@ -218,24 +231,38 @@ export class GuestWorker {
    * - The worker reports a result. Resolves with it.
    * - The watchdog finds a limit exceeded, or V8 ends the worker for lack of heap. Resolves with the cause.
    * - The worker reports a failure, exits, or dies of any other error. Rejects.
+   * - A function of `service` throws. Rejects with its error.
    */
-  #supervise<Summary>(runSeconds: number, signal?: AbortSignal): Promise<JobResult<Summary> | StopCause> {
+  #supervise<Summary>(
+    runSeconds: number,
+    signal?: AbortSignal,
+    service?: JobService,
+  ): Promise<JobResult<Summary> | StopCause> {
     const limits = { ...this.#limits, runSeconds, workloadSeconds: this.#limits.stepSeconds };
     // A thread that is paused at a breakpoint is not stuck.
     const watchdog = new Watchdog(isBeingDebugged() ? {} : limits);
     const threadTimer = new ThreadTimer();
     return new Promise((resolve, reject) => {
       const stopListening = (): void => {
-        clearInterval(watchdogTimer);
+        realTimers.clearInterval(watchdogTimer);
         this.#thread.off("message", onReport).off("error", onError).off("exit", onExit);
       };
       const finish = (resultOrCause: JobResult<Summary> | StopCause): void => {
         stopListening();
         resolve(resultOrCause);
       };
+      const onBlocked = (report: BlockingReport): void => {
+        try {
+          this.#unblock(report, service);
+        } catch (error) {
+          stopListening();
+          this.end();
+          reject(error);
+        }
+      };
       const onReport = (report: Report<unknown, Summary>): void => {
         if (report.kind === "result") finish(report.result);
-        if (report.kind === "chdir") this.#changeDirectory(report.path);
+        if (report.kind === "chdir" || report.kind === "call") onBlocked(report);
         if (report.kind === "needs-isolation") onError(new NeedsIsolation(report.message));
         if (report.kind !== "failed") return;
         this.end();
@@ -249,7 +276,7 @@ export class GuestWorker {
         else reject(error);
       };
       // A busy worker sends no messages, so its progress is sampled from shared memory.
-      const watchdogTimer = setInterval(() => {
+      const watchdogTimer = realTimers.setInterval(() => {
         const slowPid = Atomics.load(this.#status, SLOT.slowProcess);
         const slowMegabytes = slowPid === 0 ? 0 : readProcessMegabytes(slowPid);
         const cause = watchdog.check({
@@ -276,7 +303,7 @@ export class GuestWorker {
   async #collectLastWords(): Promise<readonly string[]> {
     let timer: NodeJS.Timeout | undefined;
     const frames = new Promise<readonly string[]>((resolve, reject) => {
-      timer = setTimeout(resolve, LAST_WORDS_TIMEOUT_MS, []);
+      timer = realTimers.setTimeout(resolve, LAST_WORDS_TIMEOUT_MS, []);
       this.#thread.once("exit", () => resolve([]));
       this.#thread.on("message", (report: Report<unknown, unknown>) => {
         if (report.kind === "last-words") resolve(report.frames);
@@ -293,7 +320,7 @@ export class GuestWorker {
     try {
       return await frames;
     } finally {
-      clearTimeout(timer);
+      realTimers.clearTimeout(timer);
       disconnect();
     }
   }

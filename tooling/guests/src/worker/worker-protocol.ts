@@ -1,5 +1,6 @@
 /** The messages between the main thread and a guest worker. Everything here survives `structuredClone`. */
 
+import type { MessagePort } from "node:worker_threads";
 import type { Recording, RunConfig } from "@gossip-glomers/engine";
 import { type Datum, printEdn, readEdn, type SavedFile } from "@gossip-glomers/history";
 import type { GuestProgram } from "../guest-program.ts";
@@ -9,6 +10,8 @@ import type { EventBatch } from "./event-batch.ts";
 export interface WorkerData {
   /** Shared memory, indexed by `SLOT`. The main thread can read it while the worker is stuck. */
   readonly status: Int32Array;
+  /** Receives the result of each `call`. The worker reads it without returning to its event loop. */
+  readonly results: MessagePort;
 }
 
 export const SLOT = {
@@ -26,8 +29,8 @@ export const SLOT = {
   threadId: 5,
   /** The number of batches of events that the main thread has yet to handle. */
   pendingBatches: 6,
-  /** 1 while the worker waits for the main thread to change the working directory. */
-  awaitsChdir: 7,
+  /** 1 while the worker waits for the main thread to handle a `chdir` or a `call`. */
+  isBlocked: 7,
   /** The PID of a slow node process that is blocking the worker, or 0. */
   slowProcess: 8,
 } as const;
@@ -47,7 +50,7 @@ export type Request<Job = TestCase> =
    * paths are relative to `directory`.
    */
   | { readonly kind: "load"; readonly program: GuestProgram; readonly directory: string }
-  | { readonly kind: "job"; readonly job: Job }
+  | { readonly kind: "job"; readonly job: Job; readonly hasService: boolean }
   | { readonly kind: "abort"; readonly reason: string };
 
 /** A finished run, without its events. The worker has already sent those. */
@@ -70,11 +73,19 @@ export interface Output {
   readonly chunk: string | Uint8Array;
 }
 
+/** Functions in the main thread that a job may call. */
+export type JobService = Readonly<Record<string, CallableFunction>>;
+
+/** The worker blocks until the main thread has handled one of these. */
+export type BlockingReport =
+  | { readonly kind: "chdir"; readonly path: string }
+  | { readonly kind: "call"; readonly method: string; readonly args: readonly unknown[] };
+
 export type Report<Note, Summary> =
   | { readonly kind: "events"; readonly batch: EventBatch }
   | { readonly kind: "log-file"; readonly node: string; readonly text: string }
   | { readonly kind: "note"; readonly note: Note }
-  | { readonly kind: "chdir"; readonly path: string }
+  | BlockingReport
   | { readonly kind: "last-words"; readonly frames: readonly string[] }
   | {
       readonly kind: "failed";
