@@ -1,6 +1,6 @@
 /** Performs the jobs of `guest-jobs.ts` in a guest worker. */
 import "./abort-signal-any.ts";
-import { type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
+import { connectWorkload, type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
 import {
   type JobContext,
   type RunEnd,
@@ -31,8 +31,9 @@ const workloadsByProgram = new WeakMap<object, Map<string, Workload>>();
 
 async function loadWorkload(
   { options }: TestCase,
-  { program, directory }: JobContext<JobNote>,
+  { program, directory, callService }: JobContext<JobNote>,
 ): Promise<Workload> {
+  if (options.workloadFile !== null && callService !== null) return connectWorkload(callService);
   const workloads = workloadsByProgram.get(program) ?? new Map<string, Workload>();
   workloadsByProgram.set(program, workloads);
   const reference = options.workloadFile ?? options.workload;

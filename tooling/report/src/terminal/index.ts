@@ -1,4 +1,5 @@
 /** Renders findings and results for a terminal, as Markdown, and for programs. Node only. */
+export { withExecutedLines } from "../code/cite-lines.ts";
 export { describeExecution, describeFact } from "../code/describe-code.ts";
 export {
   describeError,

@@ -2,7 +2,7 @@
  * Watches the main thread, from a thread of its own.
  *
  * Two kinds of user code run in the main thread, where an endless loop blocks everything: a workload's file, and the
- * server that a test passes to `simulate`. The watchdog's thread samples two numbers in shared memory, and acts when
+ * server function that a test passes to `simulate`. The watchdog's thread samples two numbers in shared memory, and acts when
  * one of them stays the same for too long:
  *
  * - The id of the current call to a workload function. The watchdog interrupts the main thread through V8's

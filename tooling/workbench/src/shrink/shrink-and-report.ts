@@ -15,6 +15,7 @@ import { isPreemptible } from "../run/test.ts";
 import { describeProgress } from "./describe-progress.ts";
 import { getRun } from "./extract-script.ts";
 import { describeFailure, writeFailureRecord } from "./failure-record.ts";
+import { offerSnippet } from "./offer-snippet.ts";
 import {
   describeRegressionTest,
   REGRESSION_TEST_FILE,
@@ -90,6 +91,7 @@ export async function shrinkAndReport(
   if (failures !== null) lines.push(`It fails in ${failures} of ${FINAL_REPEATS} runs.`);
   if (found.subject.kind === "bin") lines.push(...noteUnofficialFaults(shrunk));
   lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
+  lines.push(...offerSnippet({ ...shrunk, folder }, headline, directory));
   const replayCommand = shortenReplayCommand(shrunk, folder, directory);
   if (replayCommand !== again) lines.push(...quoteScript(shrunk.options));
   output.print(`${lines.join("\n")}\n`);

@@ -77,7 +77,10 @@ export interface SimulateOptions<Workload extends AnyWorkload = WorkloadName> {
   readonly timeLimit?: number;
   /** Invariants over the messages of each run. */
   readonly invariants?: Invariants;
-  /** Other options of `glomers test`, such as `"--final-phase --concurrency 2n"`. */
+  /**
+   * Other options of `glomers test`, quoted as in a shell, such as `"--final-phase --concurrency 2n"`. A
+   * module's own arguments follow `--`.
+   */
   readonly options?: string;
 }
 
@@ -123,7 +126,22 @@ export interface SimulatedMessage {
 }
 
 /**
- * Runs a server in virtual time, once per seed, and fails at the first invalid run.
+ * Runs a module in virtual time as `--module` does, once per seed, and fails at the first invalid run.
+ *
+ * @param module - a `URL`, such as `new URL("./server.ts", import.meta.url)`, or a path relative to the
+ * working directory
+ * @param also - further checks of each valid run; if it throws, the error is reported with the seed
+ * @throws {Error} with the failure, its cause, the code that ran, and a command that shows the run
+ */
+export declare function simulate(
+  module: string | { readonly href: string },
+  options: SimulateOptions<AnyWorkload>,
+  also?: (run: SimulatedRun) => void | Promise<void>,
+): Promise<void>;
+
+/**
+ * Runs a server function in the test's thread, once per seed, and fails at the first invalid run. The nodes
+ * share their modules, and only their time and randomness are simulated.
  *
  * @param also - further checks of each valid run; if it throws, the error is reported with the seed
  * @throws {Error} with the failure, its cause, and a command that shows the run

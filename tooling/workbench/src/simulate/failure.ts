@@ -5,20 +5,37 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describeOptionWarnings, render } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
+import { type RunCode, runOfEvents } from "@gossip-glomers/history";
 import {
   createStyle,
   escapeControls,
   escapeWorkflowCommands,
+  renderCode,
   renderEvidence,
+  renderSetupCode,
+  withExecutedLines,
 } from "@gossip-glomers/report/terminal";
 import manifest from "../../package.json" with { type: "json" };
 import { detectCliName } from "../cli/cli-name.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { saveSendingFiles } from "../run/save-code.ts";
+import { saveCode, saveSendingFiles } from "../run/save-code.ts";
+import { readCodeFile } from "../store/code-file.ts";
 
-export function createSimulationError(result: CompletedRun): Error {
-  const text = [...explainFailure(result), storeAndDescribe(result)].join("\n\n");
+interface Notes {
+  /** Follows the headline. */
+  readonly lead?: string;
+  /** Follows the evidence. */
+  readonly closing?: string;
+}
+
+export async function createSimulationError(result: CompletedRun, notes: Notes = {}): Promise<Error> {
+  const folder = tryToStore(result);
+  if (folder !== null) await saveCode(result, folder, new AbortController().signal);
+  const code = folder !== null && result.subject.kind === "guest" ? readCodeFile(folder) : null;
+  const [headline, ...evidence] = explainFailure(result, code);
+  const paragraphs = [headline, notes.lead, ...evidence, notes.closing, describeSeed(result, folder)];
+  const text = paragraphs.filter((paragraph) => paragraph !== undefined && paragraph !== "").join("\n\n");
   const error = new Error(escapeWorkflowCommands(escapeControls(text)));
   error.name = "SimulationError";
   // Our own stack frames are of no use to the reader. The test runner shows the test's location.
@@ -33,7 +50,7 @@ export function createSimulationError(result: CompletedRun): Error {
 export function appendSeed(error: unknown, result: CompletedRun): unknown {
   if (!(error instanceof Error)) return error;
   const { message, stack } = error;
-  const extended = `${message}\n\n${storeAndDescribe(result)}`;
+  const extended = `${message}\n\n${describeSeed(result, tryToStore(result))}`;
   // The message of a DOMException has no setter.
   Object.defineProperty(error, "message", { value: extended, writable: true, configurable: true });
   // Update the stack's copy of the message too, because Node's test runner prints only the stack.
@@ -41,8 +58,12 @@ export function appendSeed(error: unknown, result: CompletedRun): unknown {
   return error;
 }
 
-function explainFailure({ outcome }: CompletedRun): readonly string[] {
-  if (outcome.kind === "crashed") return [`The run crashed: ${outcome.reason}`];
+function explainFailure({ outcome }: CompletedRun, code: RunCode | null): readonly string[] {
+  const style = createStyle(false);
+  if (outcome.kind === "crashed") {
+    const listing = code === null ? [] : renderSetupCode(code, runOfEvents(outcome.events), style);
+    return [`The run crashed: ${outcome.reason}`, listing.join("\n")];
+  }
   const { findings, run } = outcome.judged;
   const [first] = findings;
   if (first === undefined) return ["The verdict is unknown, for an unknown reason."];
@@ -53,25 +74,32 @@ function explainFailure({ outcome }: CompletedRun): readonly string[] {
       .filter((line) => line !== "")
       .join("\n"),
     ...describeOptionWarnings(run).map((warning) => render(warning)),
-    ...renderEvidence(findings, createStyle(false)),
+    ...renderEvidence(
+      withExecutedLines(findings, code, run),
+      style,
+      true,
+      renderCode(first, code, run, style),
+    ),
   ];
 }
 
-/**
- * Stores the run and returns the command that opens its report. There is no replay command, because the
- * server is a function in the test and not a module that the command line could load.
- */
-function storeAndDescribe(result: CompletedRun): string {
-  const seed = `Seed ${result.seed}. To run only this seed, use seeds: [${result.seed}].`;
+/** Returns the run's folder, or null. A failure to store the run must not hide the failure of the test. */
+function tryToStore(result: CompletedRun): string | null {
   try {
     const root = mkdtempSync(join(tmpdir(), "glomers-"));
     const folder = storeRun(result, { root, version: manifest.version });
-    saveSendingFiles(result, folder, process.cwd());
-    const program = fileURLToPath(new URL("../bin.js", import.meta.url));
-    const glomers = detectCliName(program, process.cwd(), process.env.PATH ?? "");
-    return `${seed} To see every message, run:\n${glomers} open ${shellQuote(folder)}`;
+    if (result.subject.kind === "function") saveSendingFiles(result, folder, process.cwd());
+    return folder;
   } catch {
-    // A failure to store the run must not hide the failure of the test.
-    return seed;
+    return null;
   }
+}
+
+/** Offers no replay command, because the CLI cannot load a server, workload or invariant from a test. */
+function describeSeed({ seed }: CompletedRun, folder: string | null): string {
+  const advice = `Seed ${seed}. To run only this seed, use seeds: [${seed}].`;
+  if (folder === null) return advice;
+  const program = fileURLToPath(new URL("../bin.js", import.meta.url));
+  const glomers = detectCliName(program, process.cwd(), process.env.PATH ?? "");
+  return `${advice} To see every message, run:\n${glomers} open ${shellQuote(folder)}`;
 }

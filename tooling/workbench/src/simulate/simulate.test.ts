@@ -16,3 +16,16 @@ it("refuses what glomers test refuses", async () => {
   const typo = simulate(server, { workload: "broadcast", options: "--topology ring" });
   await expect(typo).rejects.toThrow('Failed to validate "--topology ring"');
 });
+
+it.each([undefined, "", { server }, new URL("data://text")])("refuses %o as a module", async (module) => {
+  // @ts-expect-error simulates a test that is not type-checked
+  await expect(simulate(module, { workload: "echo" })).rejects.toThrow("Pass a module's path");
+});
+
+it("names a module that does not exist", async () => {
+  await expect(simulate("missing.ts", { workload: "echo" })).rejects.toThrow("missing.ts does not");
+});
+
+it.each(["--module other.ts", "--build make"])("refuses %s beside a module", async (options) => {
+  await expect(simulate("server.ts", { workload: "echo", options })).rejects.toThrow("cannot contain");
+});

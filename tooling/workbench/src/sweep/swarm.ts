@@ -171,6 +171,8 @@ export interface SweepRange {
    */
   readonly isTargeted?: boolean;
   readonly nodeCounts: readonly number[];
+  /** Whether `testArguments` names the nodes, in which case the counts do not apply. */
+  readonly hasNamedNodes?: boolean;
   readonly faults: readonly SweepFault[];
   readonly maxLoss: number;
   readonly latenciesMs: readonly number[];
@@ -366,7 +368,7 @@ function canSpareNode({ nodes }: TestOptions): boolean {
 
 function parseCluster(range: SweepRange, nodeCount: number, workload: Workload): TestOptions {
   const args = ["-w", range.workload, ...toSubjectArguments(range.subject)];
-  args.push("--node-count", String(nodeCount));
+  if (range.hasNamedNodes !== true) args.push("--node-count", String(nodeCount));
   args.push("--time-limit", String(range.timeLimitSeconds));
   args.push("--recovery", String(range.recoverySeconds));
   return parseTestArguments([...args, ...range.testArguments], range.subject.args, undefined, workload);

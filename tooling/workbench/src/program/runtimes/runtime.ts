@@ -116,6 +116,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   readonly processRun?: ProcessRunNeed | undefined;
   /** Whether the nodes can reach each other's memory. */
   readonly mayShareState: boolean;
+  /** Whether the guest is a module that exports `server`. */
+  readonly isServer?: boolean;
 
   /**
    * Builds the program for virtual time.

@@ -58,3 +58,14 @@ test("a failure shows the warning about an invalid option", async () => {
   const server = (node: Node) => node.every(1000, () => {}, { jitter: 100 });
   await expect(simulate(server, OPTIONS)).rejects.toThrow("jitter of node.every");
 });
+
+test("the test's dates still have Date as their constructor", () => {
+  expect(new Date().constructor).toBe(Date);
+});
+
+test("an error in a node's tick fails the simulation, and not the test's process", async () => {
+  const fail = (): never => {
+    throw new RangeError("in a tick");
+  };
+  await expect(runInInit(() => process.nextTick(fail))).rejects.toThrow("in a tick");
+});
