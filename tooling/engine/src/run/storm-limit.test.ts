@@ -6,6 +6,7 @@ import { StormLimit } from "./storm-limit.ts";
 interface Traffic {
   readonly destOf?: (index: number) => string;
   readonly latencyMs?: number;
+  readonly hasJitter?: boolean;
   readonly operations?: number;
   readonly areReplies?: boolean;
   readonly timeOf?: (index: number) => Nanoseconds;
@@ -16,12 +17,13 @@ interface Traffic {
 function isStopped({
   destOf = () => "n1",
   latencyMs = 0,
+  hasJitter = false,
   operations = 1,
   areReplies = false,
   timeOf = () => 0,
   valueOfMessage = () => 1,
 }: Traffic): boolean {
-  const limit = new StormLimit({ nodeCount: 5, latencyMs, isRealTime: false });
+  const limit = new StormLimit({ nodeCount: 5, latencyMs, hasJitter, isRealTime: false });
   const op = { index: 0, time: 0, type: "invoke", process: 0, f: "add", value: 1 } as const;
   for (let count = 0; count < operations; count++) limit.write({ kind: "op", at: 0, op });
   for (let id = 0; id < 20_000; id++) {
@@ -43,6 +45,20 @@ test("messages that repeat at one instant end the run", () => {
 
 test("a run goes on while time passes", () => {
   expect(isStopped({ timeOf: (index) => Math.floor(index / 4_500) })).toBe(false);
+});
+
+test("with jitter, repeats within a few milliseconds end the run, but steady gossip does not", () => {
+  const network = { latencyMs: 100, hasJitter: true };
+  expect(isStopped({ ...network, timeOf: (index) => index * 500 })).toBe(true);
+  expect(isStopped({ ...network, timeOf: (index) => index * 20_000 })).toBe(false);
+});
+
+test.each([
+  [1_000, true],
+  [3, false],
+])("with jitter, %d copies of each message are a storm: %s", (copies, isStorm) => {
+  const valueOfMessage = (index: number) => Math.floor(index / copies);
+  expect(isStopped({ latencyMs: 100, hasJitter: true, valueOfMessage })).toBe(isStorm);
 });
 
 test("a run goes on while new messages appear among the repeated ones", () => {

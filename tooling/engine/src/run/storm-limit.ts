@@ -59,10 +59,23 @@ const MIN_REPEATS = 4_000;
  */
 const BACKLOG_PER_OPERATION_AND_NODE = 2;
 
+/**
+ * `--jitter` spreads the messages of one instant over about this long. Limiting the duration, and not the gaps,
+ * keeps the periodic gossip of staggered nodes from forming one endless burst.
+ */
+const JITTERED_INSTANT_NS: Nanoseconds = 5e6;
+
+/**
+ * With `--jitter`, the hops of different values overlap, so new messages keep appearing in a storm. Each one
+ * then cancels only this many repeats.
+ */
+const JITTERED_REPEATS_PER_NEW_MESSAGE = 4;
+
 interface Network {
   readonly nodeCount: number;
   readonly latencyMs: number;
   readonly isRealTime: boolean;
+  readonly hasJitter?: boolean;
 }
 
 interface Simulation extends Pick<SimulationConfig, "clock" | "network" | "nodes"> {
@@ -71,14 +84,14 @@ interface Simulation extends Pick<SimulationConfig, "clock" | "network" | "nodes
 
 const HOP_NS: Nanoseconds = DEFAULT_HOP_MS * 1e6;
 
-/** Counts the consecutive repeats since the burst's last new message. */
+/** Counts the burst's repeats that no new message has cancelled. */
 class Repeats {
   all = 0;
   ofPolls = 0;
 
-  add(isRepeat: boolean, isPoll: boolean): void {
-    this.all = isRepeat ? this.all + 1 : 0;
-    this.ofPolls = isRepeat ? this.ofPolls + Number(isPoll) : 0;
+  add(isRepeat: boolean, isPoll: boolean, repeatsPerNewMessage: number): void {
+    this.all = isRepeat ? this.all + 1 : Math.max(0, this.all - repeatsPerNewMessage);
+    this.ofPolls = isRepeat ? this.ofPolls + Number(isPoll) : Math.min(this.ofPolls, this.all);
   }
 }
 
@@ -86,11 +99,14 @@ export class StormLimit implements TraceSink {
   readonly #controller = new AbortController();
   readonly #nodeCount: number;
   readonly #isRealTime: boolean;
+  readonly #hasJitter: boolean;
   readonly #latencyMs: number;
   #gate: RepeatGate | null = null;
   #host: Simulation["host"];
   /** The longest gap within a burst. */
   readonly #maxGap: Nanoseconds;
+  /** How many of the preceding repeats a new message cancels. */
+  readonly #repeatsPerNewMessage: number;
   #operations = 0;
   #messages = 0;
   /** The messages between nodes, in the whole run, that are not replies. */
@@ -120,7 +136,8 @@ export class StormLimit implements TraceSink {
    */
   #repeatsBetweenNodes = new Repeats();
 
-  constructor({ nodeCount, latencyMs, isRealTime }: Network) {
+  constructor({ nodeCount, latencyMs, isRealTime, hasJitter = false }: Network) {
+    this.#hasJitter = hasJitter;
     this.#isRealTime = isRealTime;
     this.#nodeCount = nodeCount;
     this.#latencyMs = latencyMs;
@@ -128,6 +145,8 @@ export class StormLimit implements TraceSink {
     // could look like a burst.
     const isFastNetwork = latencyMs > 0 && latencyMs <= EXTRA_TEST_LATENCY_MS;
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
+    const hasOverlappingHops = hasJitter && latencyMs > EXTRA_TEST_LATENCY_MS;
+    this.#repeatsPerNewMessage = hasOverlappingHops ? JITTERED_REPEATS_PER_NEW_MESSAGE : Infinity;
     this.#loops = new LoopTracker(nodeCount, (message) => this.#isSenderResuming(message));
     this.#crashLoops = new CrashLoops({
       roundTrip: 2 * Math.max(HOP_NS, latencyMs * 1e6),
@@ -255,9 +274,9 @@ export class StormLimit implements TraceSink {
     const isRepeat = isLooping || this.#fingerprintsInBurst.has(fingerprint);
     this.#fingerprintsInBurst.add(fingerprint);
     const isPoll = this.#polls.noteMessage(event, content) && !isLooping;
-    this.#repeats.add(isRepeat, isPoll);
+    this.#repeats.add(isRepeat, isPoll, this.#repeatsPerNewMessage);
     const isBetweenNodes = !involvesService(event);
-    if (isBetweenNodes) this.#repeatsBetweenNodes.add(isRepeat, isPoll);
+    if (isBetweenNodes) this.#repeatsBetweenNodes.add(isRepeat, isPoll, this.#repeatsPerNewMessage);
     if (isBetweenNodes && isRepeat && !isPoll) this.#circulating += 1;
     return isPoll && isRepeat;
   }
@@ -267,6 +286,7 @@ export class StormLimit implements TraceSink {
    * applies even at zero latency, because round trips start to take time once a node has waited long.
    */
   #followsPause(event: SendEvent): boolean {
+    if (this.#hasJitter && event.at - this.#burstStart <= JITTERED_INSTANT_NS) return false;
     const gap = event.at - this.#lastSentAt;
     return gap > this.#maxGap && (gap > HOP_NS || !isReply(event)) && !this.#followsPreemption(event);
   }
