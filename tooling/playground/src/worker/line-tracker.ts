@@ -8,12 +8,12 @@
 import { isExactRecord, type SendEvent } from "@gossip-glomers/history";
 import type { Node } from "@gossip-glomers/protocol";
 
-const NANOSECONDS_PER_MS = 1e6;
-
 /** The last line that a node reported. */
 interface Position {
   readonly line: number;
   readonly previousLine: number;
+  readonly node: Node;
+  /** On the node's clock. The trace's clock differs, because it starts only when all nodes are ready. */
   readonly atMs: number;
 }
 
@@ -49,10 +49,11 @@ export class LineTracker {
   recordLine(node: Node, line: number): void {
     if (!node.initialised) return;
     const previousLine = this.#positionByNode.get(node.id)?.line ?? line;
-    this.#positionByNode.set(node.id, { line, previousLine, atMs: node.runtime.now() });
+    this.#positionByNode.set(node.id, { line, previousLine, node, atMs: node.runtime.now() });
   }
 
-  recordSend({ id, src, dest, at, body }: SendEvent): void {
+  /** Call this at the moment when the message is sent. */
+  recordSend({ id, src, dest, body }: SendEvent): void {
     const { msg_id, in_reply_to } = isExactRecord(body) ? body : {};
     const position = this.#positionByNode.get(src);
     if (position === undefined) {
@@ -60,7 +61,7 @@ export class LineTracker {
       if (requestLine !== undefined) this.#lineByMessageId[id] = requestLine;
       return;
     }
-    if (position.atMs !== at / NANOSECONDS_PER_MS) return;
+    if (position.atMs !== position.node.runtime.now()) return;
     this.#lineByMessageId[id] = position.line;
     this.#previousLineByMessageId[id] = position.previousLine;
     if (msg_id === undefined || this.#positionByNode.has(dest)) return;
