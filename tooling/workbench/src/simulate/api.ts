@@ -78,8 +78,8 @@ export interface SimulateOptions<Workload extends AnyWorkload = WorkloadName> {
   /** Invariants over the messages of each run. */
   readonly invariants?: Invariants;
   /**
-   * Other options of `glomers test`, quoted as in a shell, such as `"--final-phase --concurrency 2n"`. A
-   * module's own arguments follow `--`.
+   * Other options of `glomers test`, such as `"--final-phase --concurrency 2n"`. For a module, quote them as
+   * in a shell, and put the module's own arguments after `--`.
    */
   readonly options?: string;
 }
@@ -129,12 +129,12 @@ export interface SimulatedMessage {
  * Runs a module in virtual time as `--module` does, once per seed, and fails at the first invalid run.
  *
  * @param module - a `URL`, such as `new URL("./server.ts", import.meta.url)`, or a path relative to the
- * working directory
+ * working directory. The type includes `Server` so that a wrapper can forward either form.
  * @param also - further checks of each valid run; if it throws, the error is reported with the seed
  * @throws {Error} with the failure, its cause, the code that ran, and a command that shows the run
  */
 export declare function simulate(
-  module: string | { readonly href: string },
+  module: string | { readonly href: string } | Server,
   options: SimulateOptions<AnyWorkload>,
   also?: (run: SimulatedRun) => void | Promise<void>,
 ): Promise<void>;

@@ -42,3 +42,11 @@ test.each([
     expect(runs).toEqual([[[seed], normalize(options)]]);
   }
 });
+
+test.each(["/home/o'brien/rules.js", "a\\b.js", '"a".js'])(
+  "a function's options keep the path %s",
+  (path) => {
+    const { swarm } = planRuns(null, { workload: "echo", options: ` --invariants  ${path}\n` });
+    expect(swarm.draw(1).invariantsFile).toBe(path);
+  },
+);

@@ -99,7 +99,9 @@ function toSweepRange(file: string | null, options: Options): SweepRange {
   const { workload, nodes = [1, 2, 3, 5], faults = [], latency = [0, 10, 100] } = options;
   const { rate = 20, timeLimit = 10 } = options;
   const clients = `${getDefaultClientsPerNode(typeof workload === "string" ? workload : workload.name)}n`;
-  const words = splitShellWords(options.options ?? "");
+  const line = options.options ?? "";
+  // With a function, quotes are ordinary characters, because existing tests may have one in a path.
+  const words: readonly string[] = file === null ? (line.match(/\S+/g) ?? []) : splitShellWords(line);
   // Only a module takes arguments.
   const end = file !== null && words.includes("--") ? words.indexOf("--") : words.length;
   const flags = words.slice(0, end);
