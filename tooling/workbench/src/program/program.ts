@@ -45,13 +45,19 @@ export interface LoadedProcess {
 /** @param subject - the code to load. This function does not run the subject's build command. */
 export function createProgram(
   subject: Subject,
-  { directory, watch }: Pick<Context, "directory" | "watch">,
+  { directory, watch, output }: Pick<Context, "directory" | "watch"> & Partial<Pick<Context, "output">>,
 ): Program {
   let loading: Promise<ResolvedSubject> | undefined;
   let loadingProcess: Promise<LoadedProcess> | undefined;
 
-  function load(controls?: BuildControls): Promise<ResolvedSubject> {
-    loading ??= resolveSubject(subject, directory, watch, controls);
+  /** Prints through `output`, which first erases its status line. */
+  function printNote(text: string): void {
+    output?.printError(`note: ${text}`);
+  }
+
+  function load(controls: BuildControls = { directory, env: process.env }): Promise<ResolvedSubject> {
+    const showProgress = output?.interactive ? printNote : undefined;
+    loading ??= resolveSubject(subject, directory, watch, { ...controls, showProgress });
     return loading;
   }
 

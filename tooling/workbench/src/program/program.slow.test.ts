@@ -1,0 +1,21 @@
+import { createProject } from "@gossip-glomers/config/create-project";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
+import { createProgram } from "./program.ts";
+
+test("a slow compile prints its progress through the output that owns the status line", async () => {
+  const directory = createProject({
+    "node.mjs": 'import "large";\nprocess.stdin.resume();',
+    "node_modules/large/index.js": "",
+  });
+  const output = createRecordedOutput({ interactive: true });
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => {
+    if (output.errors.length === 0) nowMs += 3000;
+    return nowMs;
+  });
+  onTestFinished(() => clock.mockRestore());
+
+  await createProgram({ kind: "module", file: "node.mjs", args: [] }, { directory, output }).load();
+  expect(output.errors).toEqual([expect.stringContaining("still compiling packages")]);
+});
