@@ -1,4 +1,4 @@
-import { execFileSync, execSync } from "node:child_process";
+import { execFileSync, execSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -91,6 +91,16 @@ export const server = (node) => new Counter(node);`,
   symlinkSync(ESBUILD, join(cwd, "node_modules/esbuild-wasm"));
   execSync(scripts.build, { cwd, stdio: "pipe" });
   expectAnswerToInit(cwd, "dist/bin.js");
+});
+
+test.each([
+  ["a warning", "console.log({ a: 1, a: 2 });", 0],
+  ["an error", "const = 1;", 1],
+])("the build prints %s with its source line", (_, source, status) => {
+  const cwd = writeProject(new Map(unzipProject("3c")).set("bin.ts", source));
+  symlinkSync(ESBUILD, join(cwd, "node_modules/esbuild-wasm"));
+  const result = spawnSync(process.execPath, ["build.js"], { cwd, encoding: "utf8" });
+  expect(result).toMatchObject({ status, stderr: expect.stringContaining(source) });
 });
 
 test("a project has the types of its packages", () => {

@@ -1,12 +1,16 @@
 // Bundles the node into one executable file, for Maelstrom.
 // Unlike esbuild, esbuild-wasm has no install script, which pnpm would refuse to run.
 import { chmodSync } from "node:fs";
-import { build } from "esbuild-wasm";
+import { build, formatMessages } from "esbuild-wasm";
 
 const outfile = "dist/bin.js";
 
+async function printMessages(messages, kind) {
+  for (const text of await formatMessages(messages, { kind })) process.stderr.write(text);
+}
+
 try {
-  await build({
+  const { warnings } = await build({
     entryPoints: ["bin.ts"],
     outfile,
     bundle: true,
@@ -18,9 +22,11 @@ try {
     // The logger of esbuild-wasm hangs if stderr is redirected to a file.
     logLevel: "silent",
   });
+  await printMessages(warnings, "warning");
   chmodSync(outfile, 0o755);
   console.log(`Built ${outfile}`);
 } catch (error) {
-  console.error(error.message);
+  if (error.errors === undefined) throw error;
+  await printMessages(error.errors, "error");
   process.exitCode = 1;
 }
