@@ -75,7 +75,7 @@ acceptServersOfProtocol("dist/simulate/api.d.ts");
  */
 function acceptServersOfProtocol(file: string): void {
   const declarations = [
-    readFileSync(file, "utf8").replace("simulate(server: Server,", "simulate(server: ServerOfEitherCopy,"),
+    readFileSync(file, "utf8").replaceAll(" Server, options:", " ServerOfEitherCopy, options:"),
     "// @ts-ignore: the package may not be installed.",
     'import type { Node as ProtocolNode } from "@gossip-glomers/protocol";',
     "type IfInstalled<T> = { type: unknown } extends { type: T } ? unknown : T;",

@@ -10,6 +10,11 @@ test("the published observations are the ones that the engine passes to a monito
   expectTypeOf<ObservationOf<api.Invariants>>().toEqualTypeOf<api.Observation>();
 });
 
+test("a wrapper that takes only server functions has the type of simulate", () => {
+  type Wrapper = (server: api.Server, options: api.SimulateOptions<api.AnyWorkload>) => Promise<void>;
+  expectTypeOf<Wrapper>().toExtend<typeof api.simulate>();
+});
+
 test("the engine accepts the published invariants", () => {
   expectTypeOf<api.Invariants>().toExtend<engine.Invariants>();
 });

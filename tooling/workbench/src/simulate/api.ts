@@ -125,29 +125,35 @@ export interface SimulatedMessage {
   readonly receivedAt: number | null;
 }
 
-/**
- * Runs a module in virtual time as `--module` does, once per seed, and fails at the first invalid run.
- *
- * @param module - a `URL`, such as `new URL("./server.ts", import.meta.url)`, or a path relative to the
- * working directory. The type includes `Server` so that a wrapper can forward either form.
- * @param also - further checks of each valid run; if it throws, the error is reported with the seed
- * @throws {Error} with the failure, its cause, the code that ran, and a command that shows the run
- */
-export declare function simulate(
-  module: string | { readonly href: string } | Server,
-  options: SimulateOptions<AnyWorkload>,
-  also?: (run: SimulatedRun) => void | Promise<void>,
-): Promise<void>;
+// The overloads are methods, so that a wrapper that takes only functions is assignable to `typeof simulate`.
+interface Overloads {
+  /**
+   * Runs a module in virtual time as `--module` does, once per seed, and fails at the first invalid run.
+   *
+   * @param module - a `URL`, such as `new URL("./server.ts", import.meta.url)`, or a path relative to the
+   * working directory. The type includes `Server` so that a wrapper can forward either form.
+   * @param also - further checks of each valid run; if it throws, the error is reported with the seed
+   * @throws {Error} with the failure, its cause, the code that ran, and a command that shows the run
+   */
+  simulate(
+    module: string | { readonly href: string } | Server,
+    options: SimulateOptions<AnyWorkload>,
+    also?: (run: SimulatedRun) => void | Promise<void>,
+  ): Promise<void>;
 
-/**
- * Runs a server function in the test's thread, once per seed, and fails at the first invalid run. The nodes
- * share their modules, and only their time and randomness are simulated.
- *
- * @param also - further checks of each valid run; if it throws, the error is reported with the seed
- * @throws {Error} with the failure, its cause, and a command that shows the run
- */
-export declare function simulate(
-  server: Server,
-  options: SimulateOptions<AnyWorkload>,
-  also?: (run: SimulatedRun) => void | Promise<void>,
-): Promise<void>;
+  /**
+   * Runs a server function in the test's thread, once per seed, and fails at the first invalid run. The nodes
+   * share their modules, and only their time and randomness are simulated.
+   *
+   * @param also - further checks of each valid run; if it throws, the error is reported with the seed
+   * @throws {Error} with the failure, its cause, and a command that shows the run
+   */
+  simulate(
+    server: Server,
+    options: SimulateOptions<AnyWorkload>,
+    also?: (run: SimulatedRun) => void | Promise<void>,
+  ): Promise<void>;
+}
+
+/** Runs a module or a server function in virtual time, once per seed, and fails at the first invalid run. */
+export declare const simulate: Overloads["simulate"];

@@ -40,8 +40,10 @@ export function createFunctionRunner(server: Server): Runner {
       if (uncaughtError !== undefined) error.cause = uncaughtError;
       return error;
     },
-    assertHealthy({ history }) {
+    assertHealthy() {
       if (uncaughtErrors.length > 0) throw toError(uncaughtErrors[0]);
+    },
+    assertMeaningful({ history }) {
       if (latestLeak !== undefined && !history.some(({ type }) => type === "ok")) {
         throw new Error(`No operation succeeded, so the run proves nothing.\n${describeLeak(latestLeak)}`);
       }

@@ -8,5 +8,7 @@ export interface Runner {
   /** Stores a failed run, and returns the error that reports it. */
   explain(run: CompletedRun): Promise<Error>;
   /** Throws if a node has failed in a way that the verdict does not show. */
-  assertHealthy?(run: Run): void;
+  assertHealthy?(): void;
+  /** Throws if a limit of the simulation may have kept a valid run from testing anything. */
+  assertMeaningful?(run: Run): void;
 }

@@ -35,7 +35,9 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
     if (outcome.judged.valid === true) hasValidRun = true;
     else firstInconclusive ??= result;
     try {
-      runner.assertHealthy?.(outcome.judged.run);
+      runner.assertHealthy?.();
+      // A test with checks of its own may expect every operation to fail.
+      if (also === undefined && invariants === null) runner.assertMeaningful?.(outcome.judged.run);
       await also?.(toSimulatedRun(seed, outcome.judged.run, outcome.results));
     } catch (error) {
       throw appendSeed(error, result);

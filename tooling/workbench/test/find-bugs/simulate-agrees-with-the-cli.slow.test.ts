@@ -35,7 +35,7 @@ const MINIATURES: readonly Miniature[] = [
     source: `const SavedDate = Date;
       const { hrtime, uptime } = process;
       const toMs = ([seconds, nanoseconds]) => seconds * 1e3 + nanoseconds / 1e6;
-      const read = () => [+new SavedDate(), toMs(hrtime()), Number(hrtime.bigint()) / 1e6, uptime() * 1e3];
+      const read = () => [SavedDate.now(), toMs(hrtime()), Number(hrtime.bigint()) / 1e6, uptime() * 1e3];
       export async function work() {
         const before = read();
         await sleep();

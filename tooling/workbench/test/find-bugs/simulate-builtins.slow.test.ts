@@ -1,6 +1,7 @@
 /** Under `simulate`, Node's modules are simulated for the nodes and real for the test. */
 import { randomBytes, randomInt, randomUUID, webcrypto } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { types } from "node:util";
 import { echo, type Node } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
@@ -61,6 +62,7 @@ test("a failure shows the warning about an invalid option", async () => {
 
 test("the test's dates still have Date as their constructor", () => {
   expect(new Date().constructor).toBe(Date);
+  expect(types.isProxy(Date)).toBe(false);
 });
 
 test("an error in a node's tick fails the simulation, and not the test's process", async () => {

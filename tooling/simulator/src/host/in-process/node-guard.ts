@@ -60,6 +60,7 @@ function replaceGlobals(): readonly Undo[] {
   const realProcess: NodeJS.Process = runInThisContext("process");
   return [
     ...redirectGlobals(),
+    redirectDate(),
     keepTicksInNode(realProcess),
     forbidExit("exit"),
     forbidExit("abort"),
@@ -76,7 +77,6 @@ function redirectGlobals(): readonly Undo[] {
     redirect(process, "uptime", (globals) => () => globals.performance.now() / 1000),
     redirect(process.hrtime, "bigint", (globals) => () => readNanoseconds(globals)),
     redirect(process, "hrtime", (globals) => readHrtime.bind(null, globals)),
-    redirectDate(),
     redirect(Date, "now", (globals) => globals.Date.now),
     redirect(Math, "random", (globals) => globals.Math.random),
     redirect(performance, "now", (globals) => globals.performance.now),
@@ -105,13 +105,14 @@ function redirectTimers(owner: object): readonly Undo[] {
  * Redirects Node's modules, the clock and randomness for the rest of the process. A server imported by a test
  * needs this, because its dependencies may capture functions at load time, before any run: Yjs binds
  * `getRandomValues`, and memdown stores `setImmediate`. Code outside nodes still reaches the originals.
+ *
+ * The `Date` constructor is replaced only during a run, because packages such as rfdc recognise a date by
+ * comparing its constructor with the `Date` that they saw while loading.
  */
 export function redirectBuiltins(): void {
   const load = createRequire(import.meta.url);
   const timerPromises: { readonly scheduler: object } = load("node:timers/promises");
   redirectGlobals();
-  // Keep `date.constructor === Date` true, now that `Date` is a proxy.
-  overrideProperty(Date.prototype, "constructor", Date);
   redirectTimers(load("node:timers"));
   redirectExports(timerPromises, TIMER_STARTS, (modules) => modules["timers/promises"]);
   redirectExports(
