@@ -1,8 +1,12 @@
 /** The package's entry point. */
-import { completeOptions, type Node, type ValuesOf } from "@gossip-glomers/protocol";
-import { server } from "./server.ts";
+import { completeOptions, echo, type Node, type ValuesOf } from "@gossip-glomers/protocol";
+import { server as serveEcho } from "./server.ts";
 
-export { server };
+/** Registers the echo handler on a node. */
+export function server(node: Node): void {
+  node.refuseRoundedNumbers(echo);
+  serveEcho(node);
+}
 
 export const options = {
   part: {
