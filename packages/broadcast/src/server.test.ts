@@ -2,7 +2,7 @@ import { broadcast } from "@gossip-glomers/protocol";
 import { cluster, type SentMessage } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { createLine, type Line, read, write } from "../test/line.ts";
-import { createServer, server } from "./index.ts";
+import { createServer, options, server } from "./index.ts";
 
 const VALUES = Array.from({ length: 200 }, (_, index) => index);
 
@@ -44,6 +44,26 @@ test.each([
   },
 );
 
+test("a value that is broadcast twice is read once", async () => {
+  const line = await createLine(server);
+  const values = [7, "7", [7], "[7]", null, { a: 1, b: [{ c: 2, d: 3 }] }];
+  for (const value of values) {
+    await write(line, "n0", value);
+    await write(line, "n1", value);
+  }
+  await write(line, "n1", { b: [{ d: 3, c: 2 }], a: 1 });
+  await line.advance(2_000);
+  for (const { id } of line.nodes) expect(await read(line, id), id).toEqual(values);
+});
+
+test.each(options.part.choices)("%s: a number that two nodes accept is read once", async (part) => {
+  const line = await createLine(createServer({ part }));
+  await write(line, "n0", 7);
+  await write(line, "n1", 7);
+  await line.advance(2_000);
+  expect(await read(line, "n0")).toEqual([7]);
+});
+
 test("frugal sends less than a quarter of quick's messages", async () => {
   const quick = await createLine(createServer({ profile: "quick" }));
   const frugal = await createLine(createServer({ profile: "frugal" }));
@@ -76,8 +96,8 @@ test("a restarted node asks for the old values as soon as it gets the topology",
 
 test("a restarted node gets every value of a history past the limits of a message and a compaction", async () => {
   const nodes = await cluster(server, { nodes: 2 });
-  // A message holds 5,000 entries, and the first compaction comes after 10,000. The last value is a repeat.
-  const values = Array.from({ length: 10_001 }, (_, index) => index % 10_000);
+  // A message holds 5,000 entries, and the first compaction comes after 10,000.
+  const values = Array.from({ length: 10_001 }, (_, index) => index);
   for (const message of values) nodes.node("n1").deliver("c2", { type: "broadcast", msg_id: 1, message });
   await nodes.advance(1_000);
   await nodes.node("n1").restart();

@@ -13,6 +13,7 @@
  */
 import { broadcast, type Json, type Node } from "@gossip-glomers/protocol";
 import { GossipLog, type GossipLogOptions } from "@gossip-glomers/protocol/gossip";
+import { GrowOnlySet } from "./grow-only-set.ts";
 import type { Profile } from "./options.ts";
 
 /**
@@ -35,8 +36,8 @@ export function createFinalServer(logOptions: GossipLogOptions): (node: Node) =>
 }
 
 function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {
-  const messages: Json[] = [];
-  const log = new GossipLog<Json>(node, logOptions, { apply: (message) => messages.push(message) });
+  const messages = new GrowOnlySet();
+  const log = new GossipLog<Json>(node, logOptions, { apply: (message) => messages.add(message) });
 
   node.serve(broadcast, {
     topology() {
@@ -48,7 +49,7 @@ function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {
       log.append(message);
     },
     read() {
-      return { messages };
+      return { messages: messages.values };
     },
   });
 }

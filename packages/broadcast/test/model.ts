@@ -2,27 +2,24 @@
 import assert from "node:assert/strict";
 import type { Json } from "@gossip-glomers/protocol";
 
-interface Broadcast {
-  /** The value as JSON. Several broadcasts may have the same. */
-  readonly text: string;
-  /** The nodes that are known to have received it since their last restart. */
-  readonly holders: Set<string>;
-}
-
 export class Model {
-  readonly #broadcasts: Broadcast[] = [];
+  /** For each broadcast value, as JSON: the nodes that are known to have received it since their last restart. */
+  readonly #holdersByValue = new Map<string, Set<string>>();
 
   broadcast(nodeId: string, value: Json): void {
-    this.#broadcasts.push({ text: JSON.stringify(value), holders: new Set([nodeId]) });
+    const text = JSON.stringify(value);
+    const holders = this.#holdersByValue.get(text) ?? new Set();
+    holders.add(nodeId);
+    this.#holdersByValue.set(text, holders);
   }
 
   restart(nodeId: string): void {
-    for (const { holders } of this.#broadcasts) holders.delete(nodeId);
+    for (const holders of this.#holdersByValue.values()) holders.delete(nodeId);
   }
 
   /** A value is lost only if every node that has it crashes. All other values reach every node. */
   spread(nodeIds: readonly string[]): void {
-    for (const { holders } of this.#broadcasts) {
+    for (const holders of this.#holdersByValue.values()) {
       if (holders.size === 0) continue;
       for (const nodeId of nodeIds) holders.add(nodeId);
     }
@@ -30,19 +27,17 @@ export class Model {
 
   read(nodeId: string, values: readonly Json[]): void {
     const texts = values.map((value) => JSON.stringify(value));
-    for (const text of new Set([...texts, ...this.#broadcasts.map((broadcast) => broadcast.text)])) {
-      const readCount = texts.filter((other) => other === text).length;
-      const broadcasts = this.#broadcasts.filter((broadcast) => broadcast.text === text);
-      const dueCount = broadcasts.filter(({ holders }) => holders.has(nodeId)).length;
-      const witness = `${nodeId} reads ${text} ${readCount} times`;
-      assert(readCount <= broadcasts.length, `Violated: a value is read once per broadcast\n${witness}`);
+    assert(new Set(texts).size === texts.length, `Violated: a read is a set\n${nodeId} reads ${texts}`);
+    for (const [text, holders] of this.#holdersByValue) {
       assert(
-        readCount >= dueCount,
-        `Violated: a node reads its own values, and all that have spread\n${witness}`,
+        texts.includes(text) || !holders.has(nodeId),
+        `Violated: a node reads its own values, and all that have spread\n${nodeId} misses ${text}`,
       );
-      // If the read lacks some copies of the value, we cannot tell which broadcasts the node received.
-      if (readCount < broadcasts.length) continue;
-      for (const { holders } of broadcasts) holders.add(nodeId);
+    }
+    for (const text of texts) {
+      const holders = this.#holdersByValue.get(text);
+      assert(holders !== undefined, `Violated: only broadcast values are read\n${nodeId} reads ${text}`);
+      holders.add(nodeId);
     }
   }
 }

@@ -88,7 +88,9 @@ function serveBroadcast(node: Node): void {
       ownLog.push(message);
     },
     read() {
-      return { messages: [...logs.values()].flat() };
+      // A value that clients have broadcast twice is in the logs twice.
+      const values = new Set([...logs.values()].flat());
+      return { messages: [...values] };
     },
   });
 }
