@@ -18,6 +18,8 @@ interface Entry {
   readonly writer: string;
   /** The value as JSON. */
   readonly text: string;
+  /** An entry supersedes the earlier entries with its key. An entry without a key is always needed. */
+  readonly key: number | undefined;
   /** The entries that its writer had applied before. */
   readonly causes: readonly Entry[];
   /** The nodes that have ever applied it, even if they have restarted since. */
@@ -43,10 +45,12 @@ export class Model {
   /** The running incarnation of each node. */
   readonly #replicas = new Map<string, Replica>();
   #lastFillerTimestamp = 0;
-  /** The value of the `append` in progress, as JSON. */
-  #appending: string | undefined;
+  /** Set whenever a log calls `isNeeded`. */
+  #hasCompacted = false;
+  /** The `append` in progress. */
+  #appending: Pick<Entry, "text" | "key"> | undefined;
   /**
-   * The first violation found in a state machine. The node would swallow an exception there, so `check`
+   * The first violation found while a node runs. The node would swallow an exception there, so `check`
    * throws it later.
    */
   #violation: unknown;
@@ -58,15 +62,17 @@ export class Model {
 
   /** Starts a node's next incarnation. */
   start(node: Node, createLog: (stateMachine: StateMachine<Json>) => GossipLog<Json>): void {
+    const isNeeded = (value: Json, timestamp: number, writer: string): boolean => {
+      this.#hasCompacted = true;
+      if (value === FILLER) return false;
+      const entry = this.#entries.get(formatId(timestamp, writer));
+      return entry === undefined || !isSuperseded(replica, entry);
+    };
     const log = createLog({
-      ...(this.#compacts && { isNeeded: (value: Json) => value !== FILLER }),
+      ...(this.#compacts && { isNeeded }),
       apply: (value, timestamp, writer) => {
         if (value === FILLER) return;
-        try {
-          this.#apply(replica, JSON.stringify(value), timestamp, writer);
-        } catch (error) {
-          this.#violation ??= error;
-        }
+        this.#recordViolation(() => this.#apply(replica, JSON.stringify(value), timestamp, writer));
       },
     });
     const predecessor = this.#replicas.get(node.id);
@@ -75,7 +81,7 @@ export class Model {
     this.#replicas.set(node.id, replica);
   }
 
-  append(nodeId: string, value: Json): void {
+  append(nodeId: string, value: Json, key?: number): void {
     const replica = this.#replicas.get(nodeId);
     assert(replica !== undefined);
     const { log, node, applied, appended } = replica;
@@ -86,7 +92,7 @@ export class Model {
       return;
     }
     const latest = Math.max(0, ...[...applied].map((entry) => entry.timestamp));
-    this.#appending = JSON.stringify(value);
+    this.#appending = { text: JSON.stringify(value), key: this.#compacts ? key : undefined };
     const timestamp = log.append(value);
     this.#appending = undefined;
 
@@ -107,7 +113,21 @@ export class Model {
   fill(nodeId: string, entryCount: number): void {
     const log = this.#replicas.get(nodeId)?.log;
     if (log === undefined || isRecovering(log)) return;
-    for (let count = 0; count < entryCount; count++) this.#lastFillerTimestamp = log.append(FILLER);
+    for (let count = 0; count < entryCount; count++) this.#appendFiller(log);
+  }
+
+  /** Appends filler until the node compacts its log. That drops the filler and all superseded entries. */
+  compact(nodeId: string): void {
+    const log = this.#replicas.get(nodeId)?.log;
+    if (!this.#compacts || log === undefined || isRecovering(log)) return;
+    this.#hasCompacted = false;
+    while (!this.#hasCompacted) this.#appendFiller(log);
+  }
+
+  /** Checks the state that a client of this node could see now. The next `check` throws any violation. */
+  observe(nodeId: string): void {
+    const replica = this.#replicas.get(nodeId);
+    if (replica !== undefined) this.#recordViolation(() => checkCauses(replica));
   }
 
   /** Checks what must hold at any time. */
@@ -115,8 +135,9 @@ export class Model {
     if (this.#violation !== undefined) throw this.#violation;
     for (const replica of this.#replicas.values()) {
       const { log, appended } = replica;
+      checkCauses(replica);
       for (const entry of appended) {
-        const isCopied = log.countAcks(entry.timestamp) < entry.receiverIds.size;
+        const isCopied = log.countAcks(entry.timestamp) < this.#countReceivers(entry);
         ensure(isCopied, "countAcks counts only peers that have received the entry", replica, entry);
       }
       if (log instanceof OffsetLog) this.#checkWatermarks(replica, log);
@@ -128,11 +149,11 @@ export class Model {
     this.check();
     const survivors = this.#listSurvivors();
     for (const replica of this.#replicas.values()) {
-      const { node, log, applied, appended } = replica;
+      const { node, log, appended } = replica;
       const peerCount = node.peers.length;
       for (const entry of survivors) {
         ensure(
-          applied.has(entry),
+          covers(replica, entry),
           "an entry reaches all nodes, unless all that have it crash",
           replica,
           entry,
@@ -155,15 +176,34 @@ export class Model {
     }
   }
 
+  #appendFiller(log: GossipLog<Json>): void {
+    this.#lastFillerTimestamp = Math.max(this.#lastFillerTimestamp, log.append(FILLER));
+  }
+
+  #recordViolation(check: () => void): void {
+    try {
+      check();
+    } catch (error) {
+      this.#violation ??= error;
+    }
+  }
+
+  /** Counts the nodes that have ever applied this entry, or one that supersedes it. */
+  #countReceivers(entry: Entry): number {
+    if (entry.key === undefined) return entry.receiverIds.size;
+    const successors = [...this.#entries.values()].filter((other) => supersedes(other, entry));
+    return new Set([entry, ...successors].flatMap(({ receiverIds }) => [...receiverIds])).size;
+  }
+
   #apply(replica: Replica, text: string, timestamp: number, writer: string): void {
     const { node, applied, appended } = replica;
-    const id = `${timestamp} by ${writer}`;
+    const id = formatId(timestamp, writer);
     if (this.#appending !== undefined) {
       ensure(!this.#entries.has(id), "no two entries have the same timestamp and writer", replica);
       const created = {
         timestamp,
         writer,
-        text: this.#appending,
+        ...this.#appending,
         causes: [...applied],
         receiverIds: new Set<string>(),
       };
@@ -173,8 +213,10 @@ export class Model {
     const entry = this.#entries.get(id);
     ensure(entry?.text === text, `an applied entry was appended, unlike ${text} at ${id}`, replica, entry);
     ensure(!applied.has(entry), "an entry is applied at most once", replica, entry);
+    // A cause with a key may be skipped, which `checkCauses` checks, but it may not come late.
+    const isLate = [...applied].some(({ causes }) => causes.includes(entry));
     ensure(
-      entry.causes.every((cause) => applied.has(cause)),
+      !isLate && entry.causes.every((cause) => cause.key !== undefined || applied.has(cause)),
       "entries are applied in causal order",
       replica,
       entry,
@@ -205,22 +247,17 @@ export class Model {
       );
       offsets.add(entry.timestamp);
       if (log.canAppend && entry.writer.startsWith(`${replica.node.id}-`)) {
-        ensure(
-          replica.applied.has(entry),
-          "a recovered node has all of its own that survives",
-          replica,
-          entry,
-        );
+        ensure(covers(replica, entry), "a recovered node has all of its own that survives", replica, entry);
       }
       if (entry.timestamp > watermark) continue;
-      ensure(replica.applied.has(entry), "the log is final up to the watermark", replica, entry);
+      ensure(covers(replica, entry), "the log is final up to the watermark", replica, entry);
     }
     for (let peerCount = 0; peerCount <= replica.node.peers.length; peerCount++) {
       const replicated = log.getReplicatedWatermark(peerCount);
       ensure(replicated <= watermark, "this node has reached its replicated watermark", replica);
       for (const entry of replica.applied) {
         if (entry.timestamp > replicated) continue;
-        const isCopied = entry.receiverIds.size > peerCount;
+        const isCopied = this.#countReceivers(entry) > peerCount;
         ensure(isCopied, "that many peers have all entries up to the replicated watermark", replica, entry);
       }
     }
@@ -236,6 +273,30 @@ export class Model {
   /** Lists the entries that some running node has. */
   #listSurvivors(): Set<Entry> {
     return new Set([...this.#replicas.values()].flatMap(({ applied }) => [...applied]));
+  }
+}
+
+function formatId(timestamp: number, writer: string): string {
+  return `${timestamp} by ${writer}`;
+}
+
+function supersedes(entry: Entry, other: Entry): boolean {
+  return entry.key !== undefined && entry.key === other.key && entry.timestamp > other.timestamp;
+}
+
+function isSuperseded({ applied }: Replica, entry: Entry): boolean {
+  return [...applied].some((other) => supersedes(other, entry));
+}
+
+/** Whether the replica has applied this entry, or one that supersedes it. */
+function covers(replica: Replica, entry: Entry): boolean {
+  return replica.applied.has(entry) || isSuperseded(replica, entry);
+}
+
+function checkCauses(replica: Replica): void {
+  for (const entry of replica.applied) {
+    const hasCauses = entry.causes.every((cause) => covers(replica, cause));
+    ensure(hasCauses, "no node shows an entry without its causes", replica, entry);
   }
 }
 

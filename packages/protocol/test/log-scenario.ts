@@ -1,4 +1,5 @@
 /** Draws the scenarios of `gossip/model.test.ts`: options, a faulty network, and a sequence of events. */
+import { type BacklogEvent, drawBacklogScenario } from "@gossip-glomers/config/backlogs";
 import {
   anyJson,
   drawCut,
@@ -14,6 +15,9 @@ import type { Json } from "../src/index.ts";
 
 type Event =
   | { readonly kind: "append" | "append and restart"; readonly nodeId: string; readonly value: Json }
+  /** Appends an entry that supersedes the earlier entries with its key. */
+  | { readonly kind: "overwrite"; readonly nodeId: string; readonly value: Json; readonly key: number }
+  | BacklogEvent
   | { readonly kind: "set clock"; readonly nodeId: string; readonly offsetMs: number };
 
 export interface LogScenario extends Scenario<Event> {
@@ -92,3 +96,13 @@ export const lastCopyScenarios: fc.Arbitrary<LogScenario> = fc
       .tuple(scenario, anySettings)
       .map(([drawn, settings]) => ({ ...drawn, ...settings, burst: undefined }));
   });
+
+/** Scenarios for tiny messages, in which entries supersede each other. A burst would take too many messages. */
+export const backlogScenarios = fc
+  .tuple(
+    drawBacklogScenario<Event>((nodeId, key) =>
+      fc.record({ kind: fc.constant("overwrite"), nodeId, key, value: anyJson }),
+    ),
+    anySettings,
+  )
+  .map(([drawn, settings]) => ({ ...drawn, ...settings, burst: undefined }));

@@ -66,6 +66,13 @@ export interface Packet<T> extends EncodedDelta<T> {
   readonly resync?: number;
 }
 
+interface PacketOptions {
+  /** Whether the network is known to lose packets. */
+  readonly isLossy?: boolean;
+  /** How many entries the packet may contain beyond the usual limit. */
+  readonly extraEntries?: number;
+}
+
 /** A reason to suspect packet loss. The suspicion may be wrong, and the next packet may be lost too. */
 export type SignOfLoss = "timeout" | "old ack";
 
@@ -171,7 +178,7 @@ export class Link {
   createPacket<T extends Json>(
     replica: Replica<T>,
     presumedVersion: VersionVector,
-    { isLossy = false }: { readonly isLossy?: boolean } = {},
+    { isLossy = false, extraEntries = 0 }: PacketOptions = {},
   ): Packet<T> {
     const { version } = replica;
     const isFull = !this.#isInStep(version);
@@ -180,7 +187,7 @@ export class Link {
     const since = isFull
       ? joinVersions(sentEnd, meetVersions(presumedVersion, version))
       : joinVersions(sentEnd, this.#receivedVersion);
-    const delta = replica.computeDelta(since);
+    const delta = replica.computeDelta(since, extraEntries);
     const packet: Packet<T> = {
       seq: this.#nextSeq,
       ...(this.#receivedSeq !== undefined && { ack: this.#receivedSeq }),

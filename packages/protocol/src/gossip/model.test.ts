@@ -1,8 +1,10 @@
 /** Plays random scenarios, and checks the logs against the model in `test/log-model.ts` after every step. */
+import { findChunkSender, withBatchLimit } from "@gossip-glomers/config/backlogs";
 import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
 import { test } from "vitest";
 import { Model } from "../../test/log-model.ts";
-import { type LogScenario, lastCopyScenarios, scenarios } from "../../test/log-scenario.ts";
+import { backlogScenarios, type LogScenario, lastCopyScenarios, scenarios } from "../../test/log-scenario.ts";
+import { BatchBudget } from "../batch-budget.ts";
 import type { Json, Node } from "../index.ts";
 import { cluster, type SentMessage, type TestNode, TestRuntime } from "../testing/index.ts";
 import { GossipLog, OffsetLog } from "./index.ts";
@@ -29,6 +31,15 @@ test.each([
   await checkScenarios(lastCopyScenarios, numRuns, (scenario) => play(name, scenario));
 });
 
+test.each(["GossipLog", "OffsetLog"] as const)(
+  "%s keeps its guarantees if compacted backlogs take many messages",
+  async (name) => {
+    await checkScenarios(backlogScenarios, 15, (scenario) =>
+      withBatchLimit(BatchBudget, scenario.entriesPerMessage, () => play(name, scenario)),
+    );
+  },
+);
+
 async function play(name: LogName, scenario: LogScenario): Promise<void> {
   const { nodeIds, options, firstStartDelayMs, seed, duplicateRate, burst, steps } = scenario;
   const model = new Model(scenario);
@@ -52,6 +63,8 @@ async function play(name: LogName, scenario: LogScenario): Promise<void> {
   }
 
   function loses(message: SentMessage): boolean {
+    // A node replies to each chunk of a backlog, so this sees its state between any two chunks.
+    model.observe(message.src);
     if (network.duplicates(message, duplicateRate)) world.send(message);
     return network.loses(message);
   }
@@ -78,6 +91,17 @@ async function play(name: LogName, scenario: LogScenario): Promise<void> {
         await world.advanceUntil(watchForSend(node(event.nodeId)), options.intervalMs);
         await node(event.nodeId).restart();
         break;
+      case "overwrite":
+        model.append(event.nodeId, event.value, event.key);
+        break;
+      case "compact":
+        model.compact(event.nodeId);
+        break;
+      case "restart in a backlog": {
+        const senderId = await findChunkSender(world);
+        if (senderId !== undefined) await node(senderId).restart();
+        break;
+      }
       case "set clock":
         node(event.nodeId).runtime.wallClockOffsetMs = event.offsetMs;
         break;
