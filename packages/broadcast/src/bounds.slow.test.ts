@@ -16,7 +16,7 @@ const SETTLE_MS = 15_000;
 const VALUE = "the last value";
 
 describe.each([
-  { profile: "quick", spreadMs: 400 },
+  { profile: "quick", spreadMs: 430 },
   { profile: "frugal", spreadMs: 1_600 },
 ] as const)("$profile", ({ profile, spreadMs }) => {
   function createSubject(latencyMs: number, nodeCounts: readonly number[]): Subject<Cluster> {

@@ -26,12 +26,11 @@ test.each(["quick", "frugal"] as const)(
 );
 
 test.each([
-  { profile: "quick", spreadMs: 400 },
-  { profile: "frugal", spreadMs: 1_600 },
+  { profile: "quick", spreadMs: 430, stepMs: 43 },
+  { profile: "frugal", spreadMs: 1_600, stepMs: 50 },
 ] as const)(
   "$profile: at any point of a round, a value reaches all nodes within $spreadMs ms",
-  async ({ profile, spreadMs }) => {
-    const stepMs = 50;
+  async ({ profile, spreadMs, stepMs }) => {
     const line = await createLine(createServer({ profile }));
     await line.advance(2_000);
     // Check enough values to cover more than one round in either profile.

@@ -21,10 +21,13 @@ import type { Profile } from "./options.ts";
  * stable latency is lower: it ends at the last read that misses the value, not at the value's arrival.
  */
 export const PROFILES: Readonly<Record<Profile, GossipLogOptions>> = {
-  // Challenge 3d allows 600 ms. A value goes to the hub immediately (100 ms), waits for its batch (200 ms)
-  // and goes out to all nodes (100 ms), which leaves 200 ms for a busy machine. Acknowledgements are not
+  // Challenge 3d allows 600 ms. A value goes to the hub immediately (100 ms), waits for its batch (230 ms)
+  // and goes out to all nodes (100 ms), which leaves 170 ms for a busy machine. Acknowledgements are not
   // urgent: they travel with the node's next value, or in the next round.
-  quick: { intervalMs: 2_000, batchDelayMs: 200 },
+  //
+  // The delay must clearly exceed two hops. Maelstrom queues a client's request behind a batch that is on its
+  // way, so many values reach the hub two hops after a flush. With 200 ms, they would just miss the next one.
+  quick: { intervalMs: 2_000, batchDelayMs: 230 },
   // Challenge 3e allows 2 s, with a median of 1 s. Values wait for the next round, too, so a round costs one
   // message from each node to the hub and one back, however many values there are. A value waits up to
   // 1,300 ms for the round. The hub forwards it about 160 ms later, and one hop follows: 1,560 ms in all.

@@ -31,7 +31,7 @@ const CURVES: readonly Curve[] = [
   {
     profile: "quick",
     option: "batchDelayMs",
-    intervalsMs: [50, 100, 200, 300, 450],
+    intervalsMs: [50, 100, 230, 320, 450],
     title: "quick: the hub's delay",
     titleOffset: { x: -92, y: 64 },
   },

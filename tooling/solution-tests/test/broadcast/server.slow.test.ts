@@ -34,6 +34,22 @@ test.each([
   },
 );
 
+test("quick: the median does not jump at any latency from 95 to 110 ms", async () => {
+  const load = {
+    workload: "broadcast",
+    nodes: 25,
+    rate: 100,
+    seeds: 1,
+    options: "--concurrency 1n --jitter",
+  } as const;
+  const medians: number[] = [];
+  for (const latency of [95, 100, 105, 110]) {
+    await simulate(server, { ...load, latency }, (run) => void medians.push(run.latency.median));
+  }
+  // The median doubles if most values just miss a batch.
+  expect(Math.max(...medians) / Math.min(...medians)).toBeLessThan(1.5);
+});
+
 test("with --jitter, part 3e gets the figures that Maelstrom 0.2.4 measured", async () => {
   const load = {
     workload: "broadcast",
