@@ -255,6 +255,25 @@ describe("kafka", () => {
     expect(summarize(await runLog(1, false))).toEqual([true]);
   });
 
+  test.each([
+    ["a kill", ["0.05-0.1s kill n1"]],
+    ["a power loss", ["0.05-0.1s power-loss n1"]],
+    ["a kill whose node restarts only afterwards", ["0.05-3.9s kill n1"]],
+    ["a kill, and before a pause", ["0.05-0.1s kill n1", "3.5-3.6s pause n1"]],
+  ])("fails a node that loses a commit made after %s", async (_, faults) => {
+    const server = wrap(unreplicatedNodes.kafka, (node, type, next) =>
+      type === kafka.commit_offsets.type && node.runtime.now() < 3000 ? undefined : next(),
+    );
+    const operations = [
+      '1s n0 send [[:send "1" 1]]',
+      '1.1s n0 send [[:send "1" 2]]',
+      '1.2s n0 assign ["1"]',
+      "2s n0 poll [[:poll]]",
+    ];
+    const result = await run("-w kafka --node-count 2 --concurrency 1n", server, ...faults, ...operations);
+    expect(summarize(result)).toContain("error lost-commit");
+  });
+
   test("does not ask a node for the commits that a kill has erased", async () => {
     const result = await run(args, unreplicatedNodes.kafka, "3.5-3.6s kill n0");
     expect(result.results).toMatchObject({ "final-phase": { "valid?": true } });

@@ -12,10 +12,12 @@ import { type FinalPhaseRules, findClient, findUnlistedCommit, LIST_OFFSETS } fr
 import {
   type ExactJson,
   type ExactRecord,
+  followCalls,
   isExactList,
   isExactRecord,
-  NEMESIS_OPERATIONS,
+  listCrashes,
   type Operation,
+  runOfHistory,
 } from "@gossip-glomers/history";
 import type { OpSpec } from "@gossip-glomers/simulator/workloads";
 import type { Renewals } from "../ask-again.ts";
@@ -43,8 +45,6 @@ const RULES: FinalPhaseRules = {
  * timeout.
  */
 const KEYS_PER_REQUEST = 10;
-
-const CRASHES: readonly string[] = [NEMESIS_OPERATIONS.kill.start, NEMESIS_OPERATIONS["power-loss"].start];
 
 export const kafkaFinalPhase: FinalPhase = {
   ...RULES,
@@ -125,23 +125,26 @@ function askForForeignCommits(own: ReadonlySet<string>, others: ReadonlySet<stri
 
 /**
  * Returns the keys whose commits the selected nodes acknowledged. Clients commit as part of each poll, so a
- * successful poll implies a successful commit. Ignores commits from before the last crash, because the
- * crashed node may have held them only in memory.
+ * successful poll implies a successful commit. Ignores polls that began before the last crash, because the
+ * crashed node may have held their commits only in memory. A restart erases nothing, so it excuses nothing.
  */
 function listCommittedKeys(
   history: readonly Operation[],
   { nodes, concurrency }: FinalOptions,
   includesNode: (node: number) => boolean,
 ): ReadonlySet<string> {
-  const hasCrash = history.some(({ process, f }) => process === "nemesis" && CRASHES.includes(f));
-  const recoveredAt = hasCrash ? history.findLastIndex(({ process }) => process === "nemesis") : -1;
+  const lastCrashIndex = listCrashes(runOfHistory(history)).at(-1)?.startedBy?.operation ?? -1;
   const keys = new Set<string>();
-  for (const operation of history.slice(recoveredAt + 1)) {
-    if (!includesNode(findClient(operation, concurrency) % nodes.length)) continue;
-    for (const [key, offset] of getPolledOffsets(operation)) {
-      // Skip offset 0, which many nodes treat as "no commit". A consumer starts at 0 either way.
-      if (offset > 0) keys.add(key);
-    }
-  }
+  followCalls(
+    history,
+    ({ index }) => index > lastCrashIndex,
+    (completion, beganAfterCrash) => {
+      if (!beganAfterCrash || !includesNode(findClient(completion, concurrency) % nodes.length)) return;
+      for (const [key, offset] of getPolledOffsets(completion)) {
+        // Skip offset 0, which many nodes treat as "no commit". A consumer starts at 0 either way.
+        if (offset > 0) keys.add(key);
+      }
+    },
+  );
   return keys;
 }
