@@ -99,7 +99,7 @@ export interface ForwardingLoop {
   readonly hopCount: number;
 }
 
-/** Returns null unless most messages of the sample belong to a loop. */
+/** Returns null unless most messages of the sample belong to a loop that has not ended. */
 export function findForwardingLoop(run: Run, sample: readonly SendEvent[]): ForwardingLoop | null {
   const counter = new HopCounter(new Set(sample.flatMap(({ src, dest }) => [src, dest])).size);
   const sampled = new Set<TraceEvent>(sample);
@@ -113,8 +113,17 @@ export function findForwardingLoop(run: Run, sample: readonly SendEvent[]): Forw
   }
   const longest = maxBy(finalHops, ({ count }) => count);
   if (longest === undefined || finalHops.length <= sample.length / 2) return null;
+  if (hasExchangeEnded(run, sample)) return null;
   const lap = listFirstLap(firstHopByType.get(typeOf(longest.request)));
   return { lap, hopCount: longest.count };
+}
+
+/** Whether all sampled messages arrived, and the nodes then stayed silent for longer than the sample lasted. */
+function hasExchangeEnded(run: Run, sample: readonly SendEvent[]): boolean {
+  const firstAt = sample[0]?.at ?? 0;
+  const lastAt = sample.at(-1)?.at ?? 0;
+  const silence = (run.events.at(-1)?.at ?? 0) - lastAt;
+  return silence > lastAt - firstAt && sample.every(({ id }) => run.deliveries.has(id));
 }
 
 /**

@@ -98,6 +98,7 @@ async function run(nodeCount: number, createFields: CreateFields, behaviour: Beh
     }),
   );
   write({ kind: "log", at: clock.now(), node: "n0", line: "the run ends" });
+  limit.close();
   const cause = explainStorm(runOfEvents(events))[0]?.story.because ?? "";
   return { isStopped: limit.signal.aborted, isCalledLoop: cause.includes("forwarded in a loop") };
 }
@@ -172,4 +173,37 @@ test("a single numbered token may circulate while the clients are idle", async (
     return (hops) => node.relay(hops + 1, 0);
   };
   expect(await run(3, (_sender, count) => ({ count }), passToken)).toMatchObject({ isStopped: false });
+});
+
+describe("an exchange whose bodies never repeat", () => {
+  const countHops: CreateFields = (_sender, hops) => ({ hops });
+
+  /** Each node starts six walks. With their replies, three nodes then send 36 messages per millisecond. */
+  function walk(startMs: number, lastHop: number): Behaviour {
+    return (node) => {
+      node.after(startMs, () => {
+        for (let value = 0; value < 6; value++) node.relay(1, 10 * node.index + value);
+      });
+      return (hops, value) => {
+        if (hops < lastHop) node.relay(hops + 1, value);
+      };
+    };
+  }
+
+  test("is no loop if it ends after 9,000 messages", async () => {
+    expect(await run(3, countHops, walk(3_000, 256))).toEqual({ isStopped: false, isCalledLoop: false });
+  });
+
+  test.each([
+    ["early in the run", 0],
+    ["so late that the run ends first", 3_800],
+  ])("is stopped if it is endless, and starts %s", async (_, startMs) => {
+    const result = await run(3, countHops, walk(startMs, Number.POSITIVE_INFINITY));
+    expect(result).toEqual({ isStopped: true, isCalledLoop: true });
+  });
+
+  test("gets no more time if its messages keep growing", async () => {
+    const appendToPath: CreateFields = (sender, hops) => ({ path: sender.repeat(10 * hops) });
+    expect(await run(3, appendToPath, walk(0, 256))).toMatchObject({ isStopped: true });
+  });
 });

@@ -5,7 +5,7 @@
  * We limit repeated messages that trigger each other. In virtual time, these form a *burst*: a series of
  * messages without a pause. At zero latency, a burst happens at one instant. Otherwise, its messages are at
  * most one hop apart. A request that is forwarded in a loop counts as a repeat, even if each hop changes its
- * fields.
+ * fields. Such an exchange may be making progress, so it gets more time to end (see `MAX_CHANGING_BURST`).
  *
  * Real time always has pauses, so there we use circulation-experiment.ts instead. We also limit total traffic
  * in real time, because the trace would fill the memory.
@@ -52,6 +52,13 @@ const UNCOMPARED_MESSAGES = 1_000;
  * `#countBacklogMessages`).
  */
 const MIN_REPEATS = 4_000;
+
+/**
+ * A loop whose bodies keep changing is stopped only once its burst has this size. Correct nodes may take
+ * hundreds of turns, for example to compare hash buckets, and only waiting shows whether they finish. The size
+ * bounds the CPU time that an endless loop wastes, even if its messages grow with each hop.
+ */
+const MAX_CHANGING_BURST = { messages: 12_000, characters: 4_000_000 };
 
 /**
  * Catching up after a partition takes about one request per operation and node. We allow twice that, to leave
@@ -119,6 +126,12 @@ export class StormLimit implements TraceSink {
   #lastSentAt: Nanoseconds = 0;
   #burstStart: Nanoseconds = 0;
   #messagesInBurst = 0;
+  #charactersInBurst = 0;
+  /** Counts the messages since a looping message last had a body that was new to its burst. */
+  #messagesSinceNewBody = 0;
+  /** Whether this burst has had too many repeats, and will be stopped unless it ends soon. */
+  #isBurstOverLimit = false;
+  #lastEventAt: Nanoseconds = 0;
   /**
    * This burst's service messages that still need checking for repeats. A correct node may make tens of
    * thousands of calls at one instant to read a long log. We therefore defer the check until a limit could be
@@ -165,9 +178,9 @@ export class StormLimit implements TraceSink {
     return this.signal.aborted ? String(this.signal.reason) : null;
   }
 
-  /** Whether most messages so far have been repeats, as in a storm that has not yet reached the limit. */
+  /** Whether the repeats so far suggest a storm that has not yet been stopped. */
   get isStormRising(): boolean {
-    return this.#circulating > this.#messages / 2;
+    return this.#isBurstOverLimit || this.#circulating > this.#messages / 2;
   }
 
   /** Whether the circulation experiment held back messages without finding a storm. */
@@ -204,9 +217,12 @@ export class StormLimit implements TraceSink {
 
   close(): void {
     this.#gate?.close();
+    // An endless loop must not pass just because the run ended while we were waiting for the loop to end.
+    if (this.#isBurstOverLimit && this.#lastEventAt - this.#lastSentAt <= HOP_NS) this.#stopBurst();
   }
 
   write(event: TraceEvent): void {
+    this.#lastEventAt = event.at;
     if (this.#polls.isFaultInForce) this.#crashLoops.noteFault(event.at);
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
     if (event.kind === "op") this.#polls.noteOperation(event);
@@ -259,10 +275,22 @@ export class StormLimit implements TraceSink {
     if (isRepeatedPoll && mayBeCrashLoop && !isReply(event)) this.#crashLoops.noteRepeatedRequest(event);
 
     const repeats = Math.max(this.#countFutile(this.#repeats), this.#countFutile(this.#repeatsBetweenNodes));
-    if (repeats > maxRepeats) {
-      const pace = event.at === this.#burstStart ? "at one instant" : "without a pause";
-      this.stop(`stopped by a storm of ${this.#messagesInBurst} messages ${pace}`);
-    }
+    if (repeats > maxRepeats) this.#isBurstOverLimit = true;
+    if (this.#isBurstOverLimit && !this.#mayBurstEnd()) this.#stopBurst();
+  }
+
+  /** Whether the burst still contains new bodies, and is small enough to wait for. */
+  #mayBurstEnd(): boolean {
+    return (
+      this.#messagesSinceNewBody <= MIN_REPEATS / 2 &&
+      this.#messagesInBurst <= MAX_CHANGING_BURST.messages &&
+      this.#charactersInBurst <= MAX_CHANGING_BURST.characters
+    );
+  }
+
+  #stopBurst(): void {
+    const pace = this.#lastSentAt === this.#burstStart ? "at one instant" : "without a pause";
+    this.stop(`stopped by a storm of ${this.#messagesInBurst} messages ${pace}`);
   }
 
   /**
@@ -271,7 +299,10 @@ export class StormLimit implements TraceSink {
   #countRepeat(event: SendEvent, isLooping = false): boolean {
     const content = printWithoutIds(event);
     const fingerprint = `${event.src} ${event.dest} ${content}`;
-    const isRepeat = isLooping || this.#fingerprintsInBurst.has(fingerprint);
+    const isCopy = this.#fingerprintsInBurst.has(fingerprint);
+    const isRepeat = isLooping || isCopy;
+    this.#charactersInBurst += content.length;
+    this.#messagesSinceNewBody = isLooping && !isCopy ? 0 : this.#messagesSinceNewBody + 1;
     this.#fingerprintsInBurst.add(fingerprint);
     const isPoll = this.#polls.noteMessage(event, content) && !isLooping;
     this.#repeats.add(isRepeat, isPoll, this.#repeatsPerNewMessage);
@@ -342,6 +373,8 @@ export class StormLimit implements TraceSink {
     this.#crashLoops.notePause();
     this.#burstStart = at;
     this.#messagesInBurst = 0;
+    this.#charactersInBurst = 0;
+    this.#isBurstOverLimit = false;
   }
 }
 
