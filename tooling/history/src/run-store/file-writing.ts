@@ -131,8 +131,8 @@ function writeAll(descriptor: number, bytes: Uint8Array): void {
  */
 const MAX_SINGLE_MEMBER_BYTES = 150_000_000;
 /**
- * If a trace cannot be a single gzip member, it gets one member per chunk of this size. Older releases wrote
- * every trace this way.
+ * A trace gets one gzip member per chunk of this size if it exceeds `MAX_SINGLE_MEMBER_BYTES`, or if this
+ * version of Node lacks `zlib.crc32`.
  */
 export const COMPRESSION_CHUNK_BYTES: number = 2 ** 24;
 /**
