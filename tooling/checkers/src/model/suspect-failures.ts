@@ -55,12 +55,15 @@ export function findSuspectFailures(
       if (candidate === undefined) continue;
       candidateCount++;
       const others = relevant.filter((entry) => entry.call !== call);
-      const relaxed = [...others, candidate].sort((a, b) => a.invokedAt - b.invokedAt);
+      // A listed error, such as "empty", shows that the node handled the call, so any effect precedes the
+      // reply. Otherwise a harmless dequeue on an empty queue could "explain" any value that is lost later.
+      const wasObservation = others.length < relevant.length;
+      const applied = wasObservation ? { ...candidate, completedAt: call.recorded.completedAt } : candidate;
+      const relaxed = [...others, applied].sort((a, b) => a.invokedAt - b.invokedAt);
       if (runTrial(relaxed) !== "reached-goal") continue;
       // The trial may have passed only because it ignored the call's error reply, which can constrain the
       // state. To find out, search again without the call. If that search passes too, nothing suggests that
       // the call took effect.
-      const wasObservation = others.length < relevant.length;
       if (wasObservation && runTrial(others) !== "exhausted") continue;
       suspects.push(describeCall(call, candidate.op));
     } catch (error) {

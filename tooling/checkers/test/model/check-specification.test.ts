@@ -318,6 +318,25 @@ describe("calls that overlap", () => {
     },
   );
 
+  test("a correct error reply is not suspected of a later wrong result", () => {
+    const run = sequential(
+      ["dequeue", null, "fail", [keyword("empty"), "text"]],
+      ["enqueue", 1, "ok"],
+      ["enqueue", 2, "ok"],
+      ["dequeue", null, "ok", 2],
+    );
+    const model: Model<readonly Json[]> = {
+      initial: [],
+      errors: ["empty"],
+      step(items, { f, input }) {
+        if (f === "enqueue") return { state: [...items, input] };
+        return items.length === 0 ? { error: "empty" } : { state: items.slice(1), output: items[0] ?? null };
+      },
+    };
+    const [result] = checkSpecification(run, { model }).analysis.keys;
+    expect(result?.counterexample?.().suspectFailures).toEqual([]);
+  });
+
   test("a write is suspected of a wrong read although it fails only after that read", () => {
     const history = historyOf("0 invoke write 1\n1 invoke read nil\n1 ok read 1\n0 fail write 1");
     const [result] = checkSpecification(runOfHistory(history), { model: register }).analysis.keys;

@@ -36,6 +36,8 @@ interface SentDelta {
  */
 export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined {
   const shortfall = measureShortfall(run, read);
+  // Lost deltas that cancel each other out explain nothing.
+  if (shortfall === 0) return undefined;
   for (const field of listPeerFields(run)) {
     const lost = listSentDeltas(run, field, read.node).filter(
       ({ message }) => !run.deliveries.has(message.id),
@@ -55,7 +57,7 @@ export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined 
 
 /**
  * Lists the deltas that peers sent to `receiver` in `field`. We treat a peer's numbers as deltas only if they
- * have the same sum as that peer's adds.
+ * have the same sum as that peer's adds. A peer without adds has no deltas, even if its numbers sum to 0.
  */
 function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly SentDelta[] {
   const sent: SentDelta[] = [];
@@ -64,6 +66,7 @@ function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly 
     if (typeof delta === "number") sent.push({ message, delta });
   }
   return [...groupBy(sent, ({ message }) => senderOf(message))]
+    .filter(([sender]) => listAddsAt(run, sender).some(({ delta }) => delta !== 0))
     .filter(([sender, deltas]) => sumDeltas(deltas) === sumDeltas(listAddsAt(run, sender)))
     .flatMap(([, deltas]) => deltas);
 }

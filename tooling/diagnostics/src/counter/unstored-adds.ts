@@ -157,13 +157,19 @@ function isFailedCas({ call }: Change): boolean {
 
 /**
  * Finds the last failed cas that the node did not retry. A cas counts as retried if the next successful
- * update added at least the same amount.
+ * update moved the number at least as far in the same direction.
  */
 function findAbandonedCas(changes: readonly Change[]): ServiceCall | undefined {
   let nextAppliedDelta = 0;
   for (const change of changes.toReversed()) {
     if (change.call.isOk) nextAppliedDelta = change.delta;
-    else if (isFailedCas(change) && nextAppliedDelta < change.delta) return change.call;
+    else if (isFailedCas(change) && fallsShort(nextAppliedDelta, change.delta)) return change.call;
   }
   return undefined;
+}
+
+function fallsShort(applied: number, attempted: number): boolean {
+  // A cas that changes nothing needs no retry.
+  if (attempted === 0) return false;
+  return attempted < 0 ? applied > attempted : applied < attempted;
 }

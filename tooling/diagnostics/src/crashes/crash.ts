@@ -28,6 +28,7 @@ import {
 import type { CaseDraft } from "../cases/build-case.ts";
 import { REACTION_NS } from "../evidence/handler-exchanges.ts";
 import { findPrecedingInput } from "../evidence/request-trail.ts";
+import { isFrameAt } from "../evidence/same-location.ts";
 import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
 import { listEntries, listOwnExceptions } from "../logs/entries.ts";
@@ -146,7 +147,7 @@ function findFailedCall(
 
 export function describeCall(call: SendEvent, frame: SourceLocation | null): Phrase {
   // Omit the line if the previous sentence already named it.
-  const source = call.source?.line === frame?.line ? undefined : call.source;
+  const source = isFrameAt(frame, call.source) ? undefined : call.source;
   return phrase("call-error-uncaught", { type: typeOf(call), callee: call.dest, source: source ?? null });
 }
 

@@ -13,6 +13,7 @@ import {
   type TimerOrigin,
   typeOf,
 } from "@gossip-glomers/history";
+import { isFrameAt, isSameLocation } from "../evidence/same-location.ts";
 import { pickFromOneLine } from "../evidence/timed-out-calls.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
 
@@ -43,7 +44,7 @@ export function findRefusedCall(
     .flatMap(({ message }) => journal.requestOf(message) ?? [])
     // Skip the request if the error was raised on a different line. In that case the node caught the error
     // and raised it again, for example with `panic(err)`.
-    .filter(({ source }) => error.frame === null || error.frame.line === source?.line);
+    .filter(({ source }) => error.frame === null || isFrameAt(error.frame, source));
   return pickFromOneLine(calls);
 }
 
@@ -58,8 +59,7 @@ export function findTimedOutCall(
   exitAt: Nanoseconds,
 ): SendEvent | undefined {
   const journal = Journal.of(run);
-  const isOnStack = ({ source }: SendEvent) =>
-    lines.some(({ file, line }) => file === source?.file && line === source.line);
+  const isOnStack = ({ source }: SendEvent) => lines.some((location) => isSameLocation(location, source));
   // Several requests match if the node sent them in a loop over its peers. Take the first request, because
   // its timer fires first.
   return journal

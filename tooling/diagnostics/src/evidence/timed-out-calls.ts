@@ -13,6 +13,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { isSameLocation } from "./same-location.ts";
 
 /**
  * Returns the first RPC that could have caused a logged timeout. Returns undefined if the candidates do not
@@ -50,6 +51,6 @@ function listUnreturnedCalls(run: Run, { node, at, thrown }: LogEvent): readonly
 }
 
 export function pickFromOneLine([first, ...others]: readonly SendEvent[]): SendEvent | undefined {
-  const isSameLine = ({ source }: SendEvent) => source !== undefined && source.line === first?.source?.line;
+  const isSameLine = ({ source }: SendEvent) => isSameLocation(source, first?.source);
   return others.every(isSameLine) ? first : undefined;
 }
