@@ -9,6 +9,8 @@ import { applyExperiments } from "./experiments.ts";
 
 test("no finding blames a fault if the run fails without it", () => {
   const run = new RunBuilder();
+  // One success keeps the two failing types in separate findings.
+  run.reply(run.call("n2", { type: "status" }), { type: "status_ok" });
   const calls = ["echo", "ping"].map((type, index) => {
     const call = run.call(`n${index}`, { type });
     run.drop(run.sendInFlight(`n${index}`, "n2", { type: "forward", msg_id: 1 }));

@@ -48,16 +48,18 @@ export function foundNodeDown(run: Run, failure: Operation): boolean {
 }
 
 /** Whether every failure in the finding would also happen on a correct node. */
-export function reportsExpectedFailures(run: Run, { kind, operations: [first] }: Finding): boolean {
+export function reportsExpectedFailures(run: Run, { kind, operations }: Finding): boolean {
   const failures = listFailures(run);
   // Do not call `mayFollowFromLoss` here. An availability test requires operations to succeed even when
   // messages are lost.
   if (kind === "unavailable") return failures.every((failure) => isExpectedFailure(run, failure));
   if (kind !== "never-ok") return false;
-  const name = failures.find(({ index }) => index === first)?.f;
-  return failures
-    .filter(({ f }) => f === name)
-    .every((failure) => isExpectedFailure(run, failure) || mayFollowFromLoss(run, failure));
+  const names = new Set(failures.filter(({ index }) => operations.includes(index)).map(({ f }) => f));
+  return failures.filter(({ f }) => names.has(f)).every((failure) => mayFailOnCorrectNode(run, failure));
+}
+
+export function mayFailOnCorrectNode(run: Run, failure: Operation): boolean {
+  return isExpectedFailure(run, failure) || mayFollowFromLoss(run, failure);
 }
 
 /**

@@ -2,6 +2,7 @@ import { Script, sequentialHistory } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkAvailability, checkStats } from "../../test/checkers-with-findings.ts";
+import { RunBuilder } from "../../test/run-builder.ts";
 
 describe("checkStats", () => {
   test("tells of a function that never succeeded who tried it first and what came of it", () => {
@@ -41,6 +42,40 @@ describe("checkStats", () => {
     expect(checkStats(runOfHistory(sequentialHistory([["crash", null, "info", null]])))).toMatchObject({
       findings: [],
     });
+  });
+});
+
+describe("requests that fail from the start", () => {
+  function refuse(run: RunBuilder, node: string, type: string, text: string): void {
+    const error = [keyword("temporarily-unavailable"), text];
+    run.reply(
+      run.wait(1000).call(node, { type }),
+      { type: "error", code: 11, text },
+      { type: "fail", error },
+    );
+  }
+
+  test("get one finding if nothing succeeded, with a late refusal and the nodes' last exchange", () => {
+    const run = new RunBuilder();
+    refuse(run, "n1", "cas", "starting");
+    const request = run.send("n0", "n1", { type: "propose" });
+    const answer = run.send("n1", "n0", { type: "accept" });
+    refuse(run, "n0", "read", "still waiting");
+    refuse(run, "n1", "write", "ask n0");
+    const [finding, ...others] = checkStats(runOfEvents(run.events)).findings;
+    expect(others).toEqual([]);
+    expect(finding?.story.headline).toBe("None of the 3 requests of any type succeeded.");
+    expect(finding?.story.because).toMatch(/a read request to n0 still failed.*"still waiting"/);
+    expect(finding?.story.steps.slice(0, 2).map(({ message }) => message)).toEqual([request, answer]);
+  });
+
+  test("are explained by a late refusal if only one type keeps failing", () => {
+    const run = new RunBuilder();
+    refuse(run, "n0", "cas", "starting");
+    run.reply(run.call("n0", { type: "read" }), { type: "read_ok" });
+    refuse(run, "n0", "cas", "no cas yet");
+    const { findings } = checkStats(runOfEvents(run.events));
+    expect(findings[0]?.summary).toMatch(/^None of the 2 cas requests succeeded.*"no cas yet"/);
   });
 });
 

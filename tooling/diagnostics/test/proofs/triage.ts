@@ -140,8 +140,11 @@ export const TRIAGE_PROOFS: Proofs = {
     const wasRequested = raw.to(node).some(({ src, body }) => src === client && `${body.type}_ok` === type);
     return replies.some(({ line }) => line.includes(`"${type}"`)) && !wasRequested;
   },
-  "never-succeeded": ({ type, attemptCount }, raw) => {
-    const attempts = listCompletions(raw).filter(({ op }) => op.f === type);
+  "never-succeeded": ({ type, attemptCount, countOfAllTypes }, raw) => {
+    const completions = listCompletions(raw);
+    const hasSuccess = completions.some(({ op }) => op.type === "ok");
+    if (countOfAllTypes !== undefined && (hasSuccess || completions.length < countOfAllTypes)) return false;
+    const attempts = completions.filter(({ op }) => op.f === type);
     return attempts.length === attemptCount && attempts.every(({ op }) => op.type !== "ok");
   },
   "type-always-refused": ({ node, type, count }, raw) => {

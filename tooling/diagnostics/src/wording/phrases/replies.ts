@@ -65,6 +65,8 @@ export const REPLY_WORDING = {
     if (p.isTypeInHeadline) return `The first failure was on ${p.node}.`;
     return `The first failure was ${withArticle(p.type)} request to ${p.node}.`;
   },
+  "still-failing": (p: { type: string; node?: string; at: Nanoseconds }): string =>
+    `At ${formatTime(p.at)}, ${withArticle(p.type)} request to ${p.node ?? "a node"} still failed.`,
   "call-unanswered": (p: UnansweredCall): string =>
     `${p.node} had sent ${quoteExcerpt(p.type || "a message", 2)} to ${p.callee}, ${formatCallOutcome(p)}.`,
   "was-down": (p: { node: string }): string => `${p.node} was down.`,
