@@ -42,7 +42,11 @@ const context: Context = {
   runCommand: runNestedCommand,
   drawSeed,
   readFile: readInputFile,
-  select: canAsk ? (question, choices) => selectInTerminal(question, choices, forceExit) : undefined,
+  // The menu redraws itself, so it needs a terminal that can move its cursor.
+  select:
+    canAsk && output.interactive
+      ? (question, choices) => selectInTerminal(question, choices, forceExit)
+      : undefined,
   readKey: hasKeys ? readKeyInTerminal : undefined,
 };
 

@@ -5,7 +5,7 @@ import wrapAnsi from "wrap-ansi";
 import { alignColumns, countRows, wrapCommand, wrapText } from "./text.ts";
 
 test("the fast path for simple text wraps exactly like wrap-ansi", () => {
-  const word = fc.string({ unit: fc.constantFrom("a", "-", "(a\u00a01)"), maxLength: 45 });
+  const word = fc.string({ unit: fc.constantFrom("a", "-", "(a\u00a0b)"), maxLength: 45 });
   fc.assert(
     fc.property(fc.array(word, { maxLength: 12 }), fc.integer({ min: 20, max: 60 }), (words, width) => {
       const text = words.join(" ");
@@ -56,4 +56,18 @@ test("a time is not separated from its unit", () => {
 test("countRows counts empty and wrapped lines, but not colour codes", () => {
   const lines = ["", "x".repeat(81), `\u001b[31m${"x".repeat(80)}\u001b[39m`];
   expect(countRows(lines.join("\n"), 80)).toBe(4);
+});
+
+test.each([",", "→", "/"])("numbers that are joined by %j stay whole", (separator) => {
+  fc.assert(
+    fc.property(
+      fc.array(fc.integer(), { minLength: 20 }),
+      fc.integer({ min: 20, max: 60 }),
+      (list, width) => {
+        const lines = wrapText(`it read [${list.join(separator)}] later`, width);
+        expect(lines.join("\n").match(/-?\d+/g)?.map(Number)).toEqual(list);
+        expect(lines.filter((line) => line.length > width || line.startsWith(","))).toEqual([]);
+      },
+    ),
+  );
 });

@@ -9,7 +9,7 @@ const MIN_WRAP_COLUMNS = 20;
 /** Matches a text in which every character takes exactly one column. */
 const SINGLE_WIDTH_TEXT = /^[ -~\u00a0…]*$/;
 
-/** Wraps a text at spaces, into at least one line. A word that is longer than a line is broken. */
+/** Wraps a text at spaces, into at least one line. A word that is longer than a line is broken, between values if possible. */
 export function wrapText(text: string, columns: number): readonly string[] {
   // A time stays on one line with its unit.
   const bound = text.replace(/(?<=\d) (?=m?s\b)/g, "\u00a0");
@@ -21,11 +21,37 @@ function wrapAtSpaces(text: string, columns: number): readonly string[] {
   const width = Math.max(Number.isFinite(columns) ? columns : 2 * text.length, MIN_WRAP_COLUMNS);
   const overlongWord = new RegExp(`[^ ]{${width + 1}}`);
   if (!SINGLE_WIDTH_TEXT.test(text) || overlongWord.test(text)) {
-    return wrapAnsi(text, width, { hard: true }).split("\n");
+    const broken = text.replace(/[^ \n]+/g, (word) => breakWord(word, width));
+    return wrapAnsi(broken, width, { hard: true }).split("\n");
   }
   // Wrap simple text with a regex, because the first call of wrap-ansi is slow. Each match is one output
   // line.
   return text.match(new RegExp(`[^ ](?:.{0,${width - 2}}[^ ])?(?= |$)`, "g")) ?? [""];
+}
+
+const AFTER_COMMA = /(?<=,)/;
+
+/** Splits a text into colour codes, numbers and single characters, none of which may be broken. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with ESC
+const UNBREAKABLE = /\u001b\[[\d;]*m|-?\d+(?:\.\d+)?|./gsu;
+
+/**
+ * Inserts line breaks into an overlong word such as `[1013,1014,…]`. A break at the margin could turn one
+ * number into two.
+ */
+function breakWord(word: string, width: number): string {
+  if (visibleLength(word) <= width || !/[,\d]/.test(stripVTControlCharacters(word))) return word;
+  const pieces = word
+    .split(AFTER_COMMA)
+    .flatMap((item) => (visibleLength(item) <= width ? item : (item.match(UNBREAKABLE) ?? [])));
+  const lines: string[] = [];
+  let line = "";
+  for (const piece of pieces) {
+    const overflows = line !== "" && visibleLength(line + piece) > width;
+    if (overflows) lines.push(line);
+    line = overflows ? piece : line + piece;
+  }
+  return [...lines, line].join("\n");
 }
 
 /** Like `padEnd`, but does not count colour codes. */

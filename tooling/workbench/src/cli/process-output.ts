@@ -31,6 +31,8 @@ export function createProcessOutput(sharedStdout: NodeJS.WriteStream, stderr: No
     argv: process.argv,
     env: process.env,
   });
+  // A dumb terminal, such as a shell in Emacs, cannot move its cursor.
+  const interactive = stdout.isTTY === true && process.env.TERM !== "dumb";
   const escapeForStdout = colours ? escapeControlsExceptColours : escapeControls;
   const hasLinks = colours && createSupportsHyperlinks(stdout);
   let statusHeight = 0;
@@ -41,7 +43,7 @@ export function createProcessOutput(sharedStdout: NodeJS.WriteStream, stderr: No
     }
   };
   return {
-    interactive: stdout.isTTY === true,
+    interactive,
     get columns() {
       return columns();
     },
@@ -64,10 +66,10 @@ export function createProcessOutput(sharedStdout: NodeJS.WriteStream, stderr: No
     },
     clearScreen() {
       clear();
-      if (stdout.isTTY === true) stdout.write(CLEAR_SCREEN);
+      if (interactive) stdout.write(CLEAR_SCREEN);
     },
     status(line) {
-      if (stdout.isTTY !== true) return;
+      if (!interactive) return;
       clear();
       if (line === null) return;
       // Lines that scroll out of the window cannot be erased, so show only the last ones that fit.

@@ -27,3 +27,8 @@ test("a short name links to the file whose path the text gives, unless it gives 
 test("a place in a file that does not exist stays text", () => {
   expect(linkSourcePlaces("at missing.go:7", import.meta.dirname)).toBe("at missing.go:7");
 });
+
+test.each(["node.py", "src/main.rs", "node.rb", "Node.java"])("a place in %s is a link", (file) => {
+  const folder = createProject({ [file]: "" });
+  expect(linkSourcePlaces(`at ${file}:7`, folder)).toContain(pathToFileURL(join(folder, file)).href);
+});

@@ -9,9 +9,9 @@ import { stripVTControlCharacters } from "node:util";
  * path.
  */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with ESC
-const SOURCE_PLACE = /\u001b\[\d+m|(?<=^|[\s("]|\u001b\[\d+m)([\p{L}\d_@+./-]+\.(?:go|[cm]?[jt]s)):\d+/gu;
+const SOURCE_PLACE = /\u001b\[\d+m|(?<=^|[\s("]|\u001b\[\d+m)([\p{L}\d_@+./-]+\.[a-zA-Z]\w*):\d+/gu;
 
-const SOURCE_PATH = /(?<=^|[\s("])[\p{L}\d_@+./-]+\.(?:go|[cm]?[jt]s)\b/gu;
+const SOURCE_PATH = /(?<=^|[\s("])[\p{L}\d_@+./-]+\.[a-zA-Z]\w*/gu;
 
 /**
  * Links each source location to the file that it names. The target comes from the visible text, so a node's

@@ -44,7 +44,6 @@ def prepare(folder, terminal):
 
 
 def create_debugger(terminal):
-    import bdb
     import pdb  # noqa: T100 (this file starts the debugger)
 
     terminal_lock = threading.RLock()
@@ -57,17 +56,15 @@ def create_debugger(terminal):
                 self.has_prompted = True
                 super().interaction(*arguments)
 
+        def set_quit(self):
+            """Ends the process at once, because Python would wait for the node's other threads."""
+            os._exit(0)
+
         def user_opcode(self, frame):
             """Ignores a stop in a skipped module. Python 3.15 makes one at the first instruction after `set_trace`."""
             if self.stop_here(frame):
                 super().user_opcode(frame)
 
-    def report_unless_quit(kind, *error):
-        """Quitting pdb raises `BdbQuit`, which is not an error in the node."""
-        if kind is not bdb.BdbQuit:
-            sys.__excepthook__(kind, *error)
-
-    sys.excepthook = report_unless_quit
     library = getattr(sys, "stdlib_module_names", None)
     if library is None:
         # Python 3.9 has no such list, so read the standard library's folder.

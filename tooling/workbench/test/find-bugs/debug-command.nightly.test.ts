@@ -90,6 +90,17 @@ describe.concurrent("debug", () => {
     expect(await debugInTerminal(path, commands)).toContain("('value', 0, [])");
   });
 
+  it("quits on q although the node has a thread that never ends", async () => {
+    const folder = createTempDirectory();
+    scratches.push(folder);
+    const thread = "import threading\nthreading.Thread(target=threading.Event().wait).start()\n";
+    const source = readFileSync(fixture("forgets_zero.py"), "utf8").replace(/^(?=import )/m, thread);
+    writeFileSync(join(folder.path, "node.py"), source, { mode: 0o755 });
+    const options = ["-w", "broadcast", "--node-count", "1", "--at", "0s n0 broadcast 0", "--recovery", "0"];
+    await glomers(folder.path, "test", "--bin", "node.py", ...options);
+    expect(await debugInTerminal(folder.path, ["q"])).toContain("(Pdb)");
+  });
+
   it.each(listPythons())(
     "stops in the template node's own code on Python $version",
     async ({ executable }) => {

@@ -88,7 +88,10 @@ class CourseWatch {
     let effect: Effect = null;
     while (effect === null) {
       const actions = this.#listActions(stage);
-      output.status(renderPrompt(stage, actions, this.#shell));
+      const prompt = renderPrompt(stage, actions, this.#shell);
+      // A dumb terminal has keys, but no status line.
+      if (output.interactive) output.status(prompt);
+      else output.print(prompt);
       const pressed = await this.#tools.readKey(signal);
       output.status(null);
       if (pressed === null) return "repeat";
