@@ -6,7 +6,14 @@
  */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import { type Finding, isAdvice, type Phrase, render, type Story } from "@gossip-glomers/diagnostics";
+import {
+  type Finding,
+  getTraits,
+  isAdvice,
+  type Phrase,
+  render,
+  type Story,
+} from "@gossip-glomers/diagnostics";
 import { joinWithAnd } from "../format.ts";
 import type { Headline } from "../page-data.ts";
 import { escapeControls, quoteLine, quoteSentence } from "./escape.ts";
@@ -39,8 +46,12 @@ export function renderVerdict(
   if (first === undefined) return renderStatusLine(status, `${escapeControls(summary)}.`, style);
   if (leadsWithError(valid, findings)) return renderLead(status, first.story, findings, style);
   const warnings = findings.length === 1 ? "a warning" : `${findings.length} warnings`;
+  // Short reports omit later warnings, but must still say why there is no verdict.
+  const reason = findings.find((finding) => getTraits(finding).absence === "read");
+  const hasLaterReason = valid === "unknown" && reason !== undefined && reason !== first;
   return [
     renderStatusLine(status, `${escapeControls(summary)}, with ${warnings}.`, style),
+    ...(hasLaterReason ? [renderStatusLine("", quoteSentence(reason.story.headline), style)] : []),
     renderWarning(first, style),
   ].join("\n");
 }

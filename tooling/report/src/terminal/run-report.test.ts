@@ -292,6 +292,13 @@ Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
     );
   });
 
+  it("says why a run has no verdict, even if another warning comes first", () => {
+    const story = { ...silenceWarning.story, headline: "Nothing could be checked." };
+    const findings: Finding[] = [silenceWarning, { ...silenceWarning, kind: "no-final-read", story }];
+    const report = renderBriefReport({ ...run, valid: "unknown", status: "unknown", findings }, options);
+    expect(report).toContain(story.headline);
+  });
+
   it("is the full report for a valid run, even with a warning", () => {
     const warned = { ...run, findings: [silenceWarning] };
     expect(renderBriefReport(warned, options)).toBe(renderRunReport(warned, options));

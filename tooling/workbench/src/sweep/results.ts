@@ -28,7 +28,7 @@ export class SweepResults {
   readonly tally = new Tally();
   /** The first failing run of each cause. */
   readonly firstFailures = new Map<string, CompletedRun>();
-  /** The warnings of runs that did not fail, by kind. */
+  /** The warnings of valid runs, by kind. */
   readonly warnings = new Map<string, SweepWarning>();
   readonly #maxFailures: number;
   /**
@@ -70,7 +70,7 @@ export class SweepResults {
     // Print only the first inconclusive run, as an example.
     const isFirstUnknown = isUnknown && this.tally.count("unknown") === 1;
     if (cause === null) {
-      this.#addWarnings(notableWarnings(outcome), run.again);
+      if (!isUnknown) this.#addWarnings(notableWarnings(outcome), run.again);
       return isFirstUnknown ? "print" : "discard";
     }
     const name = nameFailure(cause, outcome);
