@@ -35,6 +35,7 @@ export {
 export {
   buildCheckRow,
   type CheckRow,
+  checkErrorToJson,
   checkToJson,
   renderCheck,
   renderCheckTable,

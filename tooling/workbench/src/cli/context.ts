@@ -52,7 +52,9 @@ export interface Context {
 
 interface ResultCollector {
   readonly isJson: boolean;
-  setProgram(program: ResultProgram): void;
+  setProgram(program: ResultProgram | null): void;
+  /** Records why some tests could not run. */
+  addError(message: string): void;
   add(describe: () => TestResult, tookMs?: number): void;
 }
 

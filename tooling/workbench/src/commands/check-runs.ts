@@ -8,6 +8,7 @@ import { isAbortedRun } from "@gossip-glomers/history/store";
 import {
   buildCheckRow,
   type CheckRow,
+  checkErrorToJson,
   checkToJson,
   renderCheck,
   renderCheckTable,
@@ -54,9 +55,11 @@ export async function checkCommand(
     typeof settings.workload === "string"
       ? await resolveWorkload(settings.workload, directory)
       : settings.workload;
-  const errors: string[] = [];
+  const errors: InputError[] = [];
   const found = paths.flatMap((path) =>
-    markIncidentalRuns(collectInputError(errors, () => findRunsOrHistories(resolve(directory, path))) ?? []),
+    markIncidentalRuns(
+      collectInputError(errors, path, () => findRunsOrHistories(resolve(directory, path))) ?? [],
+    ),
   );
   // Omit runs marked `isIncidental` from JSON output, because scripts expect every entry to have a verdict.
   // If a store has only one history, scripts also expect an object rather than an array.
@@ -79,12 +82,14 @@ export async function checkCommand(
     }
     const sizeError = findSizeError(path);
     if (sizeError !== null) {
-      errors.push(sizeError);
+      errors.push({ name, message: sizeError });
       continue;
     }
     const overrides = { ...settings, workload };
     const monitor = searchProgress(output);
-    const checked = collectInputError(errors, () => checkWithApplicableOptions(path, overrides, monitor));
+    const checked = collectInputError(errors, name, () =>
+      checkWithApplicableOptions(path, overrides, monitor),
+    );
     if (checked === null) continue;
     const { run } = checked;
     for (const { problem } of checked.refusals) addNote(problem);
@@ -102,12 +107,16 @@ export async function checkCommand(
     }
     if (writePage !== null) {
       const url = writePage(run.directory, toJudgedRun(run));
-      if (url === null) errors.push(`${run.directory} is not writable, so no report was created`);
+      if (url === null)
+        errors.push({ name, message: `${run.directory} is not writable, so no report was created` });
       else pageUrls.push(url);
     }
   }
 
   if (json) {
+    // Without these entries, an array could list only valid runs although the command failed.
+    for (const { name, message } of isSingleRun ? [] : errors)
+      jsonTexts.push(printExactJson({ directory: name, ...checkErrorToJson(message) }));
     const text = isSingleRun ? jsonTexts[0] : `[${jsonTexts.join(",")}]`;
     if (text !== undefined) output.print(text);
   } else {
@@ -124,9 +133,15 @@ export async function checkCommand(
       `note: ${displayPath(newer, directory)} is newer than ${path}, and did not finish: check it too`,
     );
   }
-  for (const error of errors) output.printError(error);
+  for (const { message } of errors) output.printError(message);
   if (errors.length > 0) codes.add(exitCode.badArguments);
   return EXIT_CODES_BY_SEVERITY.findLast((code) => codes.has(code)) ?? exitCode.valid;
+}
+
+interface InputError {
+  /** The path, as the user would type it. */
+  readonly name: string;
+  readonly message: string;
 }
 
 interface FoundRun {
@@ -144,14 +159,14 @@ function markIncidentalRuns(paths: readonly string[]): readonly FoundRun[] {
 }
 
 /** Adds an error about bad input to `errors` and returns null, so that the other runs are still checked. */
-function collectInputError<T>(errors: string[], action: () => T): T | null {
+function collectInputError<T>(errors: InputError[], name: string, action: () => T): T | null {
   try {
     return action();
   } catch (error) {
     // Stop at a workload error, because it would recur for every run.
     if (error instanceof WorkloadError) throw error;
     if (!(error instanceof StoreError || error instanceof OptionError)) throw error;
-    errors.push(error.message);
+    errors.push({ name, message: error.message });
     return null;
   }
 }

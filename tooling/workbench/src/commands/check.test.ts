@@ -456,6 +456,30 @@ describe("several runs", () => {
     expect(err).toMatch(regex`^note: 2 runs: ${assumed}`);
   });
 
+  test("do not count as agreeing if only Maelstrom's rules give the stored verdict", async () => {
+    for (const [name, read] of Object.entries({ complete: "[7]", lacking: "[]" })) {
+      const history = [
+        "{:time 0, :process 0, :type :invoke, :f :broadcast, :value 7}",
+        "{:time 1000000, :process 0, :type :ok, :f :broadcast, :value 7}",
+        "{:time 10000000000, :process 0, :type :invoke, :f :read, :final? true}",
+        `{:time 10001000000, :process 0, :type :ok, :f :read, :value ${read}, :final? true}`,
+        "{:time 10002000000, :process 1, :type :invoke, :f :read, :final? true}",
+        "{:time 10003000000, :process 1, :type :ok, :f :read, :value [7], :final? true}",
+      ];
+      const folder = join(store, "broadcast", name);
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(join(folder, "history.edn"), history.join("\n"));
+      writeFileSync(join(folder, "results.edn"), "{:valid? true}");
+    }
+    const { out } = await check(["."], {}, false, store);
+    expect(out).toMatch(/ INVALID +VALID +only with --maelstrom-compat$/m);
+    expect(out).toContain(
+      "1 of 2 stored verdicts agree with ours. 1 run agrees only with --maelstrom-compat.",
+    );
+    const json = await check(["."], {}, true, store);
+    expect(JSON.parse(json.out)).toMatchObject([{ agrees: true }, { agrees: true }]);
+  });
+
   test("are printed as a table, and the worst decides the exit code", async () => {
     const { code, out } = await check(["echo", "broadcast"]);
     expect(code).toBe(exitCode.invalid);

@@ -3,8 +3,9 @@
 import { splitAtTerminator } from "../cli/argv.ts";
 import type { Context, Output } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { readResultRequest } from "../result/options.ts";
+import { NO_RESULT_YET, readResultRequest, readRowsFile } from "../result/options.ts";
 import type { ResultReporter } from "../result/reporter.ts";
+import { writeSetupRow } from "../result/rows-file.ts";
 import { runProgram } from "./command-line.ts";
 
 /**
@@ -17,8 +18,7 @@ export async function runAndReport(
   onStart: (results: ResultReporter, isJson: boolean) => void = () => {},
 ): Promise<ExitCode> {
   const request = readResultRequest(processContext.argv);
-  if (request === null)
-    return runProgram(args, processContext, (invocation) => invocation.run(processContext));
+  if (request === null) return runWithoutReporter(args, processContext);
 
   // Import lazily, so that other commands do not load the renderers.
   const { ResultReporter } = await import("../result/reporter.ts");
@@ -41,6 +41,28 @@ export async function runAndReport(
   } catch (error) {
     results.addError(error instanceof Error ? error.message : String(error));
     results.finish(context.interruption.cause?.code ?? exitCode.crashed);
+    throw error;
+  }
+}
+
+/** Runs a command that writes its own results, if any. Its file must still say why the command had none. */
+async function runWithoutReporter(args: readonly string[], context: Context): Promise<ExitCode> {
+  const file = readRowsFile(context.argv);
+  function recordReason(reason: string): void {
+    if (file !== null) writeSetupRow(file, reason, context.directory);
+  }
+  try {
+    return await runProgram(
+      args,
+      context,
+      (invocation) => {
+        recordReason(NO_RESULT_YET);
+        return invocation.run(context);
+      },
+      recordReason,
+    );
+  } catch (error) {
+    recordReason(error instanceof Error ? error.message : String(error));
     throw error;
   }
 }

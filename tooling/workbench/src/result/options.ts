@@ -16,6 +16,9 @@ export const verboseOption = flag({
   description: "print the full failure report instead of a one-screen summary",
 });
 
+/** A result file contains this reason until the command replaces it. */
+export const NO_RESULT_YET = "The command was killed before it had a result, or is still running.";
+
 const COMMANDS: readonly string[] = ["test", "challenges", "sweep"];
 
 export interface ResultRequest {
@@ -45,6 +48,13 @@ export function readResultRequest(argv: readonly string[]): ResultRequest | null
     junitFile: findValue(argv, "--junit"),
     argv: argv.filter((argument, index) => !isResultOption(argument, index)),
   };
+}
+
+/** Reads the file of `maelstrom challenges --json`, without validating the other options. */
+export function readRowsFile(argv: readonly string[]): string | null {
+  const [command, subcommand] = argv.filter((argument) => !argument.startsWith("-"));
+  const runsParts = command === "maelstrom" && subcommand === "challenges" && !argv.includes("--list");
+  return runsParts ? findValue(argv, "--json") : null;
 }
 
 /** If an option is repeated, its last value wins. */

@@ -9,6 +9,7 @@ import { OptionError } from "@gossip-glomers/engine/data";
 import {
   type CommandResult,
   describeError,
+  describeMessage,
   type ReportedTest,
   type ResultProgram,
   type ResultVerdict,
@@ -20,12 +21,12 @@ import {
 import type { Context } from "../cli/context.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { createLocationResolver } from "./locate.ts";
-import type { ResultRequest } from "./options.ts";
+import { NO_RESULT_YET, type ResultRequest } from "./options.ts";
 
 /** With these options there is no final result to report. */
 const INCOMPATIBLE_FLAGS: readonly string[] = ["--watch", "--list", "--hint", "--save"];
 
-type Surroundings = Pick<Context, "output" | "directory" | "env">;
+type Surroundings = Pick<Context, "output" | "directory" | "env" | "interruption">;
 
 export class ResultReporter {
   readonly #request: ResultRequest;
@@ -53,8 +54,9 @@ export class ResultReporter {
     if (flag !== undefined && (isJson || junitFile !== null)) {
       throw new OptionError(`Expected ${flag} or ${isJson ? "--json" : "--junit"}, not both`);
     }
-    // This also clears the previous result, so that a killed process cannot leave a stale one.
-    const problem = this.#writeJunit("");
+    // A killed process writes no result, so replace the previous one now with an entry that says so.
+    const killed = describeUnfinished(NO_RESULT_YET);
+    const problem = this.#writeJunit(this.#buildResult(exitCode.unknown, [killed]));
     if (problem !== null) throw new OptionError(problem);
   }
 
@@ -63,7 +65,7 @@ export class ResultReporter {
   }
 
   /** Sets the program to report for all subsequently added tests. */
-  setProgram(program: ResultProgram): void {
+  setProgram(program: ResultProgram | null): void {
     this.#program = program;
   }
 
@@ -90,12 +92,8 @@ export class ResultReporter {
     if (this.#isFinished) return;
     this.#isFinished = true;
     const { output, directory, env } = this.#surroundings;
-    const { command, isJson } = this.#request;
-    const tests = this.#tests;
-    const verdict = findVerdict(code, tests);
-    const seconds = toSeconds(performance.now() - this.#startedAt);
-    const result: CommandResult = { command, verdict, exitCode: code, seconds, tests };
-    const problem = this.#writeJunit(renderJunit(result, env.JENKINS_URL ? "jenkins" : "common"));
+    const result = this.#buildResult(code, this.#listTests(code));
+    const problem = this.#writeJunit(result);
     if (problem !== null && code !== exitCode.badArguments) output.printError(problem);
     if (this.#annotates) {
       const toRepositoryPath = (file: string): string =>
@@ -104,18 +102,34 @@ export class ResultReporter {
       // both streams.
       for (const line of renderAnnotations(result, toRepositoryPath)) output.printWorkflowCommand(line);
     }
-    if (isJson) output.print(renderResultJson(result));
+    if (this.isJson) output.print(renderResultJson(result));
   }
 
   get #annotates(): boolean {
     return this.#surroundings.env.GITHUB_ACTIONS === "true";
   }
 
+  /** Dashboards read only the tests, so a command that did not succeed needs a test that did not pass. */
+  #listTests(code: number): readonly ReportedTest[] {
+    const tests = this.#tests;
+    if (code === exitCode.valid || tests.some(({ verdict }) => verdict !== "passed")) return tests;
+    const { cause } = this.#surroundings.interruption;
+    const reason = cause === null ? `exited with code ${code}` : `was ${cause.reason}`;
+    return [...tests, describeUnfinished(`The command ${reason}.`)];
+  }
+
+  #buildResult(code: number, tests: readonly ReportedTest[]): CommandResult {
+    const { command } = this.#request;
+    const seconds = toSeconds(performance.now() - this.#startedAt);
+    return { command, verdict: findVerdict(code, tests), exitCode: code, seconds, tests };
+  }
+
   /** Returns why the file could not be written, or null. */
-  #writeJunit(text: string): string | null {
+  #writeJunit(result: CommandResult): string | null {
     const { junitFile } = this.#request;
     if (junitFile === null) return null;
     const path = resolve(this.#surroundings.directory, junitFile);
+    const text = renderJunit(result, this.#surroundings.env.JENKINS_URL ? "jenkins" : "common");
     try {
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, text);
@@ -124,6 +138,19 @@ export class ResultReporter {
       return `--junit ${junitFile} cannot be written: ${error instanceof Error ? error.message : error}`;
     }
   }
+}
+
+function describeUnfinished(message: string): ReportedTest {
+  return {
+    name: "setup",
+    verdict: "unknown",
+    findings: [describeMessage("cannot-run", message)],
+    page: null,
+    store: null,
+    again: null,
+    program: null,
+    seconds: 0,
+  };
 }
 
 function toSeconds(ms: number): number {

@@ -1,0 +1,15 @@
+/** Keeps the file of `maelstrom challenges --json` from showing only passes after the command has failed. */
+import { OptionError } from "@gossip-glomers/engine/data";
+import { prepareOutputFile, writeOutputFile } from "../files.ts";
+
+/** Replaces the file's rows with a single row named `setup`, which gives the reason. */
+export function writeSetupRow(path: string, reason: string, directory: string): void {
+  const result = { rows: [{ id: "setup", outcome: "not run", reason }], summary: reason, programs: {} };
+  try {
+    const file = prepareOutputFile("--json", path, directory);
+    if (file !== null) writeOutputFile(file, `${JSON.stringify(result)}\n`);
+  } catch (error) {
+    // The command itself reports an unwritable file.
+    if (!(error instanceof OptionError)) throw error;
+  }
+}
