@@ -87,13 +87,13 @@ export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailu
   const { f, outcome, request, reply } = update;
   const isFailedUpdate = outcome === "fail" && f !== "read";
   if (!isFailedUpdate || request === undefined || reply === undefined) return undefined;
-  const attempts = listAttempts(run, update, request, reply);
+  const attempts = listAnsweredRequests(run, request, reply).filter((attempt) =>
+    passesUpdateOn(run, attempt.request, update),
+  );
   const candidates = attempts.filter(
     (attempt) => !containsError(attempt.reply.body) && !mayServeAnotherClient(run, update, attempt.request),
   );
-  const confirmed = candidates.find(
-    (attempt) => isKvService(attempt.request.dest) || containsConfirmation(attempt.reply.body),
-  );
+  const confirmed = candidates.find(canConfirm);
   const answered = confirmed ?? candidates[0];
   if (answered === undefined) return undefined;
   const rejected = attempts.find(
@@ -115,6 +115,20 @@ export function findAppliedFailure(run: Run, update: RegisterCall): AppliedFailu
   return isCertain ? failure : undefined;
 }
 
+/** Like `findAppliedFailure`, but returns only a confirmed failure. */
+export function findConfirmedFailure(run: Run, update: RegisterCall): AppliedFailure | undefined {
+  const { request, reply } = update;
+  if (request === undefined || reply === undefined) return undefined;
+  // Look at the replies first, because recognising the update in a request needs an analysis of all messages.
+  if (!listAnsweredRequests(run, request, reply).some(canConfirm)) return undefined;
+  const failure = findAppliedFailure(run, update);
+  return failure?.isConfirmed ? failure : undefined;
+}
+
+function canConfirm({ request, reply }: Attempt): boolean {
+  return isKvService(request.dest) || containsConfirmation(reply.body);
+}
+
 /**
  * Whether the body is or contains a `write_ok` or `cas_ok` without extra fields. An extra field could turn
  * the reply into a refusal.
@@ -127,11 +141,8 @@ function containsConfirmation(body: ExactJson | undefined): boolean {
   return values.some(containsConfirmation);
 }
 
-/**
- * Lists the node's attempts to forward the update while it handled the client's request. Skips attempts that
- * got no reply.
- */
-function listAttempts(run: Run, update: RegisterCall, clientRequest: SendEvent, clientReply: SendEvent) {
+/** Lists the requests that the node sent while it handled the client's request, and that got a reply. */
+function listAnsweredRequests(run: Run, clientRequest: SendEvent, clientReply: SendEvent) {
   const journal = Journal.of(run);
   const node = clientRequest.dest;
   const sent = journal.sentBetween(
@@ -142,7 +153,6 @@ function listAttempts(run: Run, update: RegisterCall, clientRequest: SendEvent, 
   const attempts: Attempt[] = [];
   for (const request of sent) {
     if (isClient(request.dest) || request.dest === node) continue;
-    if (!passesUpdateOn(run, request, update)) continue;
     const reply = journal.replyTo(request);
     if (reply !== undefined) attempts.push({ request, reply });
   }

@@ -27,7 +27,7 @@ import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
-import { explainAppliedFailure, findAppliedFailure, reportsState } from "./applied-failure.ts";
+import { explainAppliedFailure, findConfirmedFailure, reportsState } from "./applied-failure.ts";
 import { describeCall, listRegisterCalls, type RegisterCall } from "./operations.ts";
 
 /**
@@ -156,8 +156,8 @@ export function warnOfAppliedFailures(run: Run): readonly Finding[] {
     // Skip errors 20 to 22, which are the most common failures. These errors make a claim about the
     // register's state, such as "precondition failed". Only a read could disprove that claim.
     if (call.outcome !== "fail" || reportsState(call)) continue;
-    const failure = findAppliedFailure(run, call);
-    if (failure?.isConfirmed && appliesWhatItAccepts(run, failure.answered.request.dest)) {
+    const failure = findConfirmedFailure(run, call);
+    if (failure !== undefined && appliesWhatItAccepts(run, failure.answered.request.dest)) {
       cases.push(() => explainAppliedFailure(run, failure));
     }
   }
