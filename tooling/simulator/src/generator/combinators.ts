@@ -112,8 +112,11 @@ export function processLimit(
   return decorate(generator, wrap, (context, rewrap) => {
     const step = generator.op(context);
     if (step.kind !== "invoke") return wrapNext(step, rewrap);
-    const current = context.threads.flatMap((thread) => context.processes.get(thread) ?? []);
-    const allSeen = current.every((process) => seen.has(process)) ? seen : new Set([...seen, ...current]);
+    let allSeen = seen;
+    for (const thread of context.threads) {
+      const process = context.processes.get(thread);
+      if (process !== undefined && !allSeen.has(process)) allSeen = new Set(allSeen).add(process);
+    }
     if (allSeen.size > maxProcesses) return exhausted;
     return wrapNext(step, (next) => processLimit(maxProcesses, next, allSeen));
   });

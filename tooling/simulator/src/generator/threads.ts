@@ -241,7 +241,7 @@ function eachThreadFrom(original: Generator, copies: Copies): Generator {
   const getCopy = (from: Copies, thread: Thread): Generator => from.get(thread) ?? original;
   // Returns the same map if nothing changes, so that stateless streams cause no allocation.
   const withCopy = (from: Copies, thread: Thread, copy: Generator): Copies =>
-    copy === getCopy(from, thread) ? from : new Map([...from, [thread, copy]]);
+    copy === getCopy(from, thread) ? from : new Map(from).set(thread, copy);
 
   const self: Generator = {
     op(context) {

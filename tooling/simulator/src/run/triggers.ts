@@ -6,7 +6,7 @@
  * "All File Systems Are Not Created Equal", OSDI 2014).
  */
 import type { CrashPoint, Datum, Nanoseconds } from "@gossip-glomers/history";
-import { groupBy, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
+import { getOrAdd, groupBy, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
 import type { Clock, Scheduled } from "../clock/clock.ts";
 import type { OpSpec } from "../generator/generator.ts";
 import type { Cluster } from "./cluster.ts";
@@ -34,6 +34,11 @@ export interface NodeEvent {
   readonly sincePrevious: Nanoseconds;
 }
 
+interface LastSeen {
+  readonly kind: EventKind;
+  at: Nanoseconds;
+}
+
 /** Called for each matching event. A trigger returns true once it has acted, and is then removed. */
 type Trigger = (event: NodeEvent) => boolean;
 
@@ -55,7 +60,8 @@ export class Triggers {
   readonly #armed = new Set<{ readonly kind: EventKind; readonly trigger: Trigger }>();
   readonly #timers = new Set<Scheduled>();
   readonly #seenKinds = new Map<string, EventKind>();
-  readonly #lastSeenAt = new Map<string, Nanoseconds>();
+  /** Keyed by message type, because building and hashing a name for every event is slow. */
+  readonly #lastSeenByType = new Map<EventKind["type"], LastSeen[]>();
   readonly #recentSenders: string[] = [];
   #instant: Nanoseconds = -1;
   #eventsOfInstant: NodeEvent[] = [];
@@ -87,17 +93,10 @@ export class Triggers {
     const now = this.#options.clock.now();
     if (now !== this.#instant) this.#eventsOfInstant = [];
     this.#instant = now;
-    const name = `${kind.when} ${kind.event} ${kind.type}`;
-    const event = {
-      node,
-      kind,
-      at: now,
-      dest,
-      sincePrevious: now - (this.#lastSeenAt.get(name) ?? Number.NEGATIVE_INFINITY),
-    };
+    const lastSeen = this.#getLastSeen(kind);
+    const event = { node, kind, at: now, dest, sincePrevious: now - lastSeen.at };
+    lastSeen.at = now;
     this.#eventsOfInstant.push(event);
-    this.#seenKinds.set(name, kind);
-    this.#lastSeenAt.set(name, now);
     if (kind.event === "send" && kind.when === "after") this.#recentSenders.push(node);
     if (this.#recentSenders.length > RECENT_SENDS) this.#recentSenders.shift();
     for (const armed of this.#armed) {
@@ -137,6 +136,16 @@ export class Triggers {
     this.#armed.clear();
     for (const timer of this.#timers) timer.cancel();
     this.#timers.clear();
+  }
+
+  #getLastSeen(kind: EventKind): LastSeen {
+    const entries = getOrAdd(this.#lastSeenByType, kind.type, () => []);
+    const known = entries.find((entry) => matches(entry.kind, kind));
+    if (known !== undefined) return known;
+    const added = { kind, at: Number.NEGATIVE_INFINITY };
+    entries.push(added);
+    this.#seenKinds.set(`${kind.when} ${kind.event} ${kind.type}`, kind);
+    return added;
   }
 }
 
