@@ -10,7 +10,7 @@ const VENDOR = "dist/templates/library/vendor";
 for (const library of ["protocol", "kv-client"]) {
   const source = join("node_modules/@gossip-glomers", library);
   const target = join(VENDOR, library);
-  const { name, version, type, license, publishConfig, files } = JSON.parse(
+  const { name, version, type, license, glomers, publishConfig, files } = JSON.parse(
     readFileSync(join(source, "package.json"), "utf8"),
   );
   // Skip source maps, which would double the size, and manuals, which `copy-manuals.ts` copies.
@@ -25,7 +25,7 @@ for (const library of ["protocol", "kv-client"]) {
   }
   // Omit the dependencies, or npm would look for them in the registry. The new project lists both packages
   // itself.
-  const manifest = { name, version, type, license, exports: publishConfig.exports };
+  const manifest = { name, version, type, license, glomers, exports: publishConfig.exports };
   // The file becomes package.json only in the new project, because publint rejects a nested package.json with
   // exports.
   writeFileSync(`dist/templates/library/${library}.json`, `${JSON.stringify(manifest, null, 2)}\n`);

@@ -44,19 +44,16 @@ export class LineReader {
       this.#buffer(chunk);
       return;
     }
-    let lines = chunk.subarray(0, lastNewline);
+    let start = 0;
     if (this.#bufferedBytes > 0) {
       const firstNewline = chunk.indexOf(NEWLINE);
       this.#buffer(chunk.subarray(0, firstNewline));
       this.#emitBuffered();
-      if (firstNewline === lastNewline) {
-        this.#buffer(chunk.subarray(lastNewline + 1));
-        return;
-      }
-      lines = chunk.subarray(firstNewline + 1, lastNewline);
+      start = firstNewline + 1;
     }
-    this.#emitLines(lines.toString());
-    this.#buffer(chunk.subarray(lastNewline + 1));
+    // A typical chunk is one whole line, and needs no `subarray`, which costs more than decoding the line.
+    if (start <= lastNewline) this.#emitLines(chunk.toString("utf8", start, lastNewline));
+    if (lastNewline + 1 < chunk.length) this.#buffer(chunk.subarray(lastNewline + 1));
   }
 
   /** Ends the stream, and emits a last line that has no newline. */

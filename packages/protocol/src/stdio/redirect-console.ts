@@ -8,10 +8,23 @@ interface PrintedMessage {
   readonly body: unknown;
 }
 
-/** The ID of the node that this process runs. It is undefined before `init`. */
-let nodeId: string | undefined;
+interface TrackedNode {
+  /** Undefined before `init`. */
+  id?: string;
+  readonly loopbackTypes: Set<string>;
+}
 
-const loopbackTypes = new Set<string>();
+/**
+ * Keyed by `process`, because the simulator lets successive processes use one instance of this package. The
+ * `stateless` flag in package.json promises that no module carries state from one process to the next.
+ */
+const nodesByProcess = /* @__PURE__ */ new WeakMap<object, TrackedNode>();
+
+function getTrackedNode(): TrackedNode {
+  const tracked = nodesByProcess.get(process) ?? { loopbackTypes: new Set() };
+  nodesByProcess.set(process, tracked);
+  return tracked;
+}
 
 /**
  * Redirects console output to stderr. If a node prints anything but a message to stdout, Maelstrom ignores
@@ -32,24 +45,26 @@ export function redirectConsole(): void {
  */
 export function trackNodeId(node: Node): void {
   node.onInit(() => {
-    nodeId = node.id;
+    getTrackedNode().id = node.id;
   });
 }
 
 /** Lets the console recognise a message that the library sends to the node itself. */
 export function trackSentMessage({ src, dest, body }: Message): void {
-  if (src === dest) loopbackTypes.add(body.type);
+  if (src === dest) getTrackedNode().loopbackTypes.add(body.type);
 }
 
 function writeLines(text: string): void {
+  const tracked = getTrackedNode();
   for (const line of text.split(/(?<=\n)/)) {
     const message = parseMessage(line);
-    if (message === null || isReceivedMessage(message, nodeId, loopbackTypes)) {
+    if (message === null || isReceivedMessage(message, tracked.id, tracked.loopbackTypes)) {
       process.stderr.write(line);
       continue;
     }
     // A program that does not use `runNode` reveals its ID when it replies to `init`.
-    if (Object(message.body).type === "init_ok" && typeof message.src === "string") nodeId ??= message.src;
+    if (Object(message.body).type === "init_ok" && typeof message.src === "string")
+      tracked.id ??= message.src;
     process.stdout.write(line);
   }
 }
