@@ -23,7 +23,7 @@ interface Shrink extends Measurement {
   readonly operations: number;
 }
 
-function runGlomers(
+export function runGlomers(
   bin: string,
   args: readonly string[],
   cpuLimitSeconds = Infinity,
