@@ -10,6 +10,7 @@ import { posix, sep } from "node:path";
 import { buildWholeProgram } from "../javascript/build/build.ts";
 import type { BuildSettings } from "../javascript/build/build-modules.ts";
 import { ModuleGraph } from "../javascript/build/module-graph.ts";
+import { markStatelessModules } from "../javascript/build/stateless-modules.ts";
 import { type CompiledModule, type JavaScriptProgram, MACHINE_ROOT } from "../javascript/run/program.ts";
 import { assertExports } from "./build-server.ts";
 
@@ -40,6 +41,7 @@ export async function buildIsolatedServer(
   const mayLackModules = serverModules.some(({ mayComputeSpecifier }) => mayComputeSpecifier);
   return {
     ...program,
+    modules: markStatelessModules(program.modules, graph, listReachable(program.modules, 0)),
     ...(mayLackModules && { lateRoot: graph.getRoot(directory) }),
     packageFolders: new Map(realFolders.map((folder) => [toSeenPath(folder), folder])),
     machine: { directory, programDirectory: toSeenPath(graph.folder), variables: { ...process.env } },

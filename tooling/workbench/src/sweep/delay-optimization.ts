@@ -12,8 +12,8 @@ const CALLS_BEFORE_MAGLEV = 3_000;
 /**
  * Makes V8 wait longer before it optimizes a function, in all threads.
  *
- * Each process of a JavaScript program has its own `vm` context, and contexts share no optimized code. A sweep starts
- * hundreds of processes, and most of them end before their optimized code has repaid the time to compile it.
+ * Each process of a JavaScript program evaluates its modules again, which can invalidate their optimized code. A sweep
+ * starts hundreds of processes, and most of them end before that code has repaid the time to compile it.
  */
 export function delayOptimization(): void {
   if (!NODE_MAJORS.includes(Number.parseInt(process.versions.node, 10))) return;

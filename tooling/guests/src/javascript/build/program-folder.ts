@@ -21,11 +21,26 @@ export function findProgramFolder(entry: string): string {
 /** Whether Node would take the file for an ES module, whatever its content. */
 export function isDeclaredEsModule(path: string): boolean {
   if (/\.[cm][jt]s$/.test(path)) return /\.m[jt]s$/.test(path);
+  return readManifest(path).type === "module";
+}
+
+/** Whether the file's package promises that its modules keep no state between processes, as our library does. */
+export function isDeclaredStateless(path: string): boolean {
+  return readManifest(path).glomers?.stateless === true;
+}
+
+interface Manifest {
+  readonly type?: unknown;
+  readonly glomers?: { readonly stateless?: unknown };
+}
+
+/** Reads the nearest `package.json`. A missing or invalid one counts as empty. */
+function readManifest(path: string): Manifest {
   const folder = findFolderWith("package.json", path);
-  if (folder === null) return false;
+  if (folder === null) return {};
   try {
-    return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).type === "module";
+    return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) ?? {};
   } catch {
-    return false;
+    return {};
   }
 }

@@ -23,7 +23,7 @@ export class AbsentApis {
    *
    * @param prefix - the path of the object, such as `process.`, or nothing for the global object
    */
-  watch(simulated: object, real: object, prefix: string, unsupported: Unsupported): void {
+  watch(simulated: object, real: object, prefix: string, unsupported: Pick<Unsupported, "report">): void {
     const noteLookup = (prototype: object, key: string | symbol): void => {
       if (typeof key === "symbol" || key in prototype || !(key in real)) return;
       if (this.#isRequired(prefix, key)) unsupported.report(`${prefix}${key}`);

@@ -26,5 +26,5 @@ export function installLibraryHooks(global: object, parts: ProcessParts, locator
         streams.noteSender(body, () => locateError(thrown)[0] ?? locator.locateHandler(requestType)),
     };
   }
-  Object.defineProperty(global, CONNECT_KEY, { value: connect });
+  Object.defineProperty(global, CONNECT_KEY, { value: connect, writable: true });
 }

@@ -116,11 +116,13 @@ export interface LoaderHost {
    * run time.
    */
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
+  /** Called right after a stateless module has run, before other code can change its exports. */
+  readonly onStatelessModule?: (exports: object, classes: unknown) => void;
 }
 
 export class ModuleLoader {
   readonly #scripts: readonly ModuleScript[];
-  readonly #host: LoaderHost;
+  #host: LoaderHost;
   /** The entry point, if it runs as a program. */
   #main: ModuleScript | undefined;
   /** The modules whose evaluation has begun. */
@@ -141,6 +143,16 @@ export class ModuleLoader {
   constructor(scripts: readonly ModuleScript[], host: LoaderHost) {
     this.#scripts = scripts;
     this.#host = host;
+  }
+
+  /** Prepares for another process in the same realm, by forgetting all modules except the stateless ones. */
+  reset(host: LoaderHost): void {
+    this.#host = host;
+    this.#pending.clear();
+    this.#waiting.clear();
+    for (const [script, { loaded }] of this.#instances) {
+      if (!loaded || !script.module.isStateless) this.#instances.delete(script);
+    }
   }
 
   /**
@@ -193,6 +205,7 @@ export class ModuleLoader {
       this.#waiting.delete(script);
       const result = generator === null ? body() : generator.next().value;
       instance.loaded = true;
+      if (module.isStateless) this.#host.onStatelessModule?.(Object(instance.exports), result);
       return result;
     };
     try {

@@ -1,5 +1,5 @@
 /**
- * The global scope of one process: a `vm` context, so that nodes share neither variables nor prototypes. This
+ * The global scope of one process at a time: a `vm` context, so that nodes share neither variables nor prototypes. This
  * keeps nodes apart and runs repeatable. It is no security boundary.
  */
 import vm from "node:vm";
@@ -9,12 +9,14 @@ import {
   moveMessagePortToContext,
   receiveMessageOnPort,
 } from "node:worker_threads";
-import type { Timers } from "@gossip-glomers/simulator/host";
+import { getOrAdd } from "@gossip-glomers/history";
+import type { Random, Timers } from "@gossip-glomers/simulator/host";
 import { toUnixMs } from "@gossip-glomers/simulator/host";
-import type { EventLoop } from "./event-loop.ts";
+import type { AbsentApis } from "./absent-apis.ts";
 import type { ProcessParts } from "./process.ts";
 import { getRandomStream } from "./random-streams.ts";
 import { acceptThreadValues } from "./shared-types.ts";
+import { DeepSnapshot, ObjectSnapshot } from "./snapshot.ts";
 import { REASONS } from "./unsupported.ts";
 
 /**
@@ -47,40 +49,65 @@ const SHARED_GLOBALS = [
   "btoa",
 ];
 
+/** Large built-ins that few programs use. The snapshot covers each of them only from its first use. */
+const RARE_GLOBALS = ["Atomics", "DataView", "Intl", "Temporal", "WebAssembly"];
+
 /** Stack frames captured per error, before Node and simulator frames are filtered out. */
 const STACK_TRACE_LIMIT = 30;
 
 const GET_GLOBAL = new vm.Script("globalThis");
 
+/** Creates values whose prototypes cannot be reached from the global object. */
+const CREATE_SAMPLES = new vm.Script(`[
+  async function () {}, function* () {}, async function* () {},
+  [].values(), new Map().values(), new Set().values(), ""[Symbol.iterator](), "".matchAll(/x/g),
+  [].values().drop?.(0), globalThis.Iterator?.from({ next() {} }),
+]`);
+
 export class Realm {
   readonly global: typeof globalThis;
   readonly #context: vm.Context;
+  readonly #resultsByScript = new Map<vm.Script, unknown>();
+  /** Covers the objects that successive processes share. Null if the realm serves only one process. */
+  readonly #sharedSnapshot: DeepSnapshot | null;
+  #globalSnapshot: ObjectSnapshot | null = null;
+  /** The current process. */
+  #parts: ProcessParts;
+  #random: Random;
   /** A channel that ends in this realm. It is opened by the first `structuredClone`. */
   #channel: { readonly sender: MessagePort; readonly receiver: MessagePort } | null = null;
 
-  constructor() {
+  constructor(parts: ProcessParts, absentApis: AbsentApis, isReusable: boolean) {
     // `DONT_CONTEXTIFY` (Node 20.18 and later) makes access to globals much faster.
     this.#context = vm.createContext(Object(Reflect.get(vm, "constants")).DONT_CONTEXTIFY);
     this.global = GET_GLOBAL.runInContext(this.#context);
+    this.#parts = parts;
+    this.#random = getRandomStream(parts, "Math.random");
+    this.#adaptBuiltins();
+    for (const name of RARE_GLOBALS) this.#watchOnFirstUse(name);
+    absentApis.watch(this.global, globalThis, "", { report: (api) => this.#parts.unsupported.report(api) });
+
+    this.#sharedSnapshot = isReusable
+      ? new DeepSnapshot([this.global, Object.prototype, Function.prototype])
+      : null;
+    this.#sharedSnapshot?.add(new ObjectSnapshot(this.global).listReferences());
+    this.#sharedSnapshot?.add(CREATE_SAMPLES.runInContext(this.#context));
   }
 
+  get isReusable(): boolean {
+    return this.#sharedSnapshot !== null;
+  }
+
+  /** Runs a script only once. Running it again would create functions without V8's optimized code. */
   run(script: vm.Script): unknown {
-    return script.runInContext(this.#context);
+    return getOrAdd(this.#resultsByScript, script, () => script.runInContext(this.#context));
   }
 
-  /** Adds Node's globals, and replaces the built-in sources of time and randomness. */
-  install(parts: ProcessParts, timers: Timers, nodeGlobals: object): void {
-    const { system, loop, streams, unsupported } = parts;
-    const { global } = this;
-    acceptThreadValues(global);
-    compileWebAssemblyInline(Object(Reflect.get(global, "WebAssembly")), loop);
-    for (const name of SHARED_GLOBALS) defineLazily(global, name, () => Reflect.get(globalThis, name));
-    Object.assign(global, timers, nodeGlobals, {
-      global,
-      Date: createDate(global.Date, () => {
-        system.noteWallReading();
-        return Math.floor(toUnixMs(system.toWallTime(system.readClock())));
-      }),
+  /** Adds the globals that belong to the current process. */
+  install(timers: Timers, nodeGlobals: object): void {
+    const { loop, unsupported } = this.#parts;
+    Object.assign(this.global, timers, nodeGlobals, {
+      global: this.global,
       AbortSignal: createAbortSignal(timers),
       queueMicrotask: (task: () => void) => queueMicrotask(() => loop.guard(task)),
       structuredClone: (value: unknown) => this.#clone(value),
@@ -89,32 +116,80 @@ export class Realm {
       MessageChannel: unsupported.createFunction("MessageChannel", REASONS.background),
       BroadcastChannel: unsupported.createFunction("BroadcastChannel", REASONS.background),
     });
+    if (this.isReusable) this.#globalSnapshot = new ObjectSnapshot(this.global);
+  }
+
+  /** Watches a module that later processes will also use. */
+  watchModule(exports: object, classes: unknown): void {
+    this.#sharedSnapshot?.add([exports, classes, ...Object.values(exports)]);
+  }
+
+  /** Hands the realm to a new process. Returns false if that process could notice the previous one. */
+  tryToReuse(parts: ProcessParts): boolean {
+    this.#globalSnapshot?.deleteAddedProperties();
+    if (!this.#globalSnapshot?.isUnchanged() || !this.#sharedSnapshot?.isUnchanged()) return false;
+    // Clear the last match, which `RegExp.$1` exposes.
+    new this.global.RegExp("").exec("");
+    this.#parts = parts;
+    this.#random = getRandomStream(parts, "Math.random");
+    return true;
+  }
+
+  closeChannel(): void {
+    this.#channel?.sender.close();
+    this.#channel?.receiver.close();
+    this.#channel = null;
+  }
+
+  #watchOnFirstUse(name: string): void {
+    const builtin: unknown = Reflect.get(this.global, name);
+    if (builtin === undefined) return;
+    defineLazily(this.global, name, () => {
+      this.#sharedSnapshot?.add([builtin]);
+      return builtin;
+    });
+  }
+
+  /**
+   * Connects the built-in sources of time and randomness to whichever process is current. Replacing them for each
+   * process would invalidate optimized code.
+   */
+  #adaptBuiltins(): void {
+    const { global } = this;
+    acceptThreadValues(global);
+    compileWebAssemblyInline(Object(Reflect.get(global, "WebAssembly")), (task) =>
+      this.#parts.loop.defer(task),
+    );
+    for (const name of SHARED_GLOBALS) defineLazily(global, name, () => Reflect.get(globalThis, name));
+    global.Date = createDate(global.Date, () => {
+      const { system } = this.#parts;
+      system.noteWallReading();
+      return Math.floor(toUnixMs(system.toWallTime(system.readClock())));
+    });
 
     // Copy the symbols that `using` needs, because Node 20 defines them only in the main realm.
     for (const name of ["dispose", "asyncDispose"]) {
       if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));
     }
 
-    const random = getRandomStream(parts, "Math.random");
-    global.Math.random = () => random.float();
+    global.Math.random = () => this.#random.float();
     global.Error.stackTraceLimit = STACK_TRACE_LIMIT;
     const { stringify } = global.JSON;
     global.JSON.stringify = (value: unknown, ...rest: unknown[]): string => {
       const text = Reflect.apply(stringify, undefined, [value, ...rest]);
-      streams.noteSerialized(value, text);
+      this.#parts.streams.noteSerialized(value, text);
       return text;
     };
     for (const name of ["wait", "waitAsync"]) {
-      Reflect.set(global.Atomics, name, unsupported.createFunction(`Atomics.${name}`, REASONS.background));
+      Reflect.set(global.Atomics, name, () =>
+        this.#parts.unsupported.refuse(`Atomics.${name}`, REASONS.background),
+      );
     }
     const temporal: unknown = Reflect.get(global, "Temporal");
-    if (temporal !== undefined)
-      Reflect.set(Object(temporal), "Now", unsupported.createObject("Temporal.Now", REASONS.missing));
-  }
-
-  dispose(): void {
-    this.#channel?.sender.close();
-    this.#channel?.receiver.close();
+    if (temporal === undefined) return;
+    const get = (_: object, key: string | symbol) =>
+      this.#parts.unsupported.refuse(`Temporal.Now.${String(key)}`, REASONS.missing);
+    Reflect.set(Object(temporal), "Now", new Proxy({}, { get }));
   }
 
   /**
@@ -131,13 +206,14 @@ export class Realm {
   }
 }
 
-/** Defines a global that loads on first use, as some of Node's do. Most programs need only a few. */
+/** Defines a global that loads on first use. It stays a getter, so that reading it does not count as a change. */
 function defineLazily(target: object, name: string, load: () => unknown): void {
-  const set = (value: unknown): unknown => {
-    Object.defineProperty(target, name, { value, writable: true, configurable: true });
-    return value;
-  };
-  Object.defineProperty(target, name, { get: () => set(load()), set, configurable: true });
+  let loaded: unknown;
+  Object.defineProperty(target, name, {
+    get: () => (loaded ??= load()),
+    set: (value) => Object.defineProperty(target, name, { value, writable: true, configurable: true }),
+    configurable: true,
+  });
 }
 
 interface WebAssemblyApi {
@@ -151,8 +227,8 @@ interface WebAssemblyApi {
  * Compiles synchronously, because V8's background compilation would finish at a machine-dependent virtual
  * time.
  */
-function compileWebAssemblyInline(api: WebAssemblyApi, loop: EventLoop): void {
-  const waitForNextTurn = () => new Promise<void>((resolve) => loop.defer(resolve));
+function compileWebAssemblyInline(api: WebAssemblyApi, defer: (task: () => void) => void): void {
+  const waitForNextTurn = () => new Promise<void>((resolve) => defer(resolve));
   api.compile = async (bytes) => {
     const module = new api.Module(bytes);
     await waitForNextTurn();

@@ -32,7 +32,8 @@ const isOrdinaryInstance = Function.prototype[Symbol.hasInstance];
 /** Makes `instanceof` inside `realm` accept values that the host thread created. */
 export function acceptThreadValues(realm: typeof globalThis): void {
   for (const name of BUILTIN_TYPES) {
-    widenInstanceOf(realm[name], (value) => isOrdinaryInstance.call(globalThis[name], value));
+    const threadType = globalThis[name];
+    widenInstanceOf(realm[name], (value) => isOrdinaryInstance.call(threadType, value));
   }
 }
 

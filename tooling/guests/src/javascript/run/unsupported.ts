@@ -3,6 +3,7 @@
  * import more than they use. Calling it throws a catchable error, because libraries also probe for optional
  * features. If uncaught, the error ends the run.
  */
+import { getOrAdd } from "@gossip-glomers/history";
 import type { ProcessSystem } from "./process-system.ts";
 import { requireReal } from "./real-modules.ts";
 
@@ -27,6 +28,27 @@ export class UnsupportedError extends Error {
     super(`${api} cannot work in virtual time: ${reason}`);
     this.problem = `uses ${api}${place}, which cannot work in virtual time: ${reason}.`;
   }
+}
+
+interface RealExport {
+  readonly key: string;
+  readonly api: string;
+  /** Undefined for a function. Also for a getter, because Node uses getters to load functions and classes lazily. */
+  readonly constant: unknown;
+  readonly isAsync: boolean;
+}
+
+const exportsByModule = new Map<string, readonly RealExport[]>();
+
+function listRealExports(name: string): readonly RealExport[] {
+  return Object.entries(Object.getOwnPropertyDescriptors(requireReal(name)))
+    .filter(([, { enumerable }]) => enumerable)
+    .map(([key, { value }]) => ({
+      key,
+      api: `${name}.${key}`,
+      constant: typeof value === "function" ? undefined : value,
+      isAsync: name.endsWith("/promises") && /^[a-z]/.test(key),
+    }));
 }
 
 export class Unsupported {
@@ -73,17 +95,12 @@ export class Unsupported {
 
   /** Returns `supported`, with a stub for every other function that the real module exports. */
   completeModule(name: string, reason: Reason, supported: object = {}): object {
-    const exports = {};
-    const descriptors = Object.getOwnPropertyDescriptors(requireReal(name));
-    for (const [key, { value, enumerable }] of Object.entries(descriptors)) {
-      if (enumerable !== true) continue;
-      // `value` is undefined for a getter. Stub getters too, because Node uses them to load functions and
-      // classes lazily.
-      const isConstant = value !== undefined && typeof value !== "function";
-      const isAsync = name.endsWith("/promises") && /^[a-z]/.test(key);
-      const api = `${name}.${key}`;
-      const standIn = isAsync ? this.createAsyncFunction(api, reason) : this.createFunction(api, reason);
-      Reflect.set(exports, key, isConstant ? value : standIn);
+    const exports: Record<string, unknown> = {};
+    for (const { key, api, constant, isAsync } of getOrAdd(exportsByModule, name, () =>
+      listRealExports(name),
+    )) {
+      if (constant !== undefined) exports[key] = constant;
+      else exports[key] = isAsync ? this.createAsyncFunction(api, reason) : this.createFunction(api, reason);
     }
     return Object.assign(exports, supported);
   }

@@ -1,0 +1,53 @@
+/** A process may get the realm of an earlier process, and must not be able to tell. */
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { simulate } from "../../src/simulate/simulate.ts";
+import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
+
+/** The first run's realms are never reused, so reuse begins with the third seed. */
+const ECHO = { workload: "echo", nodes: 2, latency: 10, seeds: 5, timeLimit: 1 } as const;
+
+const PREAMBLE = `import "node:fs";
+import { RpcError } from "@gossip-glomers/protocol";
+import shared from "shared";
+const own = {};`;
+
+function createServer(statements: string): string {
+  const folder = createLibraryProject({
+    "server.js": writeEchoServer(statements, PREAMBLE),
+    "node_modules/shared/package.json": "{}",
+    "node_modules/shared/index.js": "module.exports = {};",
+  });
+  return join(folder, "server.js");
+}
+
+test.each([
+  "own",
+  "shared",
+  "globalThis",
+  "process",
+  "Array.prototype",
+  "JSON.parse",
+  "Intl.Collator",
+  "Object.getPrototypeOf([].values())",
+  "echo.echo",
+  "RpcError.prototype",
+  "node.rpc",
+  "node.runtime.send",
+  "Object.getPrototypeOf(node.runtime)",
+])("a node does not see what an earlier node stored in %s", async (holder) => {
+  await simulate(createServer(`if ((${holder}.owner ??= node) !== node) request.echo = "leaked";`), ECHO);
+});
+
+test("a seed gives the same history in new and reused realms", async () => {
+  const path = createServer(`console.log("a log line");
+    const isCloned = structuredClone([]) instanceof Array;
+    await node.sleep(Math.random() * 50 + (Date.now() % 7) + performance.now() / 100 + Number(isCloned));`);
+  const options = { ...ECHO, timeLimit: 10, options: "--faults kill --nemesis-interval 1" };
+  const runs: unknown[] = [];
+  await simulate(path, { ...options, seeds: [5, 6, 7, 5] }, ({ seed, messages }) => {
+    if (seed === 5) runs.push(messages);
+  });
+  expect(runs).toHaveLength(2);
+  expect(runs[1]).toEqual(runs[0]);
+});
