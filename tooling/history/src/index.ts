@@ -174,10 +174,12 @@ export type {
 export { createSendEvent, senderOf } from "./trace/events.ts";
 export {
   type Arrival,
+  type ExecutedCall,
   type ExecutedLine,
   type Execution,
   findPrecedingReply,
   hasPlace,
+  type InterferencePart,
   LINE_ACTIONS,
   LINE_ROLES,
   type LineAction,

@@ -21,6 +21,10 @@ const isLine = objectWith({
   role: isText,
   action: optional(isText),
   thread: optional(isNumber),
+  call: optional(isNumber),
+  segment: optional(isNumber),
+  resumption: optional(objectWith({ order: isNumber, values: listOf(isText), messages: listOf(isNumber) })),
+  interference: optional(listOf(isText)),
   order: optional(isNumber),
   waited: optional(isNumber),
   logged: optional(listOf(isText)),
@@ -40,6 +44,7 @@ const isExecution = objectWith({
   at: isNumber,
   message: nullable(isNumber),
   lines: listOf(isLine),
+  calls: optional(listOf(objectWith({ name: isText, caller: optional(isNumber) }))),
   omittedLineCount: isNumber,
   crashedAt: nullable(isNumber),
 });

@@ -3,11 +3,14 @@
  * belongs to.
  */
 import { bodyField, getOrAdd, NO_PLACE, type SendEvent, typeOf } from "@gossip-glomers/history";
+import type { RunningCall } from "./calls.ts";
 import {
+  type Access,
   createSendStatement,
   type Draft,
   type DraftLine,
   hasSubject,
+  listCallers,
   type RunRecords,
   type Stall,
   type Statement,
@@ -37,11 +40,58 @@ export class ProcessLog {
   readonly #handlers = new Map<string, Draft>();
   #stalls: Stall[] = [];
   #hasReceived = false;
+  #segment = 0;
+  #firstSegmentOfTurn = 0;
+  #thread: number | undefined;
+  /** The line whose reply is being handled. */
+  #request: DraftLine | undefined;
 
   constructor(node: string, run: RunRecords) {
     this.node = node;
     this.run = run;
     this.waits = new Waits(run);
+  }
+
+  /** The thread that ran last. */
+  get thread(): number | undefined {
+    return this.#thread;
+  }
+
+  get segment(): number {
+    return this.#segment;
+  }
+
+  /** Called before a timer fires, or input arrives. */
+  beginTurn(): void {
+    this.#firstSegmentOfTurn = ++this.#segment;
+    this.#request = undefined;
+  }
+
+  /** Called when code starts or resumes, after the code that ran before it has returned or begun to wait. */
+  beginSegment(): void {
+    this.#segment += 1;
+  }
+
+  /** Begins a segment if another thread ran last. */
+  switchTo(thread: number): void {
+    if (thread !== this.#thread) this.beginSegment();
+    this.#thread = thread;
+  }
+
+  /**
+   * Returns the execution in which a background call runs `statement`. Returns undefined if the call takes up
+   * new work.
+   */
+  findOngoing(call: RunningCall, statement: Statement, isWokenByTimer: boolean): Draft | undefined {
+    const previous = call.latest ?? call.caller;
+    if (previous === undefined) return undefined;
+    const isSameTurn = previous.segment >= this.#firstSegmentOfTurn;
+    const hasStayed =
+      previous.segment === this.#segment || (isSameTurn && isWokenByTimer && previous.draft.message === null);
+    const isCalled = call.latest === undefined && (isSameTurn || previous.thread === this.#thread);
+    return hasStayed || isCalled || call.continuesWork(statement, isWokenByTimer)
+      ? previous.draft
+      : undefined;
   }
 
   /**
@@ -52,6 +102,7 @@ export class ProcessLog {
    */
   receive(id: number | undefined): Draft {
     this.#hasReceived = true;
+    this.#request = undefined;
     const message = id === undefined ? undefined : this.run.messages.get(id);
     const request = message && this.#requests.get(bodyField(message, "in_reply_to"));
     if (message === undefined || request === undefined) return this.createDraft(message);
@@ -60,7 +111,7 @@ export class ProcessLog {
     if (!isFromCallee) return this.createDraft(message);
     caller.messages.push(message.id);
     const order = ++this.run.lineCount;
-    caller.messageOrders.push(order);
+    this.#request = caller;
     caller.arrivals ??= [];
     caller.arrivals.push({ id: message.id, sentOrder, order });
     return caller.draft;
@@ -69,7 +120,8 @@ export class ProcessLog {
   noteSend(line: DraftLine, message: SendEvent): void {
     line.messages.push(message.id);
     const sentOrder = ++this.run.lineCount;
-    line.messageOrders.push(sentOrder);
+    line.resumption?.messages.push(message.id);
+    for (const sender of [line, ...listCallers(line)]) sender.hasSent = true;
     line.sentAtOrder = sentOrder;
     const id = bodyField(message, "msg_id") ?? null;
     const isReply = (bodyField(message, "in_reply_to") ?? null) !== null;
@@ -83,7 +135,23 @@ export class ProcessLog {
 
   addValue(line: DraftLine, value: DraftLine["values"][number]): void {
     line.values.push(value);
-    line.storedAtOrder = this.run.lineCount;
+    this.noteProgress(line);
+    line.resumption?.values.push(value.name);
+  }
+
+  addAccess(line: DraftLine, { kind, path }: Pick<Access, "kind" | "path">): Access {
+    this.noteProgress(line);
+    line.accesses ??= [];
+    const access = { kind, path, line, order: ++this.run.lineCount, segment: this.#segment };
+    line.accesses.push(access);
+    return access;
+  }
+
+  /** Records that a line is still running. If it started in an earlier segment, it has resumed. */
+  noteProgress(line: DraftLine): void {
+    if (line.segment === this.#segment) return;
+    line.resumption ??= { order: 0, values: [], messages: [] };
+    line.resumption.order = ++this.run.lineCount;
   }
 
   /** Records that the thread reading the node's messages is blocked at `line`, until `endStalls`. */
@@ -144,23 +212,25 @@ export class ProcessLog {
     return !isCited && (counts.get(statement) ?? 0) >= MAX_VISITS_PER_LINE;
   }
 
-  addLine(draft: Draft, statement: Statement, thread: number): DraftLine {
+  addLine(draft: Draft, statement: Statement, thread: number, call?: RunningCall): DraftLine {
     const count = (draft.counts.get(statement) ?? 0) + 1;
     draft.counts.set(statement, count);
     const line: DraftLine = {
       statement,
       draft,
       thread,
+      call: call?.enter(draft, this.#request),
+      segment: this.#segment,
       order: ++this.run.lineCount,
       at: this.run.now(),
       isSurplus: count > MAX_VISITS_PER_LINE,
       values: [],
       messages: [],
-      messageOrders: [],
       facts: [],
       visits: [],
     };
     draft.lines.push(line);
+    call?.advance(line);
     if (draft.type === "init") this.waits.noteInit(line);
     if (line.isSurplus) replaceSurplusVisit(line, this.run);
     return line;

@@ -84,13 +84,20 @@ export class Waits {
     if (stop === undefined) return;
     this.#stops.delete(thread);
     const duration = this.#run.now() - stop.since;
-    if (duration < MIN_WAIT_NS || this.#isDispatch(stop.line)) return;
+    if (duration < MIN_WAIT_NS) return;
     const line = next === undefined ? stop.line : this.#locate(stop.line, next);
-    if (line !== undefined) line.waited = (line.waited ?? 0) + duration;
+    if (line !== undefined && !this.#isDispatch(stop.line)) line.waited = (line.waited ?? 0) + duration;
   }
 
   /** Discards the current wait, because time spent preempted does not count. */
   notePreemption(thread: number = this.#latestThread): void {
+    const stop = this.#stops.get(thread);
+    if (stop !== undefined) stop.line.isPreempted = true;
+    this.discard(thread);
+  }
+
+  /** Forgets where a thread stands, for example because its function has returned to a library. */
+  discard(thread: number): void {
     this.#stops.delete(thread);
   }
 
@@ -114,7 +121,8 @@ export class Waits {
       const loop = toLineKey(next.statement);
       if (previous.statement.action === "loop" && toLineKey(previous.statement) === loop)
         this.#waitingLoops.add(loop);
-      if (this.#waitingLoops.has(loop)) return next.draft === previous.draft ? next : undefined;
+      if (next.statement.isOverChannel || this.#waitingLoops.has(loop))
+        return next.draft === previous.draft ? next : undefined;
     }
     // Do not blame a `return`, because the wait may have happened in the caller. For example, in
     // `sleep(backoff())`, the last line before the wait is the `return` in `backoff`. Blaming a message

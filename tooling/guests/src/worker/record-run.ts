@@ -30,6 +30,8 @@ export interface RecordingRequest {
   readonly messages: ReadonlySet<number>;
   /** Trace the values in these messages back to the lines that stored them. */
   readonly followed: ReadonlySet<number>;
+  /** The wrong reply and its request. If set, look for an interference that explains them. */
+  readonly wrong?: ReadonlySet<number> | undefined;
   readonly subject: FailureSubject;
   /** Also record the executions of these lines. */
   readonly visits: readonly Visit[];

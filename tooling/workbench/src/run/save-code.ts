@@ -162,7 +162,9 @@ async function recordStory(
   // If no step points to a source line, record the line at which the node was waiting.
   const waiting = visits.length === 0 ? subject.waiting : undefined;
   const wait = waiting && { node: waiting.node, from: waiting.at, to: Math.min(waiting.until, storyEnd) };
+  const wrong = steps.filter(({ isWrong }) => isWrong).flatMap((step) => listStepMessages(step, run));
   const request = {
+    wrong: isAboutValue(failure, run) ? new Set(wrong) : undefined,
     messages,
     followed,
     subject: { key, value },

@@ -5,7 +5,8 @@
  * when a message arrives, so a turn can have both causes. To separate them, each line record includes its
  * goroutine's *timer mark*, which build/library-features.ts propagates on every wakeup.
  *
- * A line belongs to the execution of the message or timer that caused it, with two exceptions. If a goroutine
+ * A line belongs to the execution of the message or timer that caused it, unless its call is in the middle of
+ * other work (see `record/calls.ts`). There are two more exceptions. If a goroutine
  * starts after the node's setup, all its lines go to one execution, whatever wakes it later. Lines caused by
  * a reply go to the execution that sent the request, so that a callback appears after its call.
  */
@@ -16,6 +17,8 @@ import {
   type SendEvent,
   type SourceLocation,
 } from "@gossip-glomers/history";
+import { isWrite } from "../../record/accesses.ts";
+import type { RunningCall } from "../../record/calls.ts";
 import {
   covers,
   createSendStatement,
@@ -29,9 +32,16 @@ import type { ProcessLog } from "../../record/process-log.ts";
 import type { ProcessObserver } from "../../record/recorder.ts";
 import type { GoProcess } from "../run/go-guest.ts";
 import { findAuthorFrame } from "../run/source-lines.ts";
+import { parseAccess, ReplacedValues } from "./accesses.ts";
+import { CallStack } from "./call-stack.ts";
 
 /** Shown in place of a variable name when the code discards an error. */
 const DROPPED_ERROR = "ignored error";
+
+interface GoStatement extends Statement {
+  /** Set on the first statement of a function. */
+  readonly functionName?: string;
+}
 
 interface Goroutine {
   /** The execution that owns this goroutine, or null if it serves the whole node. */
@@ -51,22 +61,18 @@ interface StreamUser {
   lastLine?: DraftLine | null;
 }
 
-/** A turn has up to two executions: one caused by a message, and one by timers. */
-interface Turn {
-  message?: Draft;
-  /** If the turn has no message, as at program start, all its lines go here. */
-  timer?: Draft;
-}
-
 export class ProcessRecorder implements ProcessObserver {
   readonly #process: GoProcess;
   readonly #log: ProcessLog;
   readonly #goroutines = new Map<number, Goroutine>();
-  readonly #statements = new Map<string, Statement>();
+  readonly #statements = new Map<string, GoStatement>();
+  readonly #stacks = new Map<number, CallStack>();
+  readonly #replacedValues = new ReplacedValues();
   /** The ids of the messages on stdin. */
   #unread: number[] = [];
-  #turn: Turn = {};
-  #preemptedTurn: Turn = {};
+  /** The execution of the message that began this turn. */
+  #cause: Draft | undefined;
+  #preemptedCause: Draft | undefined;
   /** The goroutine that wrote the latest record. */
   #current = MAIN_GOROUTINE;
   #streamUser: StreamUser | undefined;
@@ -82,7 +88,8 @@ export class ProcessRecorder implements ProcessObserver {
   }
 
   beginTurn(): void {
-    this.#turn = {};
+    this.#cause = undefined;
+    this.#log.beginTurn();
     this.#log.endStalls();
   }
 
@@ -116,16 +123,16 @@ export class ProcessRecorder implements ProcessObserver {
     if (id === undefined) return;
     this.#unread = [];
     // If a preempted reader gets several messages at once, its lines cannot be attributed to any one message.
-    this.#turn.message = this.#log.receive(others.length === 0 ? id : undefined);
+    this.#cause = this.#log.receive(others.length === 0 ? id : undefined);
   }
 
   notePreemption(): void {
-    this.#preemptedTurn = { ...this.#turn };
+    this.#preemptedCause = this.#cause;
     this.#log.waits.notePreemption();
   }
 
   noteResumption(): void {
-    this.#turn = this.#preemptedTurn;
+    this.#cause = this.#preemptedCause;
   }
 
   /**
@@ -150,6 +157,7 @@ export class ProcessRecorder implements ProcessObserver {
     if (line === undefined || (source === undefined && line.statement.action !== "jump"))
       line = this.#log.addUnknownLine(draft, this.#current);
     else this.#log.waits.noteSend(line);
+    this.#log.noteProgress(line);
     this.#log.noteSend(line, message);
   }
 
@@ -160,7 +168,9 @@ export class ProcessRecorder implements ProcessObserver {
       return;
     }
     this.#current = Number(goroutine);
+    this.#log.switchTo(this.#current);
     if (kind === "exit") {
+      this.#stacks.delete(this.#current);
       if (this.#reader?.id === this.#current) this.#reader.lastLine = this.#findLine() ?? null;
       this.latestDraft?.running.delete(this.#current);
       this.#goroutines.delete(this.#current);
@@ -181,10 +191,14 @@ export class ProcessRecorder implements ProcessObserver {
   #addLine(location: SourceLocation, [timerMark, ...details]: readonly string[]): void {
     const key = `${toLineKey(location)} ${details}`;
     const statement = getOrAdd(this.#statements, key, () => parseStatement(location, details));
-    const line = this.#log.addLine(this.#enterDraft(timerMark === "1"), statement, this.#current);
+    const stack = getOrAdd(this.#stacks, this.#current, () => new CallStack());
+    const call = stack.locate(this.#process.listOwnFrames(), statement.functionName);
+    const draft = this.#enterDraft(call, statement, timerMark === "1");
+    const line = this.#log.addLine(draft, statement, this.#current, call);
     // The wait's location is certain only if an execution owns the goroutine. Other goroutines may go back to
     // reading input without recording another line.
-    this.#log.waits.begin(line, this.#goroutines.get(line.thread)?.owner === line.draft);
+    const mayEndTick = statement.action === "jump" && call.caller === undefined && draft.message === null;
+    this.#log.waits.begin(line, this.#goroutines.get(line.thread)?.owner === draft && !mayEndTick);
   }
 
   #addDetail(kind: string | undefined, location: SourceLocation, details: readonly string[]): void {
@@ -194,6 +208,14 @@ export class ProcessRecorder implements ProcessObserver {
       case "value":
         if (line !== undefined) this.#log.addValue(line, { name, text: text ?? "" });
         break;
+      case "access": {
+        const access = line && this.#log.addAccess(line, parseAccess(line, details));
+        if (access !== undefined && isWrite(access)) this.#replacedValues.noteWrite(access);
+        break;
+      }
+      case "started":
+        getOrAdd(this.#stacks, Number(name), () => new CallStack(line));
+        break;
       case "before":
         if (line !== undefined) line.before = { name, text: text ?? "" };
         break;
@@ -202,7 +224,9 @@ export class ProcessRecorder implements ProcessObserver {
         break;
       case "outcome":
         if (line === undefined || text === undefined) break;
-        line.values.unshift({ name: name === "" ? DROPPED_ERROR : name, text });
+        this.#log.addValue(line, { name: name === "" ? DROPPED_ERROR : name, text });
+        // The error comes first, because a row may have no room for the other results.
+        line.values.unshift(...line.values.splice(-1));
         break;
       case "assertion":
         this.#log.run.assertions.add(location, actual !== undefined);
@@ -216,9 +240,17 @@ export class ProcessRecorder implements ProcessObserver {
   }
 
   /** Picks the execution that the current goroutine's next line belongs to. */
-  #enterDraft(isWokenByTimer: boolean): Draft {
-    const known = this.#goroutines.get(this.#current);
-    const draft = known?.owner ?? this.#getDraftOfCause(isWokenByTimer);
+  #enterDraft(call: RunningCall, statement: Statement, isWokenByTimer: boolean): Draft {
+    let known = this.#goroutines.get(this.#current);
+    // A library's ticker calls the user's function again and again, on one goroutine.
+    const isNewTick = call.latest === undefined && call.caller === undefined && isWokenByTimer;
+    if (isNewTick && known !== undefined) {
+      known.draft.running.delete(this.#current);
+      this.#log.waits.discard(this.#current);
+      known = undefined;
+    }
+    const draft =
+      known?.owner ?? this.#chooseDraft(call, statement, isWokenByTimer ? undefined : this.#cause);
     const servesNode = draft.isSetup || this.#current === MAIN_GOROUTINE;
     const goroutine = known ?? { owner: servesNode ? null : draft, draft };
     goroutine.draft = draft;
@@ -227,10 +259,9 @@ export class ProcessRecorder implements ProcessObserver {
     return draft;
   }
 
-  #getDraftOfCause(isWokenByTimer: boolean): Draft {
-    if (!isWokenByTimer && this.#turn.message !== undefined) return this.#turn.message;
-    this.#turn.timer ??= this.#log.createDraft();
-    return this.#turn.timer;
+  #chooseDraft(call: RunningCall, statement: Statement, cause: Draft | undefined): Draft {
+    if (cause !== undefined && this.#current === this.#reader?.id) return cause;
+    return this.#log.findOngoing(call, statement, cause === undefined) ?? cause ?? this.#log.createDraft();
   }
 
   /** Returns the last statement that the goroutine ran, optionally filtered by `location`. */
@@ -246,9 +277,11 @@ export class ProcessRecorder implements ProcessObserver {
 function parseStatement(
   location: SourceLocation,
   [lastLine, description = ""]: readonly string[],
-): Statement {
+): GoStatement {
   const [role, action, ...lists] = description.split(" ");
-  const [reads = [], writes = [], declares = []] = lists.map((list) => (list === "" ? [] : list.split(",")));
+  const [reads = [], writes = [], declares = [], [structure, detail = ""] = []] = lists.map((list) =>
+    list === "" ? [] : list.split(","),
+  );
   return {
     ...location,
     lastLine: Number(lastLine),
@@ -257,5 +290,8 @@ function parseStatement(
     reads,
     writes,
     declares,
+    ...(structure === "func" && { functionName: detail }),
+    ...(structure === "channel" && { openLoopEnd: Number(detail), isOverChannel: true }),
+    ...(structure === "loop" && { openLoopEnd: Number(detail) }),
   };
 }

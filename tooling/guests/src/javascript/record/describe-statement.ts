@@ -42,7 +42,7 @@ export function isAwaiting(statement: AnyNode): boolean {
 }
 
 /** Lists AST nodes, innermost first, without descending into functions. */
-function listNodes(roots: readonly AnyNode[]): AnyNode[] {
+export function listNodes(roots: readonly AnyNode[]): AnyNode[] {
   const nodes: AnyNode[] = [];
   for (const root of roots) full(root, (node) => nodes.push(node), SKIP_FUNCTIONS);
   return nodes;
@@ -74,7 +74,7 @@ export function listTargets(statement: AnyNode): AnyNode[] {
   return listNodes(listHead(statement)).flatMap((node) => findTarget(node) ?? []);
 }
 
-function findTarget(node: AnyNode): AnyNode | null {
+export function findTarget(node: AnyNode): AnyNode | null {
   if (node.type === "AssignmentExpression") return node.left;
   if (node.type === "UpdateExpression") return node.argument;
   if (node.type === "UnaryExpression" && node.operator === "delete") return node.argument;

@@ -1,8 +1,9 @@
 import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
 import { Recorder } from "../../record/recorder.ts";
-import { createHooks, HOOKS_GLOBAL, ScriptRecorder } from "./hooks.ts";
+import { createHooks, HOOKS_GLOBAL } from "./hooks.ts";
 import { instrumentScript } from "./instrument.ts";
+import { ScriptRecorder } from "./script-recorder.ts";
 
 const NO_STACK = { listStack: () => [] };
 
@@ -28,6 +29,15 @@ it.each([
   [
     "has classes",
     "class A { #a = 1; f = () => ++this.#a; } class B extends A { constructor() { super(); } } return new B().f();",
+  ],
+  ["declares a function twice", "function g() { var f = 1; function f() {} return f; } return g();"],
+  [
+    "stores what it awaits",
+    "const o = { a: 1 }; o.a += await 2; const l = []; l.push(...(await [o.a])); return l;",
+  ],
+  [
+    "names its functions",
+    "const o = {}; const f = () => 1; o.g = [f].map(function h(a) { return a.name + h.name; }); return o;",
   ],
   ["falls through", "let a = 0; switch (a) { case 0: a++; default: a++; } return a;"],
   [

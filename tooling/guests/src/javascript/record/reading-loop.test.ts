@@ -2,8 +2,9 @@ import { setImmediate } from "node:timers/promises";
 import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
 import { Recorder } from "../../record/recorder.ts";
-import { createHooks, HOOKS_GLOBAL, ScriptRecorder } from "./hooks.ts";
+import { createHooks, HOOKS_GLOBAL } from "./hooks.ts";
 import { instrumentScript } from "./instrument.ts";
+import { ScriptRecorder } from "./script-recorder.ts";
 
 const MESSAGE_COUNT = 3;
 

@@ -49,10 +49,9 @@ export function printValue(value: unknown, depth = 0): string | null {
   const keys = Object.keys(value);
   if (keys.length > MAX_KEYS) largeObjects.add(value);
   // An instance without keys has its state in private fields.
-  const isInstance = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) !== null;
-  if (keys.length === 0 && isInstance) return null;
+  if (keys.length === 0 && isInstance(value)) return null;
   if (isLibraryObject(value, keys)) return NO_DATA;
-  if (!isInstance) return printFields(keys, (key) => print(peek(value, key)));
+  if (!isInstance(value)) return printFields(keys, (key) => print(peek(value, key)));
 
   // A class often keeps the node or a client next to its own data. Print only the data.
   const fields = new Map(keys.map((key) => [key, print(peek(value, key))]));
@@ -60,6 +59,11 @@ export function printValue(value: unknown, depth = 0): string | null {
   const isEmpty = [...fields.values()].every((text) => EMPTY_FIELDS.includes(text));
   if (isEmpty && dataKeys.length < keys.length) return NO_DATA;
   return printFields(dataKeys, (key) => fields.get(key));
+}
+
+/** Whether an object was made by a class, rather than by a literal. */
+export function isInstance(object: object): boolean {
+  return Object.getPrototypeOf(Object.getPrototypeOf(object) ?? object) !== null;
 }
 
 /** Recognises our library's `Node`, and objects that contain only methods, such as a key-value client. */

@@ -4,7 +4,8 @@
  *
  * A *strand* is a thread or task (see `strands.py`). If a strand is handling a message, its statements belong
  * to that message. A background strand handles no message, or only a setup message. Its statements belong to
- * the timer that woke the strand. Without a timer, they belong to the current turn's message.
+ * the timer that woke the strand. Without a timer, they belong to the current turn's message. But a strand
+ * that is in the middle of other work stays with that work (see `record/calls.ts`).
  */
 import {
   getOrAdd,
@@ -15,7 +16,16 @@ import {
   type SourceLocation,
 } from "@gossip-glomers/history";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
-import { covers, type Draft, type DraftLine, type Statement } from "../../record/drafts.ts";
+import { nameVariable } from "../../record/accesses.ts";
+import { RunningCall } from "../../record/calls.ts";
+import {
+  ACCESS_KINDS,
+  covers,
+  type Draft,
+  type DraftLine,
+  listCallers,
+  type Statement,
+} from "../../record/drafts.ts";
 import { selectState } from "../../record/origins.ts";
 import type { ProcessLog } from "../../record/process-log.ts";
 import type { ProcessObserver } from "../../record/recorder.ts";
@@ -45,6 +55,10 @@ interface Strand {
   readonly visits: Map<Statement, DraftLine>;
   /** The strand's recent return values, oldest first. */
   results: Result[];
+  /** The line that started the strand, until the strand's first call takes it as its caller. */
+  starter?: DraftLine | undefined;
+  /** Whether the strand has decoded a message. */
+  isReader?: true;
 }
 
 /** A write to stdout that begins a message. */
@@ -67,6 +81,8 @@ export class PythonRecorder implements ProcessObserver {
   readonly #files: SourceFiles;
   readonly #statements: FunctionStatement[] = [];
   readonly #strands = new Map<number, Strand>();
+  /** The latest call in each frame. Python reuses a frame's address once its call has returned. */
+  readonly #calls = new Map<string, RunningCall>();
   readonly #drafts = new Map<number, Draft>();
   /**
    * For each execution, its *reader*: the strand that decoded the message. The entry is removed when another
@@ -89,6 +105,7 @@ export class PythonRecorder implements ProcessObserver {
 
   beginTurn(): void {
     this.#turn = {};
+    this.#log.beginTurn();
     this.#log.endStalls();
   }
 
@@ -112,11 +129,24 @@ export class PythonRecorder implements ProcessObserver {
         break;
       }
       case "decoded":
+        this.#getStrand(readNumber(effect, 1)).isReader = true;
         this.#readers.set(this.#receive(readNumber(effect, 2)), readNumber(effect, 1));
         break;
+      case "started":
+        this.#getStrand(readNumber(effect, 1)).starter = this.#calls.get(readString(effect, 2))?.latest;
+        break;
+      case "call": {
+        const strand = this.#getStrand(readNumber(effect, 1));
+        const caller = this.#calls.get(readString(effect, 4))?.latest ?? strand.starter;
+        strand.starter = undefined;
+        this.#calls.set(readString(effect, 2), new RunningCall(readString(effect, 3), caller));
+        break;
+      }
       case "line": {
-        const draft = this.#chooseDraft(readMessage(effect, 3), readNumber(effect, 4) === 1);
-        this.#addLine(readNumber(effect, 1), this.#getStatement(effect), draft);
+        const strand = readNumber(effect, 1);
+        const call = getOrAdd(this.#calls, readString(effect, 5), () => new RunningCall("", undefined));
+        this.#log.switchTo(strand);
+        this.#addLine(strand, this.#getStatement(effect), this.#chooseDraft(effect, call), call);
         break;
       }
       case "stall": {
@@ -152,6 +182,7 @@ export class PythonRecorder implements ProcessObserver {
       visits.find((visit) => isInHandler(visit) && !this.#isPlumbing(visit)) ??
       visits[0];
     if (line === undefined) return;
+    if (line.thread === this.#log.thread) this.#log.noteProgress(line);
     this.#log.noteSend(line, message);
     this.#log.waits.noteSend(line);
     if (returned !== undefined) {
@@ -195,7 +226,7 @@ export class PythonRecorder implements ProcessObserver {
     });
   }
 
-  #addLine(strand: number, statement: Statement, draft: Draft): void {
+  #addLine(strand: number, statement: Statement, draft: Draft, call: RunningCall): void {
     this.latestDraft = draft;
     const isForRequest = !draft.isSetup && draft.message !== null;
     // Mark a statement as plumbing if it writes no state, and runs for both `init` and other messages. Such a
@@ -205,17 +236,24 @@ export class PythonRecorder implements ProcessObserver {
     if ((this.#readers.get(draft) ?? strand) !== strand) this.#noteTakeover(draft);
     const { visits } = this.#getStrand(strand);
     visits.delete(statement);
-    const line = this.#log.addLine(draft, statement, strand);
+    const line = this.#log.addLine(draft, statement, strand, call);
     visits.set(statement, line);
     // Record the wait as uncertain. The strand may end at this line instead of waiting, and the runner would
     // not report that.
     this.#log.waits.begin(line, false);
   }
 
-  #chooseDraft(message: number | null, isWokenByTimer: boolean): Draft {
+  #chooseDraft(effect: Effect, call: RunningCall): Draft {
+    const message = readMessage(effect, 3);
     const own = message === null ? undefined : this.#receive(message);
     if (own !== undefined && !own.isSetup) return own;
-    if (!isWokenByTimer && this.#turn.message !== undefined) return this.#turn.message;
+    const cause = readNumber(effect, 4) === 1 ? undefined : this.#turn.message;
+    // Until the first message, and in a strand that reads messages, the turn alone decides.
+    if (this.#initialization !== undefined && !this.#getStrand(readNumber(effect, 1)).isReader) {
+      const ongoing = this.#log.findOngoing(call, this.#getStatement(effect), cause === undefined);
+      return ongoing ?? cause ?? this.#log.createDraft();
+    }
+    if (cause !== undefined) return cause;
     this.#turn.timer ??= this.#log.createDraft();
     return this.#turn.timer;
   }
@@ -235,12 +273,17 @@ export class PythonRecorder implements ProcessObserver {
   }
 
   #addDetail(effect: Effect): void {
-    const kind = readChoice(effect, 0, ["value", "before", "false", "result"]);
+    const kind = readChoice(effect, 0, ["value", "before", "false", "result", "access"]);
     const strand = this.#getStrand(readNumber(effect, 1));
     const line = strand.visits.get(this.#getStatement(effect));
     if (line === undefined) return;
+    this.#log.switchTo(line.thread);
     if (kind === "false") {
       line.isFalse = true;
+    } else if (kind === "access") {
+      const [first = "", ...rest] = effect.slice(4).map(String);
+      const start = first.startsWith("#") ? first : nameVariable(line.statement.file, first, line);
+      this.#log.addAccess(line, { kind: readChoice(effect, 3, ACCESS_KINDS), path: [start, ...rest] });
     } else if (kind === "result") {
       const keys = effect.slice(4).map(String);
       const result = { line, identity: `${readString(effect, 3)} ${keys}`, keys };
@@ -283,8 +326,11 @@ export class PythonRecorder implements ProcessObserver {
   }
 }
 
+/** Searches the strand's own lines, and then the lines that started it. */
 function findVisit({ visits }: Strand, location: SourceLocation): DraftLine | undefined {
-  return [...visits.values()].findLast(({ statement }) => covers(statement, location));
+  const own = [...visits.values()];
+  const isAtLocation = ({ statement }: DraftLine): boolean => covers(statement, location);
+  return own.findLast(isAtLocation) ?? own.slice(-1).flatMap(listCallers).find(isAtLocation);
 }
 
 function toFunctionKey({ file, functionLine }: Frame | FunctionStatement): string {
@@ -304,5 +350,6 @@ function readStatement(effect: Effect, files: SourceFiles): FunctionStatement {
     reads: readNames(7),
     writes: readNames(8),
     declares: readNames(9),
+    ...(readNumber(fields, 10) > 0 && { openLoopEnd: readNumber(fields, 10) }),
   };
 }

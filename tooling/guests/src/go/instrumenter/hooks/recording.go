@@ -92,6 +92,14 @@ func Line(file, line, lastLine int, description string) bool {
 	return false
 }
 
+// Started follows a line that has started a goroutine.
+func Started(file, line int) bool {
+	beginLineRecord("started", file, line)
+	addNumber(int(runtime.GlomersLatestGoroutineID()))
+	endRecord()
+	return false
+}
+
 // Value notes the value of a variable or an expression in the latest execution of a line.
 func Value(file, line int, name string, value any) bool {
 	beginLineRecord("value", file, line)

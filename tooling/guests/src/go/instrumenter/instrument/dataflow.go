@@ -30,7 +30,7 @@ func (f *sourceFile) describeFlow(statement ast.Stmt, action string) string {
 	for _, names := range [][]string{reads, f.listWrittenState(statement), declared} {
 		fields = append(fields, joinDistinct(names))
 	}
-	return strings.Join(fields, " ")
+	return strings.Join(append(fields, f.describeStructure(statement, action)), " ")
 }
 
 func joinDistinct(names []string) string {
@@ -149,13 +149,8 @@ func (f *sourceFile) chooseAction(statement ast.Stmt) string {
 		return "branch"
 	case *ast.CaseClause, *ast.CommClause, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
 		return "branch"
-	case *ast.RangeStmt:
+	case *ast.RangeStmt, *ast.ForStmt:
 		return "loop"
-	case *ast.ForStmt:
-		if _, recordsPasses := s.Init.(*ast.AssignStmt); recordsPasses {
-			return "loop"
-		}
-		return "pass"
 	case *ast.ExprStmt:
 		if call, ok := s.X.(*ast.CallExpr); ok {
 			if callee := f.findCallee(call); callee != nil && lockWrappers[callee.FullName()] != "" {

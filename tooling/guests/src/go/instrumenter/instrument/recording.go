@@ -58,6 +58,45 @@ func (r *records) insertBefore(pos token.Pos) {
 
 func (r *records) addLine(headEnd token.Pos, role string) {
 	r.addAction(headEnd, role, r.file.chooseAction(r.statement))
+	switch r.statement.(type) {
+	case *ast.CaseClause, *ast.CommClause, *ast.DeferStmt:
+	case *ast.ForStmt:
+		r.addReads()
+	default:
+		r.addReads()
+		if !r.file.storesAfterCall(r.statement) {
+			r.addWrites()
+		}
+	}
+}
+
+// storesAfterCall reports whether other code can run between the start of a statement and its write.
+func (f *sourceFile) storesAfterCall(statement ast.Stmt) bool {
+	assignment, ok := statement.(*ast.AssignStmt)
+	return ok && len(f.findEvents(assignment.Rhs...)) > 0
+}
+
+// findChangedValue returns the map of `delete(m, k)`, `clear(m)` or `m[f()] = v`, whose entry cannot be shown,
+// or the target of `*list = v`.
+func (f *sourceFile) findChangedValue(statement ast.Stmt) ast.Expr {
+	writes := f.listStateWrites(statement)
+	if len(writes) != 1 || f.storesAfterCall(statement) {
+		return nil
+	}
+	target := writes[0].target
+	if _, isIndirect := target.(*ast.StarExpr); isIndirect && f.holdsData(target) && f.canQuote(target) {
+		return target
+	}
+	_, isCall := statement.(*ast.ExprStmt)
+	if index, ok := target.(*ast.IndexExpr); ok && (isCall || !f.isRepeatable(index.Index)) {
+		target = index.X
+	} else if !isCall {
+		return nil
+	}
+	if !isMap(f.underlyingType(target)) || !f.canQuote(target) {
+		return nil
+	}
+	return target
 }
 
 func (r *records) addAction(headEnd token.Pos, role, action string) {
@@ -168,6 +207,9 @@ func (f *sourceFile) recordStatement(start token.Pos, statement ast.Stmt) {
 // addOldValue adds the state that a statement replaces. A call in the statement might yet make a pointer valid.
 func (r *records) addOldValue(statement ast.Stmt) {
 	f := r.file
+	if changed := f.findChangedValue(statement); changed != nil {
+		r.add("OldValue", "%q, %s", f.quote(changed), f.quote(changed))
+	}
 	assignment, ok := statement.(*ast.AssignStmt)
 	if !ok || len(assignment.Lhs) > 1 || len(f.listWrittenState(statement)) == 0 || assignment.Tok == token.DEFINE {
 		return
@@ -293,6 +335,13 @@ func (f *sourceFile) recordResults(statement ast.Stmt) {
 				blockStart = fmt.Sprintf("{ var %s %s.Error; ", dropped, hooksName)
 			}
 		}
+	}
+	r.addValues(f.findChangedValue(statement))
+	if f.storesAfterCall(statement) {
+		r.addWrites()
+	}
+	if f.startsGoroutine(statement) {
+		r.add("Started", "")
 	}
 	if blockStart != "" {
 		f.insertBefore(statement.Pos(), blockStart)

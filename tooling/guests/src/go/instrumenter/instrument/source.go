@@ -35,6 +35,8 @@ type sourceFile struct {
 	tables    *tables
 	// The local variables that a function literal uses, but does not declare.
 	captured map[*types.Var]bool
+	// The first statement of each function, with the function's name.
+	entries map[ast.Stmt]string
 	// The loops that have been instrumented so far.
 	loops      []watchedLoop
 	insertions []insertion

@@ -12,6 +12,7 @@ import (
 
 func (f *sourceFile) instrument() {
 	f.findCapturedVariables()
+	f.findEntries()
 	ast.Inspect(f.tree, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncDecl:
@@ -337,6 +338,8 @@ func (f *sourceFile) instrumentCondition(condition ast.Expr) {
 func (f *sourceFile) instrumentFor(loop *ast.ForStmt) {
 	if init, ok := loop.Init.(*ast.AssignStmt); ok {
 		f.recordIteration(loop, loop.Body, init.Lhs...)
+	} else {
+		f.recordIteration(loop, loop.Body)
 	}
 	if loop.Cond == nil {
 		return

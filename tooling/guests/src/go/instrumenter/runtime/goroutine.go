@@ -16,6 +16,17 @@ func GlomersCurrentGoroutine() GlomersGoroutine {
 	return GlomersGoroutine{unsafe.Pointer(gp), uint64(gp.goid)}
 }
 
+// GlomersLatestGoroutineID returns the id of the goroutine that was started last. This target has one processor.
+func GlomersLatestGoroutineID() uint64 {
+	return getg().m.p.ptr().goidcache - 1
+}
+
+// GlomersIsOnStack reports whether an address is in the calling goroutine's stack.
+func GlomersIsOnStack(address uintptr) bool {
+	bounds := getg().stack
+	return bounds.lo <= address && address < bounds.hi
+}
+
 // HasEnded reports whether the goroutine has returned from its outermost function.
 func (r GlomersGoroutine) HasEnded() bool {
 	gp := (*g)(r.Descriptor)

@@ -8,7 +8,7 @@ import sys
 from types import FrameType
 from typing import Any, TypeVar
 
-from . import channel, scheduler, sources, values
+from . import channel, scheduler, sources, state, values
 
 #: The expressions whose values a line shows, each with its text.
 Shown = tuple[tuple[str, values.Path], ...]
@@ -45,18 +45,51 @@ def _emit_values(kind: str, index: int, shown: Shown, frame: FrameType) -> None:
         _emit_value(kind, index, name, values.look_up(path, frame))
 
 
-def _emit_line(description: str) -> int:
+def _emit_accesses(index: int, accesses: tuple[state.Access, ...], frame: FrameType) -> None:
+    if _visits_in_turn.get(index, 0) > MAX_DETAILED_VISITS:
+        return
+    for access in accesses:
+        kind, path = state.resolve(access, frame)
+        if path:
+            channel.emit("access", scheduler.current.strand.number, index, kind, *path)
+
+
+def _emit_line(description: str, frame: FrameType) -> int:
     index = _get_index(description)
     _visits_in_turn[index] = _visits_in_turn.get(index, 0) + 1
     strand = scheduler.current.strand
-    channel.emit("line", strand.number, index, strand.message_id, int(scheduler.current.is_woken_by_timer))
+    timer_mark = int(scheduler.current.is_woken_by_timer)
+    channel.emit("line", strand.number, index, strand.message_id, timer_mark, str(values.identify(frame)))
     return index
 
 
-def record_line(description: str, operands: Shown, replaced: Shown) -> None:
-    index = _emit_line(description)
-    _emit_values("value", index, operands, sys._getframe(1))
+def record_line(
+    description: str,
+    is_entry: bool,
+    operands: Shown = (),
+    replaced: Shown = (),
+    accesses: tuple[state.Access, ...] = (),
+) -> None:
+    frame = sys._getframe(1)
+    if is_entry:
+        caller = sources.identify_call(frame.f_back)
+        channel.emit(
+            "call", scheduler.current.strand.number, str(values.identify(frame)), frame.f_code.co_name, caller
+        )
+    index = _emit_line(description, frame)
+    _emit_values("value", index, operands, frame)
+    _emit_values("before", index, replaced, frame)
+    if accesses:
+        _emit_accesses(index, accesses, frame)
+
+
+def record_store(
+    description: str, replaced: Shown, accesses: tuple[state.Access, ...], value: Result
+) -> Result:
+    index = _get_index(description)
     _emit_values("before", index, replaced, sys._getframe(1))
+    _emit_accesses(index, accesses, sys._getframe(1))
+    return value
 
 
 def record_values(description: str, shown: Shown) -> None:
@@ -80,7 +113,7 @@ def record_result(description: str, name: str, result: Result) -> Result:
 
 
 def record_exception(description: str, name: str) -> None:
-    _emit_value("value", _emit_line(description), name, sys.exc_info()[1])
+    _emit_value("value", _emit_line(description, sys._getframe(1)), name, sys.exc_info()[1])
 
 
 def _takes_messages(thread: scheduler.Thread) -> bool:
@@ -107,6 +140,7 @@ def install() -> None:
     scheduler.on_turn.append(lambda *_: _visits_in_turn.clear())
     vars(builtins).update(
         __line__=record_line,
+        __storing__=record_store,
         __values__=record_values,
         __false__=record_false,
         __returned__=record_result,

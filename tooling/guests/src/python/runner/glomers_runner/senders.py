@@ -39,6 +39,10 @@ def find_sender(data: bytes, frame: FrameType | None) -> tuple[str, int] | tuple
         stack += strand.source_stack
         strand = strand.client
         index = _choose(stack, message_type)
+    elif index is None and not message_type.endswith("_ok") and _only_forwards(stack):
+        # The helper runs as its own task, as in `gather(*(send(peer) for peer in peers))`.
+        stack += strand.creation_stack
+        index = _choose(stack, message_type)
     if settings.IS_RECORDING:
         # Where no line is sure enough for the trace, the listing shows the first one that is in no forwarder.
         depths = [
@@ -49,6 +53,12 @@ def find_sender(data: bytes, frame: FrameType | None) -> tuple[str, int] | tuple
         return ()
     strand.latest_send = (stack[index], stack[index - 1]) if index > 0 else None
     return stack[index][0].co_filename, stack[index][1]
+
+
+def _only_forwards(stack: list[Position]) -> bool:
+    return all(
+        sources.is_library(code.co_filename) or FORWARDER_NAME.fullmatch(code.co_name) for code, _ in stack
+    )
 
 
 def _is_only_writer(stack: list[Position]) -> bool:

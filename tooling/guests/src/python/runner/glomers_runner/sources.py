@@ -8,7 +8,7 @@ from types import CodeType, FrameType
 from typing import NamedTuple, Optional
 
 from . import settings
-from .values import Path
+from .values import Path, identify
 
 ROOT = os.path.join(settings.ROOT, "")
 RUNNER_FOLDER = os.path.join(os.path.dirname(__file__), "")
@@ -56,6 +56,17 @@ def list_own_positions(frame: FrameType | None) -> list[Position]:
             break
         frame = frame.f_back
     return positions
+
+
+def identify_call(frame: FrameType | None) -> str:
+    """Identifies the innermost frame whose lines are recorded, or returns "" if the task or thread has none."""
+    while frame is not None and frame.f_code.co_name != "run_handle":
+        code = frame.f_code
+        has_statements = code.co_name == "<module>" or not code.co_name.startswith("<")
+        if has_statements and code.co_filename in files and not is_library(code.co_filename):
+            return str(identify(frame))
+        frame = frame.f_back
+    return ""
 
 
 def encode_stack(stack: list[Position]) -> list[tuple[str, int, int]]:

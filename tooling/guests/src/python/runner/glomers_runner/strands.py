@@ -10,9 +10,10 @@ import bisect
 import itertools
 import json
 import re
+import sys
 from typing import Any, Optional
 
-from . import channel, scheduler, settings
+from . import channel, scheduler, settings, sources
 from .patches import replace
 from .sources import Position
 
@@ -33,6 +34,8 @@ class Strand:
     source_stack: list[Position] = []
     #: The strand that had put it there.
     client: Strand | None = None
+    #: For a task, the stack that created it.
+    creation_stack: list[Position] = []
     decoded_count = 0
     #: Its latest message's sending line, and the function that this line called.
     latest_send: tuple[Position, Position] | None = None
@@ -66,7 +69,12 @@ _turn_starts: list[int] = []
 def create_child(unit: str) -> Strand:
     thread = scheduler.current
     cause = None if thread.is_woken_by_timer else _turn_message
-    return Strand(unit, thread.strand.message or cause)
+    child = Strand(unit, thread.strand.message or cause)
+    if unit == "task":
+        child.creation_stack = sources.list_own_positions(sys._getframe(1))
+    if settings.IS_RECORDING:
+        channel.emit("started", child.number, sources.identify_call(sys._getframe(1)))
+    return child
 
 
 def note_reading() -> None:

@@ -42,14 +42,14 @@ def look_up(path: Path, frame: FrameType) -> object:
     if kind == "constant":
         return path[1]
     if kind == "name":
-        return _read_variable(path[1], frame)
+        return read_variable(path[1], frame)
     base = look_up(path[1], frame)
     if kind == "field":
         return UNKNOWN if base is UNKNOWN else read_field(base, path[2])
-    return _read_item(base, look_up(path[2], frame))
+    return read_item(base, look_up(path[2], frame))
 
 
-def _read_variable(name: str, frame: FrameType) -> object:
+def read_variable(name: str, frame: FrameType) -> object:
     code = frame.f_code
     if name not in code.co_varnames and name not in code.co_cellvars and name not in code.co_freevars:
         return frame.f_globals.get(name, frame.f_builtins.get(name, UNKNOWN))
@@ -78,17 +78,17 @@ def read_field(owner: object, name: str) -> object:
         return UNKNOWN
 
 
-def _read_item(container: Any, key: Any) -> object:
+def read_item(container: Any, key: Any) -> object:
     kind = type(container)
-    if issubclass(kind, dict) and _is_plain_key(key):
+    if issubclass(kind, dict) and is_plain_key(key):
         return dict.get(container, key, UNKNOWN)
     if (kind is list or kind is tuple) and type(key) is int and -len(container) <= key < len(container):
         return container[key]
     return UNKNOWN
 
 
-def _is_plain_key(key: object) -> bool:
-    return all(map(_is_plain_key, key)) if type(key) is tuple else type(key) is str or type(key) is int
+def is_plain_key(key: object) -> bool:
+    return all(map(is_plain_key, key)) if type(key) is tuple else type(key) is str or type(key) is int
 
 
 def list_data_fields(value: object) -> dict[str, object]:

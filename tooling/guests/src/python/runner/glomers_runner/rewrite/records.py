@@ -9,6 +9,7 @@ import ast
 import json
 from typing import TYPE_CHECKING
 
+from .accesses import list_accesses
 from .statements import Description, Scope, describe, list_operands, list_targets
 from .syntax import (
     FUNCTIONS,
@@ -21,10 +22,12 @@ from .syntax import (
     list_blocks,
     place,
     to_path,
+    walk_scope,
 )
 
 if TYPE_CHECKING:
     from ..record import Shown
+    from ..state import Access
 
 MAX_NAME_LENGTH = 60
 #: These do nothing worth a line when they are reached.
@@ -46,17 +49,17 @@ class _Records:
         self._function_line = 0 if isinstance(node, ast.Module) else get_first_line(node)
         self._path = path
         self._source = source
+        self._entry = _find_entry(node.body) if isinstance(node, FUNCTIONS) else None
 
     def rewrite(self, block: list[ast.stmt], is_recorded: bool) -> None:
         statements: list[ast.stmt] = []
         for statement in block:
-            is_constant = isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
             if is_recorded and isinstance(statement, FUNCTIONS):
                 # A decorator is a call, such as one that sends a request and registers its callback.
                 for decorator in statement.decorator_list:
                     description = self._encode(decorator, Description(decorator.lineno, "normal", "call"))
-                    statements.append(_run_hook(decorator, "__line__", description, (), ()))
-            if is_constant or isinstance(statement, UNRECORDED):
+                    statements.append(_run_hook(decorator, "__line__", description, decorator is self._entry))
+            if _is_unrecorded(statement):
                 statements.append(statement)
                 continue
             for inner in list_blocks(statement):
@@ -73,6 +76,7 @@ class _Records:
         fields = describe(statement, self._source.quote(statement), self._scope)
         description = self._encode(statement, fields)
         targets = self._show(list_targets(statement))
+        accesses = list_accesses(statement, self._scope)
         operands: Shown = ()
         after: list[ast.stmt] = []
         if isinstance(statement, ast.If):
@@ -81,14 +85,20 @@ class _Records:
         elif isinstance(statement, LOOPS):
             if not isinstance(statement, ast.While):
                 operands = self._show([statement.iter])
-            description_of_pass = self._encode(statement, fields._replace(action="pass"))
-            statement.body.insert(0, _run_hook(statement, "__line__", description_of_pass, targets, ()))
+            end = 0 if isinstance(statement, ast.For) else statement.end_lineno or 0
+            description_of_pass = self._encode(statement, fields._replace(action="pass", open_loop_end=end))
+            tests = tuple(access for access, _ in accesses if isinstance(statement, ast.While))
+            statement.body.insert(
+                0, _run_hook(statement, "__line__", description_of_pass, False, targets, (), tests)
+            )
         elif isinstance(statement, ast.Return) and statement.value is not None:
             self._record_result(statement, statement.value, description)
         elif targets and not list_blocks(statement) and not isinstance(statement, JUMPS):
             after.append(_run_hook(statement, "__values__", description, targets))
         replaced = targets[-1:] if fields.writes else ()
-        return [_run_hook(statement, "__line__", description, operands, replaced), statement, *after]
+        early = _defer_write(statement, description, replaced, accesses)
+        start = _run_hook(statement, "__line__", description, statement is self._entry, operands, *early)
+        return [start, statement, *after]
 
     def _record_handler(self, handler: ast.ExceptHandler) -> None:
         description = self._encode(handler, Description(handler.lineno, "normal", "check"))
@@ -115,6 +125,48 @@ class _Records:
             if path is not None and path[0] != "constant" and is_brief:
                 shown[name] = path
         return tuple(shown.items())
+
+
+def _is_unrecorded(statement: ast.stmt) -> bool:
+    is_constant = isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
+    return is_constant or isinstance(statement, UNRECORDED)
+
+
+def _find_entry(block: list[ast.stmt]) -> ast.AST | None:
+    """Returns the first node that is recorded. A separate hook at the start of a function would move its site."""
+    for statement in block:
+        if isinstance(statement, FUNCTIONS) and statement.decorator_list:
+            return statement.decorator_list[0]
+        entry = _find_entry(list_blocks(statement)[0]) if hasattr(statement, "handlers") else statement
+        if entry is not None and not _is_unrecorded(statement):
+            return entry
+    return None
+
+
+def _defer_write(
+    statement: ast.stmt, description: str, replaced: Shown, accesses: list[tuple[Access, ast.expr]]
+) -> tuple[Shown, tuple[Access, ...]]:
+    """In `log = await load()`, records the write once the value is known. Returns what to record at the start."""
+    reads = [(access, node) for access, node in accesses if access[0] in ("read", "refer")]
+    writes = [access for access, _ in accesses if access[0] not in ("read", "refer")]
+    store = statement if isinstance(statement, (ast.Assign, ast.AugAssign, ast.AnnAssign)) else None
+    call = statement.value if isinstance(statement, ast.Expr) else None
+    operands = call.args[-1:] if isinstance(call, ast.Call) else []
+    if store and store.value:
+        operands = [store.value]
+    waits = [node for node in walk_scope(operands) if isinstance(node, (ast.Call, ast.Await))]
+    if not waits or not (writes or replaced) or isinstance(operands[0], ast.Starred):
+        return replaced, (*(access for access, _ in reads), *writes)
+
+    wait_end = min((node.end_lineno or 0, node.end_col_offset or 0) for node in waits)
+    early = [access for access, node in reads if (node.lineno, node.col_offset) < wait_end]
+    late = [access for access, node in reads if (node.lineno, node.col_offset) >= wait_end]
+    hook = place(call_hook("__storing__", description, replaced, (*late, *writes), operands[0]), operands[0])
+    if isinstance(call, ast.Call):
+        call.args[-1] = hook
+    elif store:
+        store.value = hook
+    return (), tuple(early)
 
 
 def _run_hook(beside: ast.AST, name: str, *arguments: object) -> ast.stmt:

@@ -132,7 +132,9 @@ class _Sites(ast.NodeTransformer):
         return _follow(node, _create_site(callee))
 
     def _visit_assignment(self, node: ast.Assign | ast.AugAssign) -> ast.AST:
-        has_operator = isinstance(node, ast.AugAssign) or isinstance(node.value, ast.BinOp)
+        # A recording may have passed the value through a hook.
+        value = node.value.args[-1] if isinstance(node.value, HookCall) else node.value
+        has_operator = isinstance(node, ast.AugAssign) or isinstance(value, ast.BinOp)
         self.generic_visit(node)
         if SWITCHES_AFTER_OPERATORS and has_operator and self._has_sites:
             node.value = _follow(node.value, _create_site())

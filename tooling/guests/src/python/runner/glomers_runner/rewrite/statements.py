@@ -38,6 +38,7 @@ class Description(NamedTuple):
     reads: str = ""
     writes: str = ""
     declares: str = ""
+    open_loop_end: int = 0
 
 
 class Scope:
@@ -49,6 +50,8 @@ class Scope:
         self.parameters = {each.arg for each in arguments if isinstance(each, ast.arg)}
         declarations = [each for each in nodes if isinstance(each, (ast.Global, ast.Nonlocal))]
         self.shared = {name for declaration in declarations for name in declaration.names}
+        stored = {each.id for each in _list_stores(nodes)} if isinstance(node, FUNCTIONS) else set()
+        self.local_names = (self.parameters | stored) - self.shared
         self.in_loops = set(walk_scope(each for each in nodes if isinstance(each, LOOPS)))
         self.bound_outside_loops = {each.id for each in _list_stores(nodes) if each not in self.in_loops}
         #: The expression that each variable starts as.
