@@ -1,7 +1,6 @@
 /** Positions asynchronous replies in a listing, so that each appears above the lines that use it. */
 import type { ExecutedLine } from "@gossip-glomers/history";
 import type { Excerpt } from "./fold-loops.ts";
-import { listStatements } from "./lines.ts";
 
 interface PlacedArrival {
   readonly id: number;
@@ -13,35 +12,31 @@ interface PlacedArrival {
 
 /**
  * Returns the arrivals in time order. If the listing omits the loop iteration that sent a request, the reply
- * is omitted too. The exception is a cited reply whose callback is listed.
+ * is omitted too.
+ *
+ * @param parts - the excerpt's rows
+ * @param isInterrupted - whether another execution has a row between two orders
  */
 export function placeArrivals(
-  { execution, lines, ambiguousLines }: Excerpt,
-  cited: readonly number[],
+  { lines }: Excerpt,
+  parts: readonly ExecutedLine[],
+  isInterrupted: (from: number, to: number) => boolean,
 ): PlacedArrival[] {
-  const listed = new Set(lines);
-  const statements = listStatements(execution);
-  const replies = execution.lines.flatMap((sender) =>
-    (sender.arrivals ?? []).map((arrival) => ({ arrival, sender })),
-  );
+  const replies = lines.flatMap((sender) => (sender.arrivals ?? []).map((arrival) => ({ arrival, sender })));
   const placed: PlacedArrival[] = [];
   for (const { arrival, sender } of replies.sort((a, b) => a.arrival.order - b.arrival.order)) {
-    const isSenderShown = listed.has(sender) && !ambiguousLines.has(sender);
-    if (!isSenderShown && !cited.includes(arrival.id)) continue;
-    const lastIndex = lines.findLastIndex(({ order = 0 }) => order < arrival.order);
-    const last = lines[lastIndex];
+    const lastIndex = parts.findLastIndex(({ order = 0 }) => order < arrival.order);
+    const last = parts[lastIndex];
     if (last === undefined) continue;
-    const followsSend = last !== sender && (last.order ?? 0) > arrival.sentOrder;
+    const followsSend = last.order !== sender.order && (last.order ?? 0) > arrival.sentOrder;
+    const endsWait = lastIndex + 1 < parts.length && isInterrupted(arrival.sentOrder, arrival.order);
     // Skip the arrival if no listed line ran between the request and the reply. The sending line already
     // shows that reply.
-    if (isSenderShown && !followsSend) continue;
-    const next = statements.find(({ order = 0 }) => order > arrival.order);
-    const startsCallback = next !== undefined && listed.has(next) && next.thread !== sender.thread;
-    if (!isSenderShown && !startsCallback) continue;
+    if (!followsSend && !endsWait) continue;
     placed.push({
       id: arrival.id,
       sender,
-      index: followsSend && mayHaveReceived(last) ? lastIndex : lastIndex + 1,
+      index: followsSend && !endsWait && mayHaveReceived(last) ? lastIndex : lastIndex + 1,
     });
   }
   return placed;

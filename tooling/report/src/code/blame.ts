@@ -1,6 +1,6 @@
 /** Finds the executions to blame for a failure, based on its story and on recorded facts. */
 import { listThrowingLines, type StoryStep } from "@gossip-glomers/diagnostics";
-import { type Execution, findUnmatchedReplies, type Run } from "@gossip-glomers/history";
+import { bodyField, type Execution, findUnmatchedReplies, type Run } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { type Failure, findExecutions, findWrongStep } from "./failure.ts";
 import { hasFact, isProven, isStalled, listStatements, losesData } from "./lines.ts";
@@ -69,11 +69,20 @@ function isFaulty({ node, lines }: Execution, run: Run): boolean {
   return lines.some((line) => throwing.has(formatSource(line)));
 }
 
-/** Whether a reply had a wrong value. False for errors and for late, malformed or unmatched replies. */
+/** The errors that describe a key's value: `key-does-not-exist`, `key-already-exists` and `precondition-failed`. */
+const VALUE_ERROR_CODES: readonly unknown[] = [20, 21, 22];
+
+/**
+ * Whether a reply had a wrong value, or an error that misstates a key's value. False for other errors, and for
+ * late, malformed or unmatched replies.
+ */
 export function isAboutValue(failure: Failure, run: Run): boolean {
   const wrong = findWrongStep(failure);
   if (failure.isAtNamedLines || failure.subject.waiting !== undefined || wrong?.role !== "answer")
     return false;
   if (findUnmatchedReplies(run).some(({ reply }) => reply.id === wrong.message)) return false;
+  const reply = run.messages.get(wrong.message ?? -1);
+  if (failure.subject.key !== undefined && VALUE_ERROR_CODES.includes(reply && bodyField(reply, "code")))
+    return true;
   return wrong.operation === undefined || run.operationEvents.get(wrong.operation)?.op.type === "ok";
 }

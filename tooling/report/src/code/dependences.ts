@@ -1,9 +1,10 @@
 /** Finds data and control dependences between the lines of one execution, after folding its loops. */
 import { type ExecutedLine, type Execution, getOrAdd, type RunCode } from "@gossip-glomers/history";
 import { type Excerpt, type Focus, foldLoops } from "./fold-loops.ts";
-import { skipsCode, toOutcomeKey } from "./lines.ts";
+import { LineTree, type TreeCall } from "./line-tree.ts";
+import { skipsCode, toFoldKey, toOutcomeKey } from "./lines.ts";
 import { Outline } from "./outline.ts";
-import { restoreHeads } from "./restore-heads.ts";
+import { addRustConditions } from "./rust-conditions.ts";
 
 /** Folds each execution once, so that all its listed lines come from the same loop iterations. */
 export class FoldCache {
@@ -22,10 +23,13 @@ export class FoldCache {
    */
   fold(execution: Execution, needed?: ExecutedLine): FoldedExecution {
     return getOrAdd(this.#folded, execution, () => {
-      const excerpt = foldLoops(execution, this.focus);
-      const certain = excerpt.lines.filter((line) => !excerpt.ambiguousLines.has(line));
-      const isEnough = needed === undefined || certain.map(toOutcomeKey).includes(toOutcomeKey(needed));
-      return new FoldedExecution(isEnough ? excerpt : foldLoops(execution, this.focus, needed), this.outline);
+      const tree = new LineTree(execution, this.outline);
+      const excerpt = foldLoops(execution, tree, this.focus);
+      const isEnough = needed === undefined || excerpt.lines.map(toOutcomeKey).includes(toOutcomeKey(needed));
+      return new FoldedExecution(
+        isEnough ? excerpt : foldLoops(execution, tree, this.focus, needed),
+        this.outline,
+      );
     });
   }
 }
@@ -33,7 +37,7 @@ export class FoldCache {
 export class FoldedExecution implements Excerpt {
   readonly execution: Execution;
   readonly lines: readonly ExecutedLine[];
-  readonly ambiguousLines: ReadonlySet<ExecutedLine>;
+  readonly tree: LineTree;
   readonly #outline: Outline;
   readonly #inputs = new Map<ExecutedLine, readonly ExecutedLine[]>();
   readonly #called = new Map<ExecutedLine, ExecutedLine[]>();
@@ -41,8 +45,8 @@ export class FoldedExecution implements Excerpt {
 
   constructor(excerpt: Excerpt, outline: Outline) {
     this.execution = excerpt.execution;
-    this.lines = restoreHeads(excerpt, outline);
-    this.ambiguousLines = excerpt.ambiguousLines;
+    this.lines = addRustConditions(excerpt.lines, excerpt.execution.lines, outline);
+    this.tree = excerpt.tree;
     this.#outline = outline;
   }
 
@@ -52,29 +56,41 @@ export class FoldedExecution implements Excerpt {
     // Ignore the results of calls that are still on the stack. They return later, so their results cannot
     // affect `criteria`.
     const running = criteria.flatMap((line) => [...this.withContext(line)]);
-    const runningScopes = new Set(running.map((line) => this.#outline.locate(line).scope));
+    const runningScopes = new Set(running.map((line) => this.#getScope(line)));
     for (const line of slice) {
       const inputs = getOrAdd(this.#inputs, line, () => this.#listInputs(line));
       const results = this.#listResultLines(line).filter(
-        (each) => !runningScopes.has(this.#outline.locate(each).scope),
+        (each) => each.call === undefined || !runningScopes.has(this.#getScope(each)),
       );
       for (const input of [...inputs, ...results]) slice.add(input);
     }
     return slice;
   }
 
-  /** Returns the lines of the functions that a line calls directly. */
+  /** Returns the call whose variables a line can use. An anonymous function shares those of its caller. */
+  #getScope(line: ExecutedLine): TreeCall | undefined {
+    const calls = this.tree.listCalls(line);
+    return calls.find(({ name }) => name !== "") ?? calls.at(-1);
+  }
+
+  /** Returns the lines of the functions that a line calls directly, even if they are listed in another call. */
   #listCalled(line: ExecutedLine): ExecutedLine[] {
-    return getOrAdd(this.#called, line, () => this.lines.filter((other) => this.#calls(line, other)));
+    return getOrAdd(this.#called, line, () => {
+      if (line.call === undefined) return this.lines.filter((other) => this.#outline.mentions(line, other));
+      const called = this.execution.lines.filter((other) => this.tree.getCall(other)?.caller === line);
+      const keys = new Set(called.map(toFoldKey));
+      return this.lines.filter((other) => other !== line && keys.has(toFoldKey(other)));
+    });
   }
 
   /** Returns the lines that have decided whether a line ran, or with which values. */
   #listInputs(line: ExecutedLine): ExecutedLine[] {
-    const { scope, names } = this.#outline.locate(line);
+    const { names } = this.#outline.locate(line);
+    const scope = this.#getScope(line);
     const earlier = this.lines.slice(0, this.lines.indexOf(line));
     const inputs = earlier.filter((other) => {
       if (other.writes?.some((name) => line.reads?.includes(name))) return true;
-      if (this.#outline.locate(other).scope !== scope) return false;
+      if (this.#getScope(other) !== scope) return false;
       const assigned = getOrAdd(this.#assigned, other, () => this.#listAssigned(other));
       return other.action === "guard" || assigned.some((name) => names.has(name));
     });
@@ -90,27 +106,23 @@ export class FoldedExecution implements Excerpt {
     for (const member of context) {
       for (const parent of this.#listParents(member)) context.add(parent);
     }
+    const rest = this.tree.getRest(line);
+    if (rest !== undefined && this.lines.includes(rest)) context.add(rest);
     const isExit = (other: ExecutedLine): boolean =>
-      other.action === "jump" &&
-      other.file === line.file &&
-      this.#outline.locate(other).blocks[0] === line.line;
+      other.action === "jump" && this.tree.listAncestors(other)[0] === line;
     const exit = skipsCode(line) ? this.lines.find(isExit) : undefined;
     return exit === undefined ? context : context.add(exit);
   }
 
   #listParents(line: ExecutedLine): ExecutedLine[] {
-    const { blocks } = this.#outline.locate(line);
-    const earlier = this.lines.slice(0, this.lines.indexOf(line));
-    // A resumed line depends on its first half, which ran before it was suspended.
-    const numbers = line.isResumed ? [line.line, ...blocks] : blocks;
-    const heads = numbers.flatMap(
-      (number) =>
-        earlier.findLast(
-          (other) => other.line === number && other.file === line.file && other.action !== "lock",
-        ) ?? [],
-    );
-    const caller = earlier.findLast((other) => this.#calls(other, line));
-    return caller === undefined ? heads : [...heads, caller];
+    const parents = this.tree.listAncestors(line).filter((other) => this.lines.includes(other));
+    if (line.call === undefined) {
+      const { blocks } = this.#outline.locate(line);
+      const earlier = this.lines.slice(0, this.lines.indexOf(line));
+      const added = earlier.filter((other) => !this.tree.getCall(other) && blocks.includes(other.line));
+      parents.push(...added, ...earlier.filter((other) => this.#outline.mentions(other, line)).slice(-1));
+    }
+    return parents.filter(({ action }) => action !== "lock");
   }
 
   /**
@@ -124,15 +136,6 @@ export class FoldedExecution implements Excerpt {
       !line.assigns &&
       !line.writes;
     return isPlainCall ? [] : this.#listCalled(line);
-  }
-
-  /**
-   * Ignores apparent calls to the handler itself. The line may just mention a message type that has the
-   * handler's name.
-   */
-  #calls(caller: ExecutedLine, callee: ExecutedLine): boolean {
-    if (!this.#outline.calls(caller, callee)) return false;
-    return this.#outline.locate(callee).scope !== this.#outline.locate(this.lines[0] ?? caller).scope;
   }
 
   #listAssigned(line: ExecutedLine): string[] {

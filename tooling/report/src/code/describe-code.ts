@@ -7,12 +7,14 @@ import {
   hasPlace,
   isExactRecord,
   type LineFact,
+  type Nanoseconds,
   printExactJson,
   type Run,
   type RunCode,
   type SendEvent,
   type SourceLocation,
   senderOf,
+  typeOf,
 } from "@gossip-glomers/history";
 import { formatSeconds, formatSource } from "../format.ts";
 import { readStatement } from "./statement.ts";
@@ -61,13 +63,34 @@ export function describeExecution(
   run: Run | null,
   { showsMessageId = false }: { readonly showsMessageId?: boolean } = {},
 ): string {
-  if (message === null) return `${node} runs at ${formatSeconds(at)}`;
+  if (message === null) return `${node} runs at ${formatStart(at)}`;
   const handled = run?.messages.get(message);
   const title = `${node} handles message ${message}`;
   if (handled === undefined) return title;
   const msgId = showsMessageId ? bodyField(handled, "msg_id") : undefined;
   const idNote = msgId === undefined ? "" : ` with msg_id ${printExactJson(msgId)}`;
   return `${title} from ${senderOf(handled)}${idNote}: ${summarizeBody(handled)}`;
+}
+
+/** Returns the title of a passage, such as `n0 resumes its work on message 14, in flush`. */
+export function describePassage(
+  execution: Execution,
+  { isResumed, functionName }: { readonly isResumed: boolean; readonly functionName: string },
+  run: Run | null,
+  options: { readonly showsMessageId?: boolean } = {},
+): string {
+  const { node, message, at } = execution;
+  const place = functionName === "" ? "" : `, in ${functionName}`;
+  if (isResumed)
+    return `${node} resumes its work ${message === null ? `from ${formatStart(at)}` : `on message ${message}`}${place}`;
+  const handled = run?.messages.get(message ?? -1);
+  const isNamedAfterType = handled !== undefined && typeOf(handled) === functionName;
+  return describeExecution(execution, run, options) + (isNamedAfterType ? "" : place);
+}
+
+/** As precise as the diagram, so that two ticks of a timer can be told apart. */
+function formatStart(at: Nanoseconds): string {
+  return `${(at / 1e9).toFixed(3).replace(/0{1,2}$/, "")} s`;
 }
 
 /** Lists a line's messages, such as `→ lin-kv read {"key":0}`. */
@@ -102,7 +125,12 @@ export function listValueNotes(line: ExecutedLine, code: RunCode, seen: readonly
 /** Describes the total time spent waiting on one line, if any. */
 export function listWaitNotes(visits: readonly ExecutedLine[]): string[] {
   const waits = visits.flatMap(({ waited }) => waited ?? []);
-  if (waits.length === 0) return [];
+  if (waits.length === 0) {
+    // Other code can also run during a preemption, or during a wait that takes no virtual time.
+    const overtaken = visits.find(({ interference }) => interference?.includes("waits"));
+    if (overtaken === undefined) return [];
+    return [overtaken.isPreempted ? "preempted here" : "waited"];
+  }
   const total = formatDuration(waits.reduce((sum, wait) => sum + wait, 0));
   const note = visits.some(({ isWaiting }) => isWaiting) ? `still waiting after ${total}` : `waited ${total}`;
   return [waits.length === 1 ? note : `${note} in ${waits.length} passes`];

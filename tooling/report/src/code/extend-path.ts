@@ -50,7 +50,6 @@ export function extendPath(
     if (isNew) path.push(execution);
     else if (!starts.includes(execution)) continue;
     for (const key of keys) known.add(key);
-    for (const rest of listContinuations(execution, search)) reached.add(rest);
     const isAtGoal = execution.node === search.goal;
     if (isAtGoal && [...listState([execution], "writes")].some((name) => search.replyState.has(name)))
       continue;
@@ -65,26 +64,6 @@ export function listCallees(caller: Execution, search: Search): Execution[] {
   const replies = listMessages(caller).filter((id) => !isAcknowledgement(id, search.run));
   const senders = replies.flatMap((id) => search.links.listSenders(id)).map(({ execution }) => execution);
   return senders.filter((sender) => sender !== caller && mayCarry(sender, search));
-}
-
-/**
- * When a background thread resumes after a call times out, it is recorded as a new execution. Finds those
- * executions.
- */
-function listContinuations({ node, lines }: Execution, { executions }: Search): Execution[] {
-  const lastLines = new Map(lines.map((line) => [line.thread, line]));
-  const calls = [...lastLines.values()].filter(
-    ({ messages, waited }) => messages.length > 0 && waited !== undefined,
-  );
-  return calls.flatMap((call) => {
-    const continues = ({ thread, order = 0 }: ExecutedLine): boolean =>
-      thread === call.thread && order > (call.order ?? 0);
-    return (
-      executions.find(
-        (other) => other.node === node && other.message === null && other.lines.some(continues),
-      ) ?? []
-    );
-  });
 }
 
 /** Returns one handler of the sender's messages, preferably on the node that sent the wrong reply. */

@@ -45,8 +45,9 @@ function list(
   steps: readonly StoryStep[],
   executions: readonly Execution[],
   subject: FailureSubject = {},
+  source: readonly string[] = SOURCE,
 ): string[] {
-  const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions };
+  const code = { sources: [{ file: "a.go", text: source.join("\n") }], executions };
   const [listing = ""] = renderExecutedLines({ steps, subject }, code, runOfEvents([]), createStyle(false));
   return listing.split("\n");
 }
@@ -276,9 +277,10 @@ it("lists a loop in the pass of the failure's key, and no line that only other p
     createLine(6, { messages: [20] }),
   ]);
   const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
-  expect(list(steps, [execution], { key: "8" }).slice(1)).toEqual([
+  const indented = SOURCE.with(3, "\tread(key)").with(4, "\tsum += share");
+  expect(list(steps, [execution], { key: "8" }, indented).slice(1)).toEqual([
     '  ⋮ a.go:3  for key {  // key = "8"',
-    "    a.go:4  read(key)  // offset = 8",
+    "    a.go:4    read(key)  // offset = 8",
     "  ⋮ a.go:6  reply(sum)",
   ]);
 });
@@ -336,11 +338,11 @@ describe("a reply's arrival", () => {
     expect(listRows([call, createLine(5, { order: 3, values })], steps)).toEqual(["4", "5", "←"]);
   });
 
-  it("stands above its callback, although another pass of its request's line is listed", () => {
+  it("stands between its own request and its callback, although another pass of that line is listed", () => {
     const lost = createLine(4, { thread: 1, order: 3, messages: [12] });
     const callback = createLine(5, { thread: 2, order: 7, facts: [{ kind: "not-decoded", name: "values" }] });
     const steps = [createStep({ role: "lost", message: 12, isGuilty: true }), createStep({ message: 21 })];
-    expect(listRows([call, lost, callback], steps)).toEqual(["4", "←", "5"]);
+    expect(listRows([call, lost, callback], steps)).toEqual(["4", "4", "←", "5"]);
   });
 });
 

@@ -86,3 +86,17 @@ describe.skipIf(!hasBrowser)("the first screen", () => {
     expect(chart.bottom).toBeLessThanOrEqual((await measure(page.locator(".case"))).top);
   });
 });
+
+test.skipIf(!hasBrowser)(
+  "a long listing opens on its marked line, with the setup folded and the diagram in view",
+  async () => {
+    const work = Array.from({ length: 28 }, (_, index) => `const step${index} = message + ${index};`);
+    const { page } = await openFailure("3c", [...work, "if (self.id === '') return;", SHARE].join("\n  "));
+    for (const selector of [".execution .mark", ".story .root-cause"]) {
+      const box = await page.locator(selector).first().boundingBox();
+      expect(box?.y).toBeGreaterThan(0);
+      expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThan(LAPTOP.height);
+    }
+    expect(await page.locator(".listing details.setup:not([open])").count()).toBe(1);
+  },
+);

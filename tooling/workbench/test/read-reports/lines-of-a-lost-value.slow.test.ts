@@ -105,7 +105,7 @@ test("a reply that nobody awaits stands below the lines that ran before it, and 
     on.add = answer;
     on.read = async (request) => answer(request, await read());`;
   const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
-  expect(out).toMatch(toPattern(":3 ", "→ lin-kv write", ":4 ", ":3 ← write_ok", ":5 ", "→ c2 read_ok"));
+  expect(out).toMatch(toPattern(":3 ", "→ lin-kv write", ":4 ", ":3 │ │ ← write_ok", ":5 ", "→ c2 read_ok"));
 });
 
 test("an await that has thrown is no longer waiting", async () => {

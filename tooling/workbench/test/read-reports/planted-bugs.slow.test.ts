@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { fixture, glomers, glomersAtSmallTerminal, SMALL_TERMINAL } from "../utils/glomers.ts";
 import { script } from "../utils/lines-of-a-lost-value.ts";
 import { omitListing } from "../utils/one-screen.ts";
+import { findFalseListings } from "../utils/true-listing.ts";
 
 const GOSSIP = `import { answer, on, post, self } from "./wire.mjs";
 const seen = new Set();
@@ -144,6 +145,7 @@ test.each([
   const { code, out } = await glomers(folder, ...command);
   expect(code, out).toBe(1);
   expect(out).toMatch(new RegExp(`^[ ▶] [ ⋮] node\\.mjs:${line} `, "m"));
+  expect(findFalseListings(out, folder), out).toEqual([]);
   const listingRows = out.split("\n").length - omitListing(out).split("\n").length;
   expect(listingRows, out).toBeLessThanOrEqual(MAX_LISTING_ROWS);
 

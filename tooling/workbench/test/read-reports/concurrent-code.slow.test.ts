@@ -1,0 +1,143 @@
+/** A listing shows concurrent code as it ran, and explains how one handler interfered with another. */
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { extname, join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { findPythonOrWarn } from "@gossip-glomers/config/python";
+import { describe, expect, test } from "vitest";
+import { fixture, glomers, glomersAtSmallTerminal, SMALL_TERMINAL } from "../utils/glomers.ts";
+import { script } from "../utils/lines-of-a-lost-value.ts";
+import { findFalseListings, parseListing } from "../utils/true-listing.ts";
+
+const hasPython = findPythonOrWarn() !== null;
+
+const TEMPLATES: Readonly<Record<string, readonly string[]>> = {
+  ".ts": ["--library"],
+  ".py": ["--lang", "python"],
+  ".go": ["--lang", "go"],
+};
+
+function canRun(file: string): boolean {
+  return { ".go": hasGo, ".py": hasPython }[extname(file)] ?? true;
+}
+
+/** Runs a failing node, and checks that its listing is a true excerpt that fits a small terminal. */
+async function report(file: string, args: readonly string[], edit = (source: string) => source) {
+  const parent = createProject({});
+  const folder = join(parent, "node");
+  await glomers(parent, "new", "node", ...(TEMPLATES[extname(file)] ?? ["--lang", "js"]), "--empty");
+  const entry = `main${extname(file)}`;
+  const source = edit(readFileSync(fixture(`listings/${file}`), "utf8"));
+  writeFileSync(join(folder, entry), source);
+  copyFileSync(fixture("listings/wire.py"), join(folder, "wire.py"));
+  const { code, out } = await glomersAtSmallTerminal(folder, ...args, "--module", entry, "--seed", "1");
+  expect(code, out).toBe(1);
+  expect(findFalseListings(out, folder), out).toEqual([]);
+  expect(out.split("\n").filter((row) => /^[ ▶]/.test(row) && row.length > SMALL_TERMINAL.columns)).toEqual(
+    [],
+  );
+  const rows = parseListing(out);
+  expect(rows, out).not.toEqual([]);
+  const marked = rows.filter(({ isMarked }) => isMarked).map(({ text }) => text);
+  return { out, folder, rows, marked, listing: rows.map(({ text }) => text).join("\n") };
+}
+
+describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
+  test.for([
+    ["clear-outbox.ts", "3b", "await node.rpc", "outbox.add", "outbox.clear()"],
+    ["saved-counter.ts", "2", "await kv.write", "counter += 1", "counter = reached + 1"],
+    ["shared-result.ts", "6b", "await tellPeers", "done = apply", "return { txn: done"],
+    ["lazy_log.py", "5a", "await restore", "logs[key].append", "logs[key] = [] (was ["],
+    ["late_dedupe.py", "4", "await seq_kv.write", "applied.add", "applied.add"],
+    ["acked-length.go", "3c", "news := own", "own = append", "acked[peer] = len(own)"],
+    ["stale-counts.go", "4", "n.SyncRPC", "+= body.Delta", "counts = next"],
+  ] as const)(
+    "is listed in order, and marked, in %s",
+    async ([file, part, before, change, misuse], { skip }) => {
+      skip(!canRun(file));
+      const { out, rows, marked } = await report(file, ["challenges", part]);
+      expect(marked, out).toEqual([expect.stringContaining(misuse)]);
+      const end = rows.findIndex(({ isMarked }) => isMarked);
+      const earlier = rows.slice(0, end).filter(({ node }) => node === rows[end]?.node);
+      const waiter = rows[end]?.message;
+      const start = earlier.findIndex(({ message, text }) => message === waiter && text.includes(before));
+      const middle = earlier.findLastIndex(
+        ({ message, text }) => message !== waiter && text.includes(change),
+      );
+      expect(start, out).toBeGreaterThanOrEqual(0);
+      expect(middle, out).toBeGreaterThan(start);
+    },
+  );
+
+  test("is listed without a mark if the other handler only gave up", async () => {
+    const { listing, marked } = await report("sending-flag.cjs", ["challenges", "3c"]);
+    expect(listing).toMatch(/await call.*queue\.push.*if \(link\.sending\) return.*link\.sending = false;/s);
+    expect(marked).toEqual([]);
+  });
+
+  test.each([
+    "for (const item of items) outbox.delete(item);",
+    "outboxes.set(peer, new Set([...outboxes.get(peer)!].slice(items.length)));",
+  ])("is not blamed for another bug if it is harmless: %s", async (removal) => {
+    const args = [
+      "test",
+      ...script("broadcast", 2, "0s n0 broadcast 50", "0.2s n0 broadcast 60"),
+      "--latency",
+      "100",
+    ];
+    const { out, marked } = await report("clear-outbox.ts", args, (source) =>
+      source
+        .replace("try {", "const items = [...outbox];\n    try {")
+        .replace("outbox.clear();", removal)
+        .replace("known.add(item)", "if (item !== 60) known.add(item)"),
+    );
+    expect(marked, out).toEqual([]);
+    expect(out).toContain("item !== 60");
+  });
+});
+
+test("of overlapping calls, the listing follows the one that failed, and names each function", async () => {
+  const { out, folder, listing, rows } = await report("two-calls.mjs", ["challenges", "3c"]);
+  expect(listing).toMatch(/hasArrived = false.*offline\.add/s);
+  expect(listing).not.toContain("confirmed.push");
+  expect(out).toMatch(/│ in learn:.*│ │ in share:.*│ │ │ in tell:/s);
+
+  // The check of the invariant must notice a line from another peer's call.
+  const line = rows.at(-1)?.line ?? 0;
+  const mixed = out.replace(`main.mjs:${line} `, `main.mjs:${line - 2} `);
+  expect(findFalseListings(mixed, folder)).toHaveLength(1);
+});
+
+test("an error that misstates a key's value is traced like a wrong value", async () => {
+  const writes = ["0.1s n0 write [0 1]", "0.5s n0 write [0 2]"];
+  const faults = ["0.115-0.13s lose n0->n1", "0.15-0.2s delay n0->n1 500ms", "0.515-1s lose n0->n1"];
+  const args = script("lin-kv", 2, ...writes, ...faults, "0.8s n1 read [0 nil]");
+  const { listing } = await report("late-resume.mjs", ["test", ...args, "--latency", "10"]);
+  expect(listing).toContain("isCurrent = true;");
+});
+
+test("a logger's line is marked if it printed to stdout", async () => {
+  const { marked } = await report("stdout-logger.mjs", ["challenges", "1"]);
+  expect(marked).toEqual([expect.stringContaining("log.info")]);
+});
+
+test("the compiler's helpers are not listed", async () => {
+  const { rows } = await report("same-prefix.ts", ["challenges", "2"]);
+  expect(rows.map(({ line }) => line)).not.toContain(1);
+});
+
+test.skipIf(!hasPython)(
+  "a send helper that runs as a task is not marked in place of its caller",
+  async () => {
+    const { out, rows, marked } = await report("gathered_sends.py", ["challenges", "3c"]);
+    expect(marked).toEqual([expect.stringContaining("asyncio.gather")]);
+    expect(out).toContain(`main.py:${rows.find(({ isMarked }) => isMarked)?.line})`);
+  },
+);
+
+test.skipIf(!hasPython)("a caught exception is marked, and repeated on the last screen", async () => {
+  const { out, marked } = await report("caught_exception.py", ["challenges", "5a"]);
+  expect(marked).toEqual([expect.stringContaining("len(entries)")]);
+  expect(out.slice(out.lastIndexOf("✗ 5a"))).toMatch(/TypeError.*main\.py:13/s);
+  expect(out.lastIndexOf("✗ 5a")).toBeGreaterThan(out.indexOf("len(entries)"));
+});
