@@ -34,6 +34,11 @@ export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "
   readonly script: Script | null;
   /** Set only in the shrinker's intermediate runs. It has no flag, so no command can repeat such a run. */
   readonly pinnedNetwork?: PinnedNetwork;
+  /**
+   * Shortens the recovery and the final reads, and leaves the main phase unchanged. A correct node may fail such
+   * a run, and no command can repeat it. A sweep sets this to screen its seeds.
+   */
+  readonly hasShortEnding?: boolean;
   /** False if the latency is only a default, which `withDefaultLatency` may replace. */
   readonly isLatencyFixed: boolean;
   /** Warnings for the user, about options that are ignored or probably not what they meant. */

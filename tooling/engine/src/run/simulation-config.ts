@@ -146,6 +146,7 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     ...(options.pinnedNetwork && { maxTriggerWait: PIN_REACH_NS }),
     maxDown: resolveMaxDown(options),
     ...(hasFinalPhase && { finalPhase: finalPhase.listStages(options) }),
+    hasShortRecovery: options.hasShortEnding === true,
     keepsLatency: options.officialFigures,
     ...(options.probeRecovery && probeRecovery !== undefined && { recoveryProbe: probeRecovery }),
     clock,

@@ -25,7 +25,7 @@ const MIN_PATIENCE_SECONDS = 10;
 
 export type FinalOptions = Pick<
   WorkloadOptions,
-  "nodes" | "concurrency" | "recoverySeconds" | "maxTxnLength"
+  "nodes" | "concurrency" | "recoverySeconds" | "maxTxnLength" | "ownKeys" | "hasShortEnding"
 >;
 
 export interface FinalPhase extends FinalPhaseRules {

@@ -2,22 +2,24 @@
  * The workload `lin-kv` (MAELSTROM.md 10.6): a linearizable key-value store. An operation's value is
  * `[key value]`, or `[key [from to]]` for a cas.
  */
-import { readErrorName } from "@gossip-glomers/checkers";
+import { isAnswered, listFinalCalls, readErrorName } from "@gossip-glomers/checkers";
 import { type Datum, type ExactRecord, isVector, type Operation } from "@gossip-glomers/history";
 import { type Json, linKvWorkload } from "@gossip-glomers/protocol";
 import {
+  type FinalStage,
   type Generator,
   type GeneratorOptions,
   independentKeys,
   milliseconds,
   mix,
+  type OpSpec,
   processLimit,
   repeat,
   reserve,
   unfold,
   type Workload,
 } from "@gossip-glomers/simulator/workloads";
-import { createStage, type FinalPhase, findUnusedKey, mapNodes } from "./final-phase.ts";
+import { createStage, type FinalOptions, type FinalPhase, findUnusedKey, mapNodes } from "./final-phase.ts";
 import type { WorkloadOptions } from "./workload-options.ts";
 
 /** Limits the concurrency per key, because the cost of checking a key grows exponentially with it. */
@@ -83,12 +85,42 @@ export const linKvFinalPhase: FinalPhase = {
       const firstKey = findUnusedKey(listKeys(history));
       return mapNodes(options, (client) => [{ f: "write", value: [firstKey + client, 1] }]);
     }),
+    ...(options.hasShortEnding === true && options.ownKeys === true ? [readEachKeyOnce(options)] : []),
     createStage(linKvFinalPhase, options, (history) => {
-      const reads = listKeys(history).map((key) => ({ f: "read", value: [key, null] }));
+      const reads = listUnreadKeys(history).map(createRead);
       return mapNodes(options, () => reads);
     }),
   ],
 };
+
+/**
+ * Divides the keys among the nodes, because `--own-keys` uses so many. Omits keys with an indeterminate update,
+ * about which the nodes are most likely to disagree. The next stage reads those on every node, along with the
+ * keys of any node that refused to answer.
+ */
+function readEachKeyOnce(options: FinalOptions): FinalStage {
+  const nodeCount = options.nodes.length;
+  return createStage(linKvFinalPhase, options, (history) => {
+    const uncertainKeys = new Set(history.filter(({ type }) => type === "info").map(readKey));
+    const reads = listKeys(history)
+      .filter((key) => !uncertainKeys.has(key))
+      .map(createRead);
+    return mapNodes(options, (client) => reads.filter((_, index) => index % nodeCount === client));
+  });
+}
+
+/** Lists the keys for which no final read has been answered. */
+function listUnreadKeys(history: readonly Operation[]): readonly Datum[] {
+  const reads = listFinalCalls(history).filter(
+    ({ completion }) => completion.f === "read" && isAnswered(completion, linKvFinalPhase),
+  );
+  const answeredKeys = new Set(reads.map(({ invocation }) => readKey(invocation)));
+  return listKeys(history).filter((key) => !answeredKeys.has(key));
+}
+
+function createRead(key: Datum): OpSpec {
+  return { f: "read", value: [key, null] };
+}
 
 /**
  * Returns a cas that must succeed. It uses a key written in the final phase, because such a key never changes
@@ -103,7 +135,11 @@ export function createMatchingCas(history: readonly Operation[]): ExactRecord | 
 
 function listKeys(history: readonly Operation[]): readonly Datum[] {
   const invocations = history.filter(({ type }) => type === "invoke");
-  return [...new Set(invocations.map(({ value }) => (isVector(value) ? (value[0] ?? null) : null)))];
+  return [...new Set(invocations.map(readKey))];
+}
+
+function readKey({ value }: Operation): Datum {
+  return isVector(value) ? (value[0] ?? null) : null;
 }
 
 /**
@@ -132,7 +168,7 @@ function generatePerKey({ nodes, concurrency }: GeneratorOptions): Generator {
 }
 
 function generateReads(key: number): Generator {
-  return repeat(() => ({ f: "read", value: [key, null] }));
+  return repeat(() => createRead(key));
 }
 
 /** Generates twice as many cas operations as writes. */

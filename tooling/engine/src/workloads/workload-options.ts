@@ -19,4 +19,6 @@ export interface WorkloadOptions {
   readonly assignShare?: number | null;
   /** Whether each client of lin-kv updates a key of its own. */
   readonly ownKeys?: boolean;
+  /** Whether the final phase may read a key on one node instead of all. */
+  readonly hasShortEnding?: boolean;
 }

@@ -138,6 +138,7 @@ export class SimulatedNetwork {
   readonly #delayTimers = new Set<Scheduled>();
   readonly #meanLatencyMs: number;
   #calmSince: Nanoseconds | null = null;
+  #delaysEndAt: Nanoseconds = 0;
   #nextId = 0;
 
   constructor(options: SimulatedNetworkOptions) {
@@ -312,6 +313,11 @@ export class SimulatedNetwork {
     this.#calmSince = this.#clock.now();
   }
 
+  /** The time by which all messages that a fault has delayed so far are due. It may be in the past. */
+  get delaysEndAt(): Nanoseconds {
+    return this.#delaysEndAt;
+  }
+
   get #mayDelayMessages(): boolean {
     const hasFaults = this.#sampleDelays !== null || this.#linkFaults.length > 0;
     return hasFaults || this.#fifoOrder !== null || this.#pins !== undefined;
@@ -367,6 +373,7 @@ export class SimulatedNetwork {
       this.#enqueue(message, latencyMs);
     });
     this.#delayTimers.add(timer);
+    this.#delaysEndAt = Math.max(this.#delaysEndAt, at + milliseconds(latencyMs));
   }
 
   /** Enqueues a message, unless its receiver went down or detached while the message was delayed. */

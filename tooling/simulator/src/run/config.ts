@@ -62,6 +62,8 @@ export interface SimulationConfig {
   readonly maxTriggerWait?: Nanoseconds;
   /** The quiet period before the final operations. Defaults to Maelstrom's 10 s. */
   readonly recovery?: Nanoseconds;
+  /** Whether the recovery period ends soon after the last delayed message has arrived. */
+  readonly hasShortRecovery?: boolean;
   /** The recovery period ends early once this probe returns true. */
   readonly recoveryProbe?: RecoveryProbe;
   /**

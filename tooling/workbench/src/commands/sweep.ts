@@ -185,6 +185,7 @@ Exit codes:
       rates: values.rates ?? (isUniqueIdsModule ? UNIQUE_IDS_RATES : defaults.rates),
       timeLimitSeconds: values.timeLimitSeconds ?? defaults.timeLimitSeconds,
       recoverySeconds: values.recoverySeconds ?? defaults.recoverySeconds,
+      allowsShortEndings: values.recoverySeconds === null,
       maxFailures: values.maxFailures ?? defaults.maxFailures,
       budgetSeconds: values.budgetSeconds ?? defaults.budgetSeconds,
       testArguments: readForwardedArguments("sweep", reader),

@@ -24,6 +24,11 @@ export function summarizePassedRun(outcome: RunOutcome, workload: Workload): Pas
   };
 }
 
+/** Whether the run is invalid only because too few operations succeeded. */
+export function isMerelyUnavailable(outcome: RunOutcome): boolean {
+  return outcome.kind === "judged" && outcome.judged.valid === false && sweepFailureCause(outcome) === null;
+}
+
 export class SweepResults {
   readonly tally = new Tally();
   /** The first failing run of each cause. */
@@ -56,7 +61,7 @@ export class SweepResults {
   add(run: CompletedRun): Disposition {
     const { outcome } = run;
     const cause = sweepFailureCause(outcome);
-    if (cause === null && outcome.kind === "judged" && outcome.judged.valid === false) {
+    if (outcome.kind === "judged" && isMerelyUnavailable(outcome)) {
       this.#firstUnavailable ??= run;
       this.#unavailable.push({ seed: run.seed, duration: outcome.judged.duration });
       return "discard";

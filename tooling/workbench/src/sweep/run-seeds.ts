@@ -18,6 +18,8 @@ import {
 } from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
 import { delayOptimization } from "./delay-optimization.ts";
+import { isMerelyUnavailable } from "./results.ts";
+import { type Ending, ShortEndings } from "./short-endings.ts";
 
 /** Several real-time runs can share a processor, because their nodes are mostly idle. */
 const PROCESS_RUNS_PER_PROCESSOR = 6;
@@ -42,6 +44,8 @@ export interface SeedsConfig {
   readonly signal: AbortSignal;
   /** The number of concurrent runs, or null for the default. */
   readonly jobs: number | null;
+  /** Whether runs in virtual time may be screened with a short ending. */
+  readonly allowsShortEndings: boolean;
   /** May depend on the results so far. */
   drawCase(seed: number): SeedCase;
   shouldStop(): boolean;
@@ -55,13 +59,21 @@ export interface SeedResult {
   readonly secondFailure: CompletedRun | null;
 }
 
+interface PlannedSeed extends SeedCase {
+  readonly triesShortEnding: boolean;
+}
+
+interface ScreenedSeed extends SeedResult {
+  readonly ending: Ending;
+}
+
 /**
  * Runs the seeds concurrently. In virtual time, the results and their order are the same for any `jobs`
  * value.
  */
 export async function runSeeds(
   seeds: readonly number[],
-  { code, signal, jobs, drawCase, shouldStop }: SeedsConfig,
+  { code, signal, jobs, allowsShortEndings, drawCase, shouldStop }: SeedsConfig,
   onResult: (result: SeedResult) => void,
 ): Promise<void> {
   const { subject } = code;
@@ -101,19 +113,49 @@ export async function runSeeds(
     }
     const run = { ...test, ...result, again, longLogs, omitsSourceLines };
     // Collecting source lines requires a rerun, so collect them only if the run may be reported.
-    const mayBeReported = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
+    const isNotable = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
+    const mayBeReported = isNotable && options.hasShortEnding !== true;
     return mayBeReported ? withSourceLines(run, controls) : run;
   }
-  const screen = (seedCase: SeedCase, cancellation: AbortSignal) =>
-    runSeed(seedCase, signal, (testCase) => screenAs(subject, testCase, cancellation));
+  const endings = new ShortEndings(code.workload);
+  function planSeed(seed: number): PlannedSeed {
+    const seedCase = drawCase(seed);
+    return { ...seedCase, triesShortEnding: allowsShortEndings && endings.shouldTry(seedCase) };
+  }
+  const screen = (planned: PlannedSeed, cancellation: AbortSignal) =>
+    screenSeed(planned, signal, (testCase) => screenAs(subject, testCase, cancellation));
+  function record(screened: ScreenedSeed): void {
+    endings.add(screened.ending, !("outcome" in screened.result));
+    onResult(screened);
+  }
   // Choose the options for a whole batch up front, so that they do not depend on which runs finish first.
   let start = 0;
   while (start < seeds.length && !shouldStop()) {
     const end = start + Math.min(Math.max(start, FIRST_BATCH_SIZE), MAX_BATCH_SIZE);
-    const cases = seeds.slice(start, end).map((seed) => drawCase(seed));
-    await mapConcurrentlyInOrder(cases, jobs ?? availableParallelism(), shouldStop, screen, onResult);
+    const cases = seeds.slice(start, end).map(planSeed);
+    await mapConcurrentlyInOrder(cases, jobs ?? availableParallelism(), shouldStop, screen, record);
     start = end;
   }
+}
+
+/** Like `runSeed`, but tries each run with a short ending first, if the plan says so. */
+async function screenSeed(
+  planned: PlannedSeed,
+  signal: AbortSignal,
+  run: (testCase: TestCase) => Promise<RunResult>,
+): Promise<ScreenedSeed> {
+  if (!planned.triesShortEnding) return { ...(await runSeed(planned, signal, run)), ending: "full" };
+  let ending: Ending = "short";
+  const result = await runSeed(planned, signal, async ({ options, seed }) => {
+    const short = await run({ options: { ...options, hasShortEnding: true }, seed });
+    if ("outcome" in short) short.longLogs?.discard();
+    const hasNothingToReport =
+      "outcome" in short ? isMerelyUnavailable(short.outcome) : short.warnings.size === 0;
+    if (hasNothingToReport) return short;
+    ending = "repeated";
+    return run({ options, seed });
+  });
+  return { ...result, ending };
 }
 
 async function runSeed(

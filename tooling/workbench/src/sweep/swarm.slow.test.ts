@@ -22,6 +22,7 @@ const options: SweepOptions = {
   rates: [5, 60],
   timeLimitSeconds: 10,
   recoverySeconds: 7,
+  allowsShortEndings: true,
   maxFailures: 10,
   budgetSeconds: 30,
   store: "store",

@@ -39,6 +39,8 @@ export interface SweepOptions extends SweepRange {
   readonly shard: Shard;
   /** The number of concurrent runs, or null for the default of the subject's kind. */
   readonly jobs: number | null;
+  /** False if the user chose the recovery time, which every run then gets in full. */
+  readonly allowsShortEndings: boolean;
   readonly maxFailures: number;
   /** The total time for shrinking, which is divided equally among the causes. */
   readonly budgetSeconds: number;
@@ -113,7 +115,8 @@ export async function runSweep(
     seed,
   });
 
-  const config = { code, signal: interruption.signal, jobs: options.jobs, drawCase, shouldStop };
+  const { jobs, allowsShortEndings } = options;
+  const config = { code, signal: interruption.signal, jobs, allowsShortEndings, drawCase, shouldStop };
   await runSeeds(seeds, config, ({ result, secondFailure }) => {
     if (interruption.cause !== null) return;
     const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;

@@ -4,7 +4,14 @@ import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { type CliResult, fixture, glomers, readStoredText, useTempDirectories } from "../utils/glomers.ts";
+import {
+  type CliResult,
+  fixture,
+  glomers,
+  readStoredText,
+  useTempDirectories,
+  variant,
+} from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -33,6 +40,33 @@ describe("a sweep", () => {
       for (const file of ["trace.jsonl", "history.edn", "results.edn"])
         expect(replay.readCurrentRun(file)).toBe(readStoredText(join(path, store, file)));
     }
+  });
+
+  it("shortens the recovery, unless --recovery is given", async () => {
+    const { path } = createDirectory();
+    async function measureMinutes(...extra: readonly string[]): Promise<number> {
+      const args = "-w echo --node-counts 1 --faults none --time-limit 1 --seeds 24".split(" ");
+      const { out } = await glomers(path, "sweep", "--module", variant("echo"), ...args, ...extra);
+      return Number(/([\d.]+) min simulated/.exec(out)?.[1]);
+    }
+    expect(await measureMinutes()).toBeLessThan(0.7 * (await measureMinutes("--recovery", "10")));
+  });
+
+  it("passes a node that needs its whole recovery time", async () => {
+    const { path } = createDirectory();
+    // After a short recovery, the final phase would give up at 11.5 s.
+    const source = `import { createInterface } from "node:readline";
+      createInterface({ input: process.stdin }).on("line", (line) => {
+        const { src, dest, body } = JSON.parse(line);
+        const isDown = performance.now() > 900 && performance.now() < 15_000;
+        const reply = isDown ? { type: "error", code: 11 } : { type: body.type + "_ok", id: src + " " + body.msg_id };
+        console.log(JSON.stringify({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id } }));
+      });`;
+    writeFileSync(join(path, "slow.mjs"), source);
+    const args =
+      "-w unique-ids --module slow.mjs --rate 50 --node-counts 1 --faults none --time-limit 1 --seeds 16";
+    const { code, out } = await glomers(path, "sweep", ...args.split(" "));
+    expect(code, out).toBe(exitCode.valid);
   });
 
   it("catches a store that only clients with their own keys break, and names them in its command", async () => {
