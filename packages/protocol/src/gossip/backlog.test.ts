@@ -96,6 +96,18 @@ test("a node discards the chunks of a silent sender after a minute, and can stil
   expect(values.length).toBe(5_001);
 });
 
+test("a backlog finishes over a one-way link, after the receiver has discarded the chunks that it reported", async () => {
+  await withBatchLimit(BatchBudget, 1, async () => {
+    const cluster = await createCompactingPair();
+    appendMany(cluster, 8);
+    allowChunks(cluster, 3);
+    await cluster.advance(90_000);
+    cluster.dropMessages(({ src }) => src === "n1");
+    await cluster.advance(120_000);
+    expect(cluster.node("n1").values.length).toBe(8);
+  });
+});
+
 test("a backlog finishes over a link that delivers only three chunks every five minutes", async () => {
   await withBatchLimit(BatchBudget, 1, async () => {
     const cluster = await createCompactingPair();
