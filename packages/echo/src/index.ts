@@ -4,7 +4,8 @@ import { server as serveEcho } from "./server.ts";
 
 /** Registers the echo handler on a node. */
 export function server(node: Node): void {
-  node.refuseRoundedNumbers(echo);
+  // A caller's test double may implement only `serve`.
+  node.refuseRoundedNumbers?.(echo);
   serveEcho(node);
 }
 
