@@ -51,3 +51,10 @@ test("a seed gives the same history in new and reused realms", async () => {
   expect(runs).toHaveLength(2);
   expect(runs[1]).toEqual(runs[0]);
 });
+
+test("later runs load no further copies of the library", async () => {
+  // `Buffer` belongs to the thread, so it can collect the classes of all realms: two each, from four realms.
+  const path = createServer(`Buffer.classes ??= new Set();
+    if (Buffer.classes.add(RpcError).add(node.constructor).size > 8) request.echo = "another copy";`);
+  await simulate(path, ECHO);
+});
