@@ -1,8 +1,33 @@
+import { DurationsReporter } from "@gossip-glomers/config/durations";
 import { pathWithPython } from "@gossip-glomers/config/python";
-import { preset, selectTier } from "@gossip-glomers/config/vitest";
+import { preset, selectTier, type TierSettings } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 
+const DOCUMENT_TESTS = "test/*-in-documents.slow.test.ts";
+const COMMAND_TESTS = "test/commands-in-documents.slow.test.ts";
+
+/** Splits the slow tier across several Turborepo tasks, so that editing a page reruns few tests. */
+function selectTests(mode: string): TierSettings {
+  const slow = selectTier("slow");
+  if (mode === "slow") return { ...slow, exclude: [...slow.exclude, DOCUMENT_TESTS] };
+
+  const task = withOwnDurationsFile(slow, mode);
+  if (mode === "docs")
+    return { ...task, include: [DOCUMENT_TESTS], exclude: [...slow.exclude, COMMAND_TESTS] };
+  if (mode.startsWith("pages-")) {
+    return { ...task, include: [COMMAND_TESTS], env: { ...slow.env, PAGES_TASK: `test:${mode}` } };
+  }
+  return selectTier(mode);
+}
+
+/** Keeps the tasks from overwriting each other's durations. */
+function withOwnDurationsFile(tier: TierSettings, mode: string): TierSettings {
+  if (tier.reporters === undefined) return tier;
+  const others = tier.reporters.filter((reporter) => !(reporter instanceof DurationsReporter));
+  return { ...tier, reporters: [...others, new DurationsReporter(`.turbo/slow-durations.${mode}.json`)] };
+}
+
 export default defineConfig(({ mode }) => {
-  const tier = selectTier(mode);
+  const tier = selectTests(mode);
   return { ...preset, test: { ...preset.test, ...tier, env: { ...tier.env, PATH: pathWithPython() } } };
 });

@@ -1,4 +1,5 @@
 /** The commands of the pages that use the real clock. */
+import { REAL_TIME_TASK } from "./page-tasks.ts";
 import { createReadersProject, testPages } from "./run-pages.ts";
 
-testPages("real", createReadersProject());
+testPages([REAL_TIME_TASK], createReadersProject());

@@ -13,9 +13,10 @@ import { canTest } from "@gossip-glomers/config/languages";
 import { listSolutions } from "@gossip-glomers/config/published";
 import { afterAll, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
-import { type Document, documents, root } from "./documents.ts";
+import { type Document, root } from "./documents.ts";
+import { listPages } from "./page-tasks.ts";
 import { runProgram } from "./run-program.ts";
-import { acceptsExitCodes, matchesSample, parseSteps, type Step } from "./samples.ts";
+import { acceptsExitCodes, matchesSample, parseSteps, REGISTRY_COMMAND, type Step } from "./samples.ts";
 import { serveGlomers, skipPagesOfValidRuns } from "./warm-glomers.ts";
 
 const hasPython = canTest("python3");
@@ -92,8 +93,6 @@ set -e
 
 const EXIT_CODE_LINE = /-- exit code (\d+) --\n/g;
 
-export const REGISTRY_COMMAND: RegExp = /^(npm install|npx -y pnpm@12) (.*)$/;
-
 /** A page runs in one shell, so that a `cd` lasts. This line separates the outputs of its blocks. */
 const END_OF_STEP = "-- end of block --";
 
@@ -101,16 +100,6 @@ function renderStep({ commands, samples }: Step): string {
   const lines = commands.filter((line) => !REGISTRY_COMMAND.test(line));
   return [`has_sample=${samples.length > 0}`, ...lines, `echo "${END_OF_STEP}"`].join("\n");
 }
-
-interface Page extends Document {
-  readonly steps: readonly Step[];
-}
-
-export const pages: readonly Page[] = documents
-  // Its JSON is generated from the schemas, and protocol's own tests keep it up to date.
-  .filter(({ path }) => path !== "packages/protocol/docs/messages.md")
-  .map((document) => ({ ...document, steps: parseSteps(document.text) }))
-  .filter(({ steps }) => steps.length > 0);
 
 const COPIED_ENTRIES = ["attempts", "dist", "examples", "package.json", "src"];
 
@@ -170,18 +159,9 @@ export async function checkPage(
   return problems;
 }
 
-/** These start processes on the real clock: with `--bin`, or to confirm a crash. */
-const PAGES_IN_REAL_TIME: readonly string[] = [
-  "docs/guides/debug.md",
-  "docs/guides/typescript.md",
-  "docs/reference/faults.md",
-  "packages/echo/README.md",
-];
-
-/** Defines a test for each page that uses this clock. */
-export function testPages(clock: "virtual" | "real", project: Project): void {
-  const selected = pages.filter(({ path }) => PAGES_IN_REAL_TIME.includes(path) === (clock === "real"));
-  test.for(selected)(
+/** Defines a test for each page of these Turborepo tasks. */
+export function testPages(tasks: readonly string[], project: Project): void {
+  test.for(tasks.flatMap(listPages))(
     "the commands in $path run, and print its samples",
     { timeout: GO_BUILD_TIMEOUT_MS },
     async (page, { expect, skip }) => {

@@ -117,3 +117,6 @@ function compileLine(line: string): string {
   const escaped = line.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
   return `${escaped.replaceAll(ELLIPSIS, ".*")}\n`;
 }
+
+/** Matches the commands that need a registry, which the tests do not run. */
+export const REGISTRY_COMMAND: RegExp = /^(npm install|npx -y pnpm@12) (.*)$/;

@@ -9,6 +9,7 @@ import { listSolutions } from "@gossip-glomers/config/published";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { ViteUserConfig } from "vitest/config";
+import { listPages, REAL_TIME_TASK, VIRTUAL_TIME_TASKS } from "./page-tasks.ts";
 import { listReachedFiles } from "./reached-files.ts";
 import { runProgram } from "./run-program.ts";
 
@@ -42,7 +43,18 @@ const tracked = execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "
 beforeAll(async () => {
   const { code, stdout, output } = await runProgram(
     join(root, "node_modules/.bin/turbo"),
-    ["run", "build", "manuals", "typecheck", "test", "test:slow", "test:real", "maelstrom", "--dry=json"],
+    [
+      "run",
+      "build",
+      "manuals",
+      "typecheck",
+      "test",
+      "test:slow",
+      "test:docs",
+      "test:real",
+      "maelstrom",
+      "--dry=json",
+    ],
     { cwd: root },
   );
   expect(code, output).toBe(0);
@@ -208,6 +220,49 @@ test.each(["test:slow", "test:real"])("bumping a pinned language reruns %s", (na
   }
 });
 
+const CI = "@gossip-glomers/ci";
+const PAGE_TASKS = [...VIRTUAL_TIME_TASKS, REAL_TIME_TASK];
+
+/** These hash only some pages, although `documents.ts` loads all of them. They have their own tests below. */
+const PARTIAL_READERS = [`${CI}#test:slow`, `${CI}#${REAL_TIME_TASK}`];
+
+test.each([
+  ["docs/internals/releasing.md", []],
+  ["packages/kafka/README.md", ["test:pages-kafka"]],
+  ["docs/guides/debug.md", ["test:real"]],
+])("editing %s reruns only the checks of all pages, and %j", (page, ownTasks) => {
+  const rerun = tasks.filter((task) => task.directory === "tooling/ci" && collectHashedFiles(task).has(page));
+  expect(rerun.map(({ task }) => task).sort()).toEqual(["test", "test:docs", ...ownTasks]);
+});
+
+test.each(PAGE_TASKS)("%s reruns when its pages, its code, the CLI or a solution changes", (name) => {
+  const task = findTask(`${CI}#${name}`);
+  expect(task.command).toBe(`vitest run --mode ${name.replace("test:", "")}`);
+  const testFiles = name === REAL_TIME_TASK ? "**/*.real.test.ts" : "test/commands-in-documents.slow.test.ts";
+  const entries = tracked.filter((file) => matchesGlob(file, `tooling/ci/{vitest.config.ts,${testFiles}}`));
+  const solutionFiles = tracked.filter((file) => /^packages\/[^/]+\/(src|attempts|examples)\//.test(file));
+  const mustBeHashed = [
+    ...listPages(name).map(({ path }) => path),
+    ...listReachedFiles(entries, { root, tracked, readsData: false }),
+    ...listJudgeSources(),
+    ...solutionFiles.filter((file) => !/\.(test|bench)\.ts$/.test(file)),
+  ];
+  const hashed = collectHashedFiles(task);
+  expect(mustBeHashed.filter((file) => !hashed.has(file))).toEqual([]);
+});
+
+test("this package's other slow tests hash everything but the manual, and do not import its pages", async () => {
+  const task = findTask(`${CI}#test:slow`);
+  const hashed = collectHashedFiles(task);
+  expect(tracked.filter((file) => !hashed.has(file) && !/^(docs|packages)\/.*\.md$/.test(file))).toEqual([]);
+  for (const file of await listEntryFiles(task)) {
+    const source = readFileSync(join(root, file), "utf8");
+    expect(source, `Rename ${file} to NAME-in-documents.slow.test.ts`).not.toMatch(
+      /^import \{[^}]*\b(documents|pages)\b/m,
+    );
+  }
+});
+
 /** Returns the files hashed by a task or its dependencies. Paths are relative to the root. */
 function collectHashedFiles(task: Task): ReadonlySet<string> {
   const files = new Set(globalFiles);
@@ -239,12 +294,12 @@ function matchesAny(file: string, globs: readonly string[]): boolean {
 }
 
 describe("no cached result outlives a change to a file that it depends on", () => {
-  test.each(["build", "bundle", "fonts", "typecheck", "test", "test:slow", "test:real"])(
+  test.each(["build", "bundle", "fonts", "typecheck", "test", "test:slow", "test:docs", "test:real"])(
     "%s hashes all that its code names",
     async (name) => {
       const planned = tasks.filter(({ task, command }) => task === name && command !== "<NONEXISTENT>");
       expect(planned).not.toEqual([]);
-      for (const task of planned) {
+      for (const task of planned.filter(({ taskId }) => !PARTIAL_READERS.includes(taskId))) {
         const hashed = collectHashedFiles(task);
         const entries = await listEntryFiles(task);
         const reached = listReachedFiles(entries, { root, tracked, readsData: name !== "typecheck" });

@@ -1,0 +1,53 @@
+/** Checks the commands in the docs without running them. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { listFolder } from "@gossip-glomers/config/stray-files";
+import { expect, test } from "vitest";
+import { documents, root } from "./documents.ts";
+import { listPages, pages, REAL_TIME_TASK, VIRTUAL_TIME_TASKS } from "./page-tasks.ts";
+import { REGISTRY_COMMAND } from "./samples.ts";
+
+test.each(pages)("exactly one task runs the commands in $path", (page) => {
+  const tasks = [...VIRTUAL_TIME_TASKS, REAL_TIME_TASK].filter((task) => listPages(task).includes(page));
+  expect(tasks, "List the page in the inputs of one task in tooling/ci/turbo.json").toHaveLength(1);
+});
+
+test("install and pnpm commands name packages and scripts that exist", () => {
+  const manifests = ["packages", "tooling"].flatMap((group) =>
+    listFolder(join(root, group)).map((name) => join(group, name, "package.json")),
+  );
+  // The docs may install our own packages, and tools that we depend on.
+  const names = manifests.flatMap((path): string[] => {
+    const { name, dependencies, devDependencies } = JSON.parse(readFileSync(join(root, path), "utf8"));
+    return [name, ...Object.keys({ ...dependencies, ...devDependencies })];
+  });
+  const { scripts } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  const lines = pages.flatMap(({ steps }) => steps).flatMap(({ commands }) => commands);
+  for (const line of lines) {
+    const [, tool, rest = ""] = REGISTRY_COMMAND.exec(line) ?? [];
+    const words = rest
+      .trim()
+      .split(/\s+/)
+      .filter((word) => !/^(-|git\+)/.test(word));
+    if (tool === "npm install") expect(names).toEqual(expect.arrayContaining(words));
+    else if (tool !== undefined) expect(Object.keys(scripts)).toContain(words.find((word) => word !== "run"));
+  }
+});
+
+test("commands in running text use options that exist", () => {
+  const options = readFileSync(join(root, "docs/reference/options.md"), "utf8").split(/^## glomers /m);
+  const unknown = documents.flatMap(({ path, text }) =>
+    [...text.matchAll(/`glomers ((?:maelstrom )?[a-z]+)( [^`]*)?`/g)].flatMap(
+      ([mention, command, rest = ""]) => {
+        const section = options.find((candidate) => candidate.startsWith(`${command}\n`));
+        if (section === undefined) return command === "maelstrom" ? [] : [`${path}: ${mention}`];
+        const flags = rest.replace(/ -- .*/, "").match(/(?<= )--?[a-z][a-z-]*/g) ?? [];
+        const isPassedOn = command === "maelstrom test";
+        return flags.every((flag) => isPassedOn || flag === "--help" || section.includes(flag))
+          ? []
+          : [`${path}: ${mention}`];
+      },
+    ),
+  );
+  expect(unknown).toEqual([]);
+});
