@@ -25,7 +25,7 @@ beforeEach(async () => {
     // its range.
     const manifest = { ...readManifest(join(folder, "package.json")), version: "1.0.0" };
     writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
-    writeFileSync(join(folder, "CHANGELOG.md"), "## 1.0.0\n");
+    writeFileSync(join(folder, "CHANGELOG.md"), "# Changelog\n\n## 1.0.0\n");
   }
   runGit("init", "--initial-branch=main");
   commit();
@@ -74,20 +74,28 @@ test("a fix to a solution needs a release of both command lines, and one changes
   expect(await listMissing()).toEqual([]);
 });
 
-test("a change to a private package needs a release of the command line, but of no solution", async () => {
+const CLI_PACKAGES = ["glomers", "@gossip-glomers/workbench"];
+
+test.each(CLI_PACKAGES)("a change to a private package needs only a changeset for %s", async (name) => {
   change("tooling/checkers/src/verdict.ts");
   expect(await listMissing()).toEqual(["glomers", "workbench"]);
-  // The workbench shares its version with glomers. Without a changeset for the workbench, its changelog would
-  // say "No changes".
-  addChangeset("glomers");
-  expect(await listMissing()).toEqual(["workbench"]);
-  addChangeset("@gossip-glomers/workbench");
+  addChangeset(name);
   expect(await listMissing()).toEqual([]);
+});
+
+test.each(CLI_PACKAGES)("a changeset for %s appears once, in the changelog of glomers", (name) => {
+  addChangeset(name);
+  makeVersionsIn(copy);
+  const glomers = readFileSync(join(copy, "tooling/glomers/CHANGELOG.md"), "utf8");
+  expect(glomers.match(/Fix a bug/g)).toHaveLength(1);
+  const workbench = readFileSync(join(copy, "tooling/workbench/CHANGELOG.md"), "utf8");
+  expect(workbench).toContain("## 1.0.1\n\nSee the changelog of `glomers`.\n");
+  expect(workbench).not.toContain("Fix a bug");
 });
 
 test("correcting a changelog does not hide an unreleased change", async () => {
   change("packages/echo/src/server.ts");
-  change("packages/echo/CHANGELOG.md", "## 1.0.0\n\n- A corrected entry.\n");
+  change("packages/echo/CHANGELOG.md", "# Changelog\n\n## 1.0.0\n\n- A corrected entry.\n");
   expect(await listMissing()).toContain("echo");
 });
 
@@ -111,6 +119,7 @@ test("only the root's script makes versions, and a break then reaches no user as
   execFileSync(process.execPath, ["tooling/config/src/versioning/bin.ts", "version"], options);
   for (const { manifest, folder } of publishedPackages(copy)) {
     expect(manifest).toMatchObject({ version: "2.0.0" });
+    if (manifest.name === "@gossip-glomers/workbench") continue;
     expect(readFileSync(join(folder, "CHANGELOG.md"), "utf8")).toContain("Fix a bug.");
   }
   expect(readManifest(join(copy, "package.json")).version).toBe("2.0.0-git");
@@ -181,7 +190,7 @@ test("an empty changeset covers a refactoring before and after the next release,
   expect(await listMissing()).toEqual([]);
 
   addChangeset("@gossip-glomers/kafka");
-  expect(makeVersionsIn(copy)).toBe("## 1.0.0\n");
+  expect(makeVersionsIn(copy)).toBe("# Changelog\n\n## 1.0.0\n");
   commit();
   expect(await listMissing()).toEqual([]);
   change("packages/protocol/src/node.ts", "changed again\n");

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { readChangesets } from "@changesets/read";
 import { getPackages } from "@manypkg/get-packages";
 import { type Changeset, listInheritedChangesets } from "./inherited.ts";
+import { replaceEntriesWithReferences } from "./workbench-changelog.ts";
 
 const PLANNING_COMMANDS = ["status", "version"];
 
@@ -19,7 +20,10 @@ const { status, error } = spawnSync("changeset", args, { stdio: "inherit", env }
 // Delete the inherited changesets, because only a successful `version` consumes them.
 for (const file of files) rmSync(file, { force: true });
 if (error !== undefined) throw error;
-if (args[0] === "version" && status === 0) await updateRootVersion();
+if (args[0] === "version" && status === 0) {
+  await updateRootVersion();
+  await trimWorkbenchChangelog();
+}
 process.exitCode = status ?? 1;
 
 /**
@@ -34,6 +38,14 @@ async function updateRootVersion(): Promise<void> {
   if (published === undefined) return;
   const version = `${published.packageJson.version}-git`;
   writeFileSync(path, `${JSON.stringify({ ...manifest, version }, null, 2)}\n`);
+}
+
+async function trimWorkbenchChangelog(): Promise<void> {
+  const { packages } = await getPackages(process.cwd());
+  const workbench = packages.find(({ packageJson }) => packageJson.name === "@gossip-glomers/workbench");
+  if (workbench === undefined) return;
+  const path = join(workbench.dir, "CHANGELOG.md");
+  writeFileSync(path, replaceEntriesWithReferences(readFileSync(path, "utf8")));
 }
 
 /**
