@@ -2,7 +2,7 @@
 import { VIRTUAL_TIME_TASKS } from "./page-tasks.ts";
 import { createReadersProject, testPages } from "./run-pages.ts";
 
-// biome-ignore lint/suspicious/noUndeclaredEnvVars: `vitest.config.ts` sets it.
+// `vitest.config.ts` sets this variable.
 const task = process.env.PAGES_TASK;
 
 testPages(task === undefined ? VIRTUAL_TIME_TASKS : [task], createReadersProject());
