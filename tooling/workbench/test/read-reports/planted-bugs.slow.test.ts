@@ -2,8 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { createProject } from "@gossip-glomers/config/create-project";
-import { expect, test } from "vitest";
-import { fixture, glomers, glomersAtSmallTerminal, SMALL_TERMINAL } from "../utils/glomers.ts";
+import { expect, test, vi } from "vitest";
+import * as challengeReports from "../../src/challenges/run/render-failure.ts";
+import * as testReports from "../../src/run/print-run.ts";
+import { fixture, glomersAtSmallTerminal, SMALL_TERMINAL } from "../utils/glomers.ts";
 import { script } from "../utils/lines-of-a-lost-value.ts";
 import { omitListing } from "../utils/one-screen.ts";
 import { findFalseListings } from "../utils/true-listing.ts";
@@ -116,6 +118,26 @@ const MAX_LISTING_ROWS = 30;
 /** These rows stay whole, so that the user can copy them. */
 const LINK_OR_COMMAND = /^(Page|Logs|More|Again) /;
 
+const WIDE_COLUMNS = 100;
+
+/** Renders each report of the current test at a second width, which saves running the command twice. */
+function collectWideReports(): readonly string[] {
+  const reports: string[] = [];
+  const { printRun } = testReports;
+  vi.spyOn(testReports, "printRun").mockImplementation((run, folder, context, options) => {
+    const { rows: _rows, ...unlimitedHeight } = context.output;
+    const output = { ...unlimitedHeight, columns: WIDE_COLUMNS, print: (text: string) => reports.push(text) };
+    printRun(run, folder, { ...context, output }, options);
+    printRun(run, folder, context, options);
+  });
+  const { renderFailure } = challengeReports;
+  vi.spyOn(challengeReports, "renderFailure").mockImplementation((run, failure, presentation) => {
+    reports.push(renderFailure(run, failure, { ...presentation, columns: WIDE_COLUMNS }).text);
+    return renderFailure(run, failure, presentation);
+  });
+  return reports;
+}
+
 test.each([
   ["the setup", "gossip", "peer !== self.id", 'peer !== "n2"'],
   ["the handler of the write", "gossip", "outbox.push(message)", "outbox.unshift(message)"],
@@ -142,14 +164,16 @@ test.each([
     "wire.mjs": readFileSync(fixture("lost-values/wire.mjs"), "utf8"),
   });
   const command = [...args, "--module", "node.mjs", "--seed", "1"];
-  const { code, out } = await glomers(folder, ...command);
-  expect(code, out).toBe(1);
+  const wideReports = collectWideReports();
+  const narrow = await glomersAtSmallTerminal(folder, ...command);
+  expect(narrow.code, narrow.out).toBe(1);
+
+  const out = wideReports.join("\n");
   expect(out).toMatch(new RegExp(`^[ ▶] [ ⋮] node\\.mjs:${line} `, "m"));
   expect(findFalseListings(out, folder), out).toEqual([]);
   const listingRows = out.split("\n").length - omitListing(out).split("\n").length;
   expect(listingRows, out).toBeLessThanOrEqual(MAX_LISTING_ROWS);
 
-  const narrow = await glomersAtSmallTerminal(folder, ...command);
   expect(narrow.out).toContain(` node.mjs:${line} `);
   const rows = narrow.out.split("\n").filter((row) => !LINK_OR_COMMAND.test(row));
   expect(rows.filter((row) => row.length > SMALL_TERMINAL.columns)).toEqual([]);

@@ -12,7 +12,7 @@ import {
   symlinkSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
@@ -133,7 +133,8 @@ const binFolder = join(import.meta.dirname, "../../node_modules/.installed");
 mkdirSync(binFolder, { recursive: true });
 if (!existsSync(join(binFolder, "glomers"))) {
   try {
-    symlinkSync(bin, join(binFolder, "glomers"));
+    // Use a relative link, so that a copied checkout runs its own build.
+    symlinkSync(relative(binFolder, bin), join(binFolder, "glomers"));
   } catch {
     // Another worker has just created the link.
   }
