@@ -72,9 +72,16 @@ const NODES: { readonly [name: string]: () => Handlers } = {
   },
 };
 
+function getCorrectNode(name: string): () => Handlers {
+  const node = NODES[name];
+  if (node === undefined)
+    throw new Error(`NODES has no entry for the example "${name}". Add a correct node.`);
+  return node;
+}
+
 describe.each(exampleNames)("the example %s", (name) => {
   const workload = selectWorkload(name);
-  const node = NODES[name] ?? (() => ({}));
+  const node = getCorrectNode(name);
 
   test("passes a correct node that pauses for longer than the timeout", async () => {
     const { valid, run } = await runDefined(workload, node, ["--time-limit", "6", "--at", "1-3s pause n0"]);
@@ -94,7 +101,7 @@ describe.each(exampleNames)("the example %s", (name) => {
 test.each(exampleNames.filter((name) => name !== "bank"))(
   "%s fails nodes that do not share their state",
   async (name) => {
-    const node = NODES[name] ?? (() => ({}));
+    const node = getCorrectNode(name);
     expect((await runDefined(selectWorkload(name), node, ["--node-count", "3"])).valid).toBe(false);
   },
 );
