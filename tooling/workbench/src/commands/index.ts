@@ -99,7 +99,8 @@ Run glomers maelstrom COMMAND --help for details.`,
 export const programDescription = `Learn distributed systems by solving the Gossip Glomers, six challenges by
 Fly.io, in any language. You write a node, a program that exchanges JSON
 messages. glomers runs a cluster of your nodes, injects faults, and shows
-the message and the line of code that caused a failure.
+the messages that led to a failure. For JavaScript, TypeScript, Python, Go
+and Rust, it can also list the code that handled them.
 
 Start here. When you pass a challenge, glomers tells you what to do next.
   glomers new echo --library --empty
