@@ -3,7 +3,7 @@
  *
  * The reporter is created outside the command, so that it writes a result no matter how the command ends.
  */
-import { mkdirSync, writeFileSync } from "node:fs";
+import { lstatSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
 import {
@@ -132,7 +132,9 @@ export class ResultReporter {
     const text = renderJunit(result, this.#surroundings.env.JENKINS_URL ? "jenkins" : "common");
     try {
       mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, text);
+      // A pipe or `/dev/stdout` cannot be overwritten, so it must receive only the final result.
+      const isRegularFile = lstatSync(path, { throwIfNoEntry: false })?.isFile() ?? true;
+      writeFileSync(path, this.#isFinished || isRegularFile ? text : "");
       return null;
     } catch (error) {
       return `--junit ${junitFile} cannot be written: ${error instanceof Error ? error.message : error}`;

@@ -4,7 +4,9 @@ import { prepareOutputFile, writeOutputFile } from "../files.ts";
 
 /** Replaces the file's rows with a single row named `setup`, which gives the reason. */
 export function writeSetupRow(path: string, reason: string, directory: string): void {
-  const result = { rows: [{ id: "setup", outcome: "not run", reason }], summary: reason, programs: {} };
+  // Scripts may read these fields from every row.
+  const row = { id: "setup", challenge: "setup", what: "", arguments: "", outcome: "not run", reason };
+  const result = { rows: [row], summary: reason, programs: {} };
   try {
     const file = prepareOutputFile("--json", path, directory);
     if (file !== null) writeOutputFile(file, `${JSON.stringify(result)}\n`);

@@ -1,8 +1,9 @@
 /** However a command ends, its JSON and JUnit results are green only if its exit code is 0. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { closeSync, constants, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { Interruption } from "../../src/cli/interruption.ts";
 import { NO_RESULT_YET } from "../../src/result/options.ts";
@@ -134,6 +135,24 @@ describe("test, sweep and challenges", () => {
     const { code } = await signalWith("SIGKILL")(folder, ...longSweep.split(" "), "--junit", "result.xml");
     expectJunit(folder, code, NO_RESULT_YET);
   });
+
+  it("a sweep does not attribute an inconclusive run's warning to valid runs", async () => {
+    const args = `${SWEEP} --module storm.cjs --time-limit 10 --latencies 0`.split(" ");
+    const { out } = await glomers(createProject(FILES), ...args);
+    expect(out).toContain("0 valid, 0 invalid, 1 unknown");
+    expect(out).not.toMatch(/In \d+ valid run/);
+  });
+
+  it("a pipe receives only the final JUnit document", async () => {
+    const folder = createProject(FILES);
+    const path = join(folder, "pipe");
+    execFileSync("mkfifo", [path]);
+    const pipe = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+    onTestFinished(() => closeSync(pipe));
+    await glomers(folder, ...TEST.split(" "), "--module", "right.cjs", "--junit", path);
+    const documents = readFileSync(pipe, "utf8").match(/<testsuites .*/g);
+    expect(documents).toEqual([expect.stringContaining('failures="0" errors="0"')]);
+  });
 });
 
 it.each([
@@ -158,6 +177,7 @@ it.each([
   const result = await glomersWithEnv(env, path, "maelstrom", "challenges", part, "--json", file);
   expect(result.code).toBe(code);
   const [row] = JSON.parse(readFileSync(file, "utf8")).rows;
+  for (const field of ["id", "challenge", "what", "arguments"]) expect(row[field]).toBeTypeOf("string");
   expect(row.outcome).not.toBe("passed");
   expect(JSON.stringify(row)).toContain(reason);
 });
