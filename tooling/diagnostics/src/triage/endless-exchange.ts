@@ -18,6 +18,7 @@ import {
   isBetweenNodes,
   Journal,
   type Nanoseconds,
+  perRun,
   type Run,
   type SendEvent,
   type TraceEvent,
@@ -169,7 +170,9 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
   if (originCount === 0) return null;
 
   const payload = fingerprintPayload(candidate);
-  const isCopy = (message: SendEvent) => fingerprintPayload(message) === payload;
+  // Compare the types first, because fingerprints are slow and even a passing run can get here.
+  const isCopy = (message: SendEvent) =>
+    typeOf(message) === typeOf(candidate) && fingerprintPayload(message) === payload;
   const links = new Map(finalCopies.map(({ src, dest }) => [`${src} ${dest}`, { src, dest }]));
   const copiesByLink = [...links.values()].map(({ src, dest }) =>
     Journal.of(run).sentOnLink(src, dest).filter(isCopy),
@@ -212,11 +215,15 @@ function measureMaxReactionDelay(copies: readonly SendEvent[]): Nanoseconds {
   return (duration / copies.length) * MAX_REACTION_FRACTION;
 }
 
+const groupRequestsByFields = perRun((run: Run) =>
+  groupBy(clientRequests(run), ({ request }) => fingerprintFields(request)),
+);
+
 /** Counts the client requests with the same fields as `message`. Returns 0 if `message` has no fields. */
 export function countRequestsWithSameFields(run: Run, message: SendEvent): number {
   const fields = fingerprintFields(message);
   if (fields === "{}") return 0;
-  return clientRequests(run).filter(({ request }) => fingerprintFields(request) === fields).length;
+  return groupRequestsByFields(run).get(fields)?.length ?? 0;
 }
 
 /** In a loop, every node that sends a copy also receives one. */
