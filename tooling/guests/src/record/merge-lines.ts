@@ -9,16 +9,16 @@ import { type Draft, type DraftLine, toLineKey } from "./drafts.ts";
 export function groupVisits({ lines }: Draft): ReadonlyMap<DraftLine, DraftLine> {
   const firsts = new Map<DraftLine, DraftLine>();
   let first: DraftLine | undefined;
-  let hasMessages = false;
+  let isNotable = false;
   for (const line of lines) {
-    // In a one-line loop, do not merge iterations that send messages. Each iteration has different values to
-    // show.
-    const beginsNewPass = line.statement.action === "pass" && hasMessages;
+    // In a one-line loop, do not merge iterations that send messages or interfere. Each iteration has
+    // different values to show.
+    const beginsNewPass = line.statement.action === "pass" && isNotable;
     if (first === undefined || beginsNewPass || !continuesLine(first, line)) {
       first = line;
-      hasMessages = false;
+      isNotable = false;
     }
-    hasMessages ||= line.messages.length > 0;
+    isNotable ||= line.messages.length > 0 || line.interference !== undefined;
     firsts.set(line, first);
   }
   return firsts;

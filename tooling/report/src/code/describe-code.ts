@@ -6,6 +6,7 @@ import {
   type Execution,
   hasPlace,
   isExactRecord,
+  Journal,
   type LineFact,
   type Nanoseconds,
   printExactJson,
@@ -72,20 +73,37 @@ export function describeExecution(
   return `${title} from ${senderOf(handled)}${idNote}: ${summarizeBody(handled)}`;
 }
 
+interface PassageStart {
+  readonly isResumed: boolean;
+  readonly functionName: string;
+  readonly start: number;
+}
+
 /** Returns the title of a passage, such as `n0 resumes its work on message 14, in flush`. */
 export function describePassage(
   execution: Execution,
-  { isResumed, functionName }: { readonly isResumed: boolean; readonly functionName: string },
+  { isResumed, functionName, start }: PassageStart,
   run: Run | null,
   options: { readonly showsMessageId?: boolean } = {},
 ): string {
-  const { node, message, at } = execution;
+  const { node, message } = execution;
   const place = functionName === "" ? "" : `, in ${functionName}`;
-  if (isResumed)
-    return `${node} resumes its work ${message === null ? `from ${formatStart(at)}` : `on message ${message}`}${place}`;
+  if (isResumed) return `${node} resumes ${describeWork(execution, start, run)}${place}`;
   const handled = run?.messages.get(message ?? -1);
   const isNamedAfterType = handled !== undefined && typeOf(handled) === functionName;
   return describeExecution(execution, run, options) + (isNamedAfterType ? "" : place);
+}
+
+/** After its reply, a request is only where the work began. A worker that it started may now serve others. */
+function describeWork({ message, at, lines }: Execution, start: number, run: Run | null): string {
+  if (message === null) return `its work from ${formatStart(at)}`;
+  const request = run?.messages.get(message);
+  const reply = run && request && Journal.of(run).replyTo(request);
+  const hasReplied = lines.some(
+    ({ messages, order = 0, resumption }) =>
+      messages.includes(reply?.id ?? -1) && (resumption?.order ?? order) < start,
+  );
+  return hasReplied ? `background work that message ${message} started` : `its work on message ${message}`;
 }
 
 /** As precise as the diagram, so that two ticks of a timer can be told apart. */

@@ -11,7 +11,9 @@ export interface Passage {
   readonly excerpt: Excerpt;
   /** Whether an earlier passage shows the same execution. */
   readonly isResumed: boolean;
-  /** Whether no later passage does. */
+  /** The `order` of the first row. */
+  readonly start: number;
+  /** Whether no later passage shows it. */
   readonly isLast: boolean;
   /** The function of the first row. Empty if it is anonymous or unknown. */
   readonly functionName: string;
@@ -53,7 +55,7 @@ export function layOut(excerpts: readonly Excerpt[], code: RunCode): Passage[] {
     const foreign = others.flatMap((other) => listEntries(other, excerpts)).map(({ part }) => getOrder(part));
     return splitIntoPassages(excerpt, listEntries(excerpt, excerpts), foreign, code);
   });
-  return passages.sort((a, b) => getStart(a.rows) - getStart(b.rows));
+  return passages.sort((a, b) => a.start - b.start);
 }
 
 /** Returns the recorded lines that a passage stands for, including those that the listing omits. */
@@ -66,7 +68,7 @@ export function expandPassage({ excerpt, bounds }: Passage, code: RunCode): Row[
   const [from, to] = bounds;
   const whole = { ...excerpt, lines: excerpt.execution.lines };
   const passages = splitIntoPassages(whole, listEntries(whole, [whole], bounds), bounds, code);
-  return passages.flatMap(({ rows }) => (from < getStart(rows) && getStart(rows) < to ? rows : []));
+  return passages.flatMap(({ rows, start }) => (from < start && start < to ? rows : []));
 }
 
 function nameFunction(rows: readonly Row[], { tree }: Excerpt): string {
@@ -177,6 +179,7 @@ function splitIntoPassages(
     excerpt,
     rows,
     functionName: nameFunction(rows, excerpt),
+    start: getStart(rows),
     isResumed: index > 0,
     isLast: index === cuts.length,
     bounds: [cuts[index - 1] ?? -1, cuts[index] ?? Number.POSITIVE_INFINITY],

@@ -70,8 +70,9 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
   );
 
   test("is listed without a mark if the other handler only gave up", async () => {
-    const { listing, marked } = await report("sending-flag.cjs", ["challenges", "3c"]);
+    const { out, listing, marked } = await report("sending-flag.mjs", ["challenges", "3c"]);
     expect(listing).toMatch(/await call.*queue\.push.*if \(link\.sending\) return.*link\.sending = false;/s);
+    expect(out).toContain("resumes background work");
     expect(marked).toEqual([]);
   });
 
@@ -94,6 +95,15 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
     expect(marked, out).toEqual([]);
     expect(out).toContain("item !== 60");
   });
+});
+
+test.each([
+  ["total = delta", script("g-counter", 1, "0.6s n0 add 3", "0.7s n0 add 4")],
+  ["next++ % 2", script("unique-ids", 1, ...[1, 2, 3, 4].map((tenths) => `0.${tenths}s n0 generate`))],
+])("an overlap on a logged statistic is not blamed for `%s`", async (bug, args) => {
+  const { out, listing, marked } = await report("logged-statistics.mjs", ["test", ...args]);
+  expect(marked, out).toEqual([]);
+  expect(listing).toContain(bug);
 });
 
 test("of overlapping calls, the listing follows the one that failed, and names each function", async () => {

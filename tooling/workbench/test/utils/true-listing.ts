@@ -6,7 +6,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ExecutedLine, Execution, RunCode } from "@gossip-glomers/history";
 
-const TITLE = /^ {2}(n\d+) (?:(?:handles|resumes its work on) message (\d+)|runs at|resumes its work from)/;
+const TITLE =
+  /^ {2}(n\d+) (?:(?:handles|resumes its work on|resumes background work that) message (\d+)|runs at|resumes its work from)/;
 const STATEMENT = /^([ ▶]) [ ⋮] (\S+):(\d+) ([ │]*)([^ │←].*)/;
 const HEADING = /^[ │]+(back )?in [^#/]*:$/;
 

@@ -39,6 +39,11 @@ it.each([
     "names its functions",
     "const o = {}; const f = () => 1; o.g = [f].map(function h(a) { return a.name + h.name; }); return o;",
   ],
+  [
+    "has a private getter",
+    "class A { #n = 0; get #next() { return ++this.#n; } f() { if (this.#next) return this.#next; } } return new A().f();",
+  ],
+  ["yields nothing", "function* f() { yield\n yield* [1] } return [...f()];"],
   ["falls through", "let a = 0; switch (a) { case 0: a++; default: a++; } return a;"],
   [
     "has a generator",
@@ -80,6 +85,11 @@ function recordLines(body: string) {
 it("shows no element whose index the statement has changed", () => {
   const lines = recordLines("const ids = [10, 20]; let i = 0; ids[i] = ++i;");
   expect(lines.at(-1)?.values).toEqual([{ name: "i", text: "1" }]);
+});
+
+it("does not take a suspended generator for the caller of the next function", () => {
+  const lines = recordLines("function* g() { yield 1; }\nconst f = (a) => a;\nf(g().next());");
+  expect(lines.at(-1)?.call).toMatchObject({ name: "f", caller: { statement: { line: 3 } } });
 });
 
 it("lists the keys of a large object only once", () => {

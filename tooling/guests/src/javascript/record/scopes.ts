@@ -40,6 +40,16 @@ export function findDefinedNames(program: Program): ReadonlyMap<unknown, string>
   return names;
 }
 
+/** Returns the names of private getters, such as `#next`. At run time, they cannot be told from fields. */
+export function findPrivateGetters(program: Program): ReadonlySet<string> {
+  const names = new Set<string>();
+  full(program, (node) => {
+    if (node.type === "MethodDefinition" && node.kind === "get" && node.key.type === "PrivateIdentifier")
+      names.add(`#${node.key.name}`);
+  });
+  return names;
+}
+
 /** Whether a function's body may move into a block, where a nested function's name must not be declared twice. */
 export function fitsInBlock({ body }: FunctionNode, locals: Locals): boolean {
   if (body.type !== "BlockStatement") return true;

@@ -47,7 +47,11 @@ export function labelInterference(run: RunRecords, wrong: ReadonlySet<number>): 
 }
 
 /** Returns the criteria by which candidates are compared, the most important first. */
-function rankCandidate(candidate: Candidate, relevance: Relevance, { messages }: RunRecords): number[] {
+function rankCandidate(
+  candidate: Candidate,
+  relevance: Relevance,
+  { messages, cited }: RunRecords,
+): number[] {
   const { shape, culprit, waiting, other, later } = candidate;
   const drafts = [later.line.draft, other.line.draft];
   const peers = waiting.flatMap((line) => line.messages.map((id) => messages.get(id)?.dest ?? ""));
@@ -59,6 +63,7 @@ function rankCandidate(candidate: Candidate, relevance: Relevance, { messages }:
     drafts.filter((draft) => relevance.isCited(draft)).length,
     drafts.filter((draft) => relevance.isFailing(draft)).length,
     Number([later.line.draft.node, ...peers].some((node) => relevance.failingNodes.has(node))),
+    Number(waiting.some((line) => line.messages.some((id) => cited.has(id)))),
     -later.order,
     other.order,
   ];
@@ -78,7 +83,8 @@ function labelLines(candidate: Candidate, isLogic: (line: DraftLine) => boolean)
     ({ statement, order }) => statement === later.line.statement && order <= other.line.order,
   );
   const pieces = [
-    ["precedes", [usesOwnWrite ? stored?.line : undefined, earlier?.line, twin, ...ownWaiting.slice(1)]],
+    ["precedes", [usesOwnWrite ? stored?.line : undefined, earlier?.line, twin]],
+    ["requests", ownWaiting.slice(1)],
     ["waits", ownWaiting.slice(0, 1)],
     ["interferes", [other.line]],
     ["resumes", [later.line]],

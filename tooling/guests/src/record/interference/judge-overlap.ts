@@ -4,6 +4,7 @@ import {
   type DraftLine,
   findEffect,
   holdsValue,
+  isIdle,
   listCallers,
   type RunRecords,
 } from "../drafts.ts";
@@ -122,15 +123,20 @@ function judgeTotal(shape: Shape, overlap: Overlap, relevance: Relevance, run: R
   const counts = listRest(later).some((line) => relevance.feedsReply(line));
   switch (shape) {
     case "overwrite":
-      if (isAdd && isRelative(other))
+      if (isAdd && isRelative(other)) {
+        const isCounted =
+          relevance.feedsReply(later.line) ||
+          listExchanged(overlap, run).some((id) => relevance.mayFeedReply(id));
+        if (!isCounted) return null;
         return { shape, culprit: earlier === undefined ? undefined : later.line };
+      }
       return (isAdd || counts) && !copiesReply(later, run) ? { shape, culprit: undefined } : null;
     case "repeat": {
       // Both executions found the same key absent, and the second one went on to count it again.
       const countsAgain = listRest(later).some(
         (line) => line !== later.line && relevance.feedsReply(line) && line.accesses?.some(isRelative),
       );
-      const isDuplicate = isUnchanged(later.line) && !isObject(later.path.at(-1) ?? "") && countsAgain;
+      const isDuplicate = isIdle(later.line) && !isObject(later.path.at(-1) ?? "") && countsAgain;
       return { shape, culprit: isDuplicate ? later.line : undefined };
     }
     case "reread":

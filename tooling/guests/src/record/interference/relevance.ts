@@ -1,5 +1,14 @@
 /** Tells how an execution is linked to a failure: by the failing reply, by a cited message, or by the value. */
-import { getOrAdd, isClient, isExactRecord, printExactJson, type SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  getOrAdd,
+  isClient,
+  isExactRecord,
+  isNode,
+  printExactJson,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import type { Access, Draft, DraftLine, RunRecords } from "../drafts.ts";
 
 const ENVELOPE_FIELDS = ["type", "msg_id", "in_reply_to"];
@@ -17,6 +26,7 @@ export class Relevance {
   readonly #failing: ReadonlySet<Draft>;
   readonly #cited: ReadonlySet<Draft>;
   readonly #replyState: ReadonlySet<string>;
+  readonly #readKeys = new Set<string>();
   readonly #mentions = new Map<number, boolean>();
 
   /** @param wrong - the ids of the wrong reply and its request */
@@ -30,6 +40,10 @@ export class Relevance {
     this.end = reply?.sentAtOrder ?? Number.POSITIVE_INFINITY;
     this.#replyState = new Set(lines.flatMap(({ statement }) => statement.reads));
     this.failingNodes = new Set(failing.map(({ node }) => node));
+    for (const message of run.messages.values()) {
+      if (this.failingNodes.has(message.src) && typeOf(message) === "read")
+        this.#readKeys.add(toServiceKey(message));
+    }
     this.missingValue = run.isValueMissing ? run.value : undefined;
     this.isAboutTotal =
       run.value === undefined &&
@@ -83,6 +97,13 @@ export class Relevance {
     return statement.writes.some((name) => this.#replyState.has(name));
   }
 
+  /** Whether a message went to another node, or stored a key that the failing node reads from a service. */
+  mayFeedReply(id: number): boolean {
+    const message = this.#run.messages.get(id);
+    if (message === undefined) return false;
+    return (isNode(message.src) && isNode(message.dest)) || this.#readKeys.has(toServiceKey(message));
+  }
+
   /** Returns the handlers of the messages. If one forwards a request, as to a leader, adds the next handler. */
   #findHandlers(ids: ReadonlySet<number>): ReadonlySet<Draft> {
     const { drafts, messages } = this.#run;
@@ -94,6 +115,10 @@ export class Relevance {
     const forwarded = new Set(calls.flatMap((line) => line.messages));
     return new Set([...handlers, ...drafts.filter(({ message }) => forwarded.has(message ?? -1))]);
   }
+}
+
+function toServiceKey(call: SendEvent): string {
+  return `${call.dest} ${printExactJson(bodyField(call, "key") ?? null)}`;
 }
 
 /** Whether a message contains a key or a value with the given printed form. */

@@ -12,10 +12,8 @@ import {
   listValueNotes,
   listWaitNotes,
 } from "../../code/describe-code.ts";
-import { describeMisuse } from "../../code/interference.ts";
 import { expandPassage, layOut, listRecordedLines, type Passage, type Row } from "../../code/layout.ts";
 import { LineTree } from "../../code/line-tree.ts";
-import { misusesState } from "../../code/lines.ts";
 import { Outline } from "../../code/outline.ts";
 import { shortenPath } from "../../code/short-names.ts";
 import { readStatement } from "../../code/statement.ts";
@@ -33,13 +31,16 @@ export function shortenFile({ sources }: RunCode, path: string): string {
   return shortenPath(path, files);
 }
 
+/** The lines on which something went wrong, each with the notes that say what. */
+export type Marks = ReadonlyMap<ExecutedLine, readonly string[]>;
+
 interface ExecutionProps extends Props {
   readonly execution: Execution;
   /** The rows that the listing selected. Without them, the whole execution is shown. */
   readonly passage: Passage | undefined;
   /** Whether the execution performed the selected step. */
   readonly isOfStep: boolean;
-  readonly marked: ReadonlySet<ExecutedLine> | undefined;
+  readonly marked: Marks | undefined;
 }
 
 export function ExecutionView({
@@ -92,7 +93,7 @@ export function ExecutionView({
               node={node}
               place={formatShortPlace(row)}
               className={getRowClass(row)}
-              isMarked={row.kind === "line" && row.isFinal && marked?.has(row.line) === true}
+              mark={row.kind === "line" && row.isFinal ? marked?.get(row.line) : undefined}
               code={code}
               run={run}
             />
@@ -110,13 +111,13 @@ interface RowProps extends Props {
   readonly node: string;
   readonly place: string;
   readonly className: string;
-  readonly isMarked: boolean;
+  readonly mark: readonly string[] | undefined;
 }
 
-function RowView({ row, node, place, className, isMarked, code, run }: RowProps): JSX.Element {
+function RowView({ row, node, place, className, mark, code, run }: RowProps): JSX.Element {
   const placeCell = (
     <td class="place" title={row.line.file}>
-      {isMarked && <span class="mark">▶ </span>}
+      {mark !== undefined && <span class="mark">▶ </span>}
       {place}
     </td>
   );
@@ -131,8 +132,7 @@ function RowView({ row, node, place, className, isMarked, code, run }: RowProps)
   const { line, part, heading } = row;
   const waits = listWaitNotes(part.order === line.order ? [line] : []);
   const notes = [...listMessageNotes(part.messages, node, run), ...waits, ...listValueNotes(part, code)];
-  const facts = part.facts.map(describeFact);
-  if (isMarked && misusesState(line)) facts.push(describeMisuse(line, code.executions));
+  const facts = [...part.facts.map(describeFact), ...(mark ?? [])];
   return (
     <>
       {heading !== null && (

@@ -208,7 +208,11 @@ func (f *sourceFile) recordStatement(start token.Pos, statement ast.Stmt) {
 func (r *records) addOldValue(statement ast.Stmt) {
 	f := r.file
 	if changed := f.findChangedValue(statement); changed != nil {
-		r.add("OldValue", "%q, %s", f.quote(changed), f.quote(changed))
+		hasEvent := false
+		inspectHead(statement, func(node ast.Node) { hasEvent = hasEvent || f.isEvent(node) })
+		if _, isVariable := changed.(*ast.Ident); isVariable || !hasEvent {
+			r.add("OldValue", "%q, %s", f.quote(changed), f.quote(changed))
+		}
 	}
 	assignment, ok := statement.(*ast.AssignStmt)
 	if !ok || len(assignment.Lhs) > 1 || len(f.listWrittenState(statement)) == 0 || assignment.Tok == token.DEFINE {
