@@ -5,6 +5,7 @@ import { OptionError, option, positiveNumber, selectWorkload, textOption } from 
 import { defineCommand } from "../cli/command.ts";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import { createProgram } from "../program/program.ts";
+import { chooseBudget, REAL_TIME_SECONDS } from "../shrink/budget.ts";
 import { reproduceFailure } from "../shrink/reproduce.ts";
 import { leadsWith } from "../shrink/same-failure.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
@@ -28,7 +29,7 @@ export const shrink = defineCommand({
     budgetSeconds: option({
       flags: "--budget <s>",
       parse: positiveNumber,
-      description: "time limit in seconds; 30 by default, 120 in real time",
+      description: `time limit in seconds; by default a fixed amount of work, or ${REAL_TIME_SECONDS} in real time`,
     }),
     store: textOption("--store <dir>", "folder for stored runs", "store"),
   },
@@ -70,8 +71,8 @@ Exit codes:
     if (diagnosis !== null && found.outcome.kind === "judged" && !leadsWith(found.outcome, diagnosis)) {
       output.printError("note: the stored failure did not recur, so another failure of this seed is shrunk");
     }
-    const budgetMs = (options.budgetSeconds ?? (subject.kind === "bin" ? 120 : 30)) * 1000;
-    const small = await shrinkAndReport(found, budgetMs, resolve(directory, options.store), context);
+    const budget = chooseBudget(subject, options.budgetSeconds);
+    const small = await shrinkAndReport(found, budget, resolve(directory, options.store), context);
     return interruption.cause?.code ?? exitCodeForOutcome(small.outcome);
   },
 });

@@ -22,6 +22,7 @@ import { envOption, nameProgram, readProgramFlags, requireProgram } from "../pro
 import { withProjectWorkload } from "../program/find/project-defaults.ts";
 import { resolveProgram } from "../program/resolve-program.ts";
 import { resultOptions } from "../result/options.ts";
+import { REAL_TIME_SECONDS } from "../shrink/budget.ts";
 import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
 import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";
 import { runSweep, type Shard, type SweepOptions } from "../sweep/sweep.ts";
@@ -37,7 +38,6 @@ const DEFAULTS = {
     timeLimitSeconds: 10,
     recoverySeconds: 10,
     maxFailures: 10,
-    budgetSeconds: 30,
   },
   bin: {
     nodeCounts: [3, 5],
@@ -45,7 +45,6 @@ const DEFAULTS = {
     timeLimitSeconds: 15,
     recoverySeconds: 5,
     maxFailures: 1,
-    budgetSeconds: 120,
   },
 };
 
@@ -148,7 +147,7 @@ const command = defineCommand({
     budgetSeconds: option({
       flags: "--budget <s>",
       parse: nonNegativeNumber,
-      description: `time limit in seconds for shrinking the first failure of each cause; 0 disables shrinking${describeDefaults("budgetSeconds")}`,
+      description: `time limit in seconds for shrinking the first failure of each cause; 0 disables shrinking; by default a fixed amount of work, or ${REAL_TIME_SECONDS} with --bin`,
     }),
     store: textOption("--store <dir>", "folder for failing runs", "store"),
   },
@@ -187,7 +186,6 @@ Exit codes:
       recoverySeconds: values.recoverySeconds ?? defaults.recoverySeconds,
       allowsShortEndings: values.recoverySeconds === null,
       maxFailures: values.maxFailures ?? defaults.maxFailures,
-      budgetSeconds: values.budgetSeconds ?? defaults.budgetSeconds,
       testArguments: readForwardedArguments("sweep", reader),
     };
   },

@@ -18,12 +18,11 @@ import { exploreGuests } from "../run/run-guests.ts";
 import { defersSourceLines, runTest } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { isPreemptible, noteIgnoredPreemption, withSubjectDefaults } from "../run/test.ts";
+import { chooseBudget } from "../shrink/budget.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { adviseLateStart } from "./late-start.ts";
 import { replayAsScript } from "./replay-as-script.ts";
-
-const SHRINK_BUDGET_MS = 30_000;
 
 interface ExploreOptions {
   readonly workload: Workload;
@@ -98,7 +97,8 @@ export async function exploreAndReport(
     printRun(failure, folder, context);
     return interruption.cause?.code ?? exitCodeForOutcome(failure.outcome);
   }
-  const shrunk = await shrinkAndReport(scriptedFailure, SHRINK_BUDGET_MS, storage.root, context);
+  const budget = chooseBudget(scriptedFailure.subject, null);
+  const shrunk = await shrinkAndReport(scriptedFailure, budget, storage.root, context);
   return interruption.cause?.code ?? exitCodeForOutcome(shrunk.outcome);
 }
 

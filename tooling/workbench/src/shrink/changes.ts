@@ -90,11 +90,6 @@ export function withEndAt(options: TestOptions, end: Nanoseconds): TestOptions {
 
 const RELIABLE_NETWORK = { loss: 0, duplicate: 0, reorderMs: 0, slowMs: new Map<string, number>() };
 
-/** Whether the network randomly loses, duplicates, reorders or slows messages throughout the run. */
-export function hasNetworkFaults({ loss, duplicate, reorderMs, slowMs }: TestOptions): boolean {
-  return loss > 0 || duplicate > 0 || reorderMs > 0 || slowMs.size > 0;
-}
-
 export function withReliableNetwork(options: TestOptions): TestOptions {
   return { ...options, ...RELIABLE_NETWORK };
 }

@@ -21,3 +21,10 @@ test("compares a smaller run with the original", () => {
     "Before: 3 nodes, 283 operations, 13 faults, 900 messages.",
   ]);
 });
+
+test("names no duration if the limit on work ended the search", () => {
+  const timeout = { budgetSeconds: null, command: "glomers shrink --budget 300 run" };
+  expect(describeProgress({ seed: 14, runCount: 9, before, after: before, timeout }).at(-1)).toBe(
+    "Shrinking stopped at its default budget. More time may find a smaller run: glomers shrink --budget 300 run",
+  );
+});

@@ -21,7 +21,8 @@ import {
   withScript,
   withShorterGaps,
 } from "./changes.ts";
-import { findCitedTimes, findCompletions, findFailureTime, getRun } from "./extract-script.ts";
+import { findCompletions, findFailureTime, getRun } from "./extract-script.ts";
+import { partitionOperations } from "./witness.ts";
 
 export type Edit = (options: TestOptions) => TestOptions;
 
@@ -186,17 +187,6 @@ function listOperationLevels(run: CompletedRun): readonly (readonly Edit[])[] {
   const types = [...groupBy(others, ({ f }) => f).values()];
   const levels = [[operations, ...whole, ...types], ...parts, ...listChunkLevels(cited)];
   return levels.map((chunks) => chunks.map(removeOperations));
-}
-
-export function partitionOperations(
-  run: CompletedRun,
-): Record<"cited" | "others", readonly ScriptedOperation[]> {
-  const { operations } = getScript(run.options);
-  const citedTimes = findCitedTimes(run);
-  return {
-    cited: operations.filter(({ at }) => citedTimes.has(at)),
-    others: operations.filter(({ at }) => !citedTimes.has(at)),
-  };
 }
 
 /**

@@ -3,11 +3,11 @@
  * correct guess saves many long runs of delta debugging.
  */
 
-import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";
 import type { ScriptedOperation } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
-import { type Edit, partitionOperations, removeOperations } from "./edits.ts";
+import { type Edit, removeOperations } from "./edits.ts";
 import { findCompletions, getRun } from "./extract-script.ts";
+import { guessKeys, partitionOperations } from "./witness.ts";
 
 /** How many operations to keep around the cited ones. */
 const NEIGHBOUR_COUNTS = [8, 32];
@@ -51,13 +51,4 @@ export function listNeighbourEdits(run: CompletedRun): readonly Edit[] {
     [...related.slice(0, count), ...unknown.slice(0, count)],
   ]);
   return [[], ...guesses, others.filter(mayUpdate)].map(keepOnly);
-}
-
-/** Recognises `{:key k}`, `[k v]` and transactions such as `[[:r k nil]]`. A wrong guess only wastes a run. */
-function guessKeys(value: Datum): readonly string[] {
-  if (isRecord(value) && value.key !== undefined) return [printEdn(value.key)];
-  if (!isVector(value)) return [];
-  const microOps = value.filter(isVector);
-  const keys = microOps.length === value.length ? microOps.map(([, key = null]) => key) : value.slice(0, 1);
-  return keys.map((key) => printEdn(key));
 }

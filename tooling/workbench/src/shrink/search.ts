@@ -4,12 +4,9 @@
  */
 import { type TestOptions, toTestArguments } from "@gossip-glomers/engine";
 import type { CompletedRun } from "../run/run-test.ts";
-import { countLines, hasNetworkFaults, hasRandomNetwork } from "./changes.ts";
 import type { Edit } from "./edits.ts";
+import { compareSizes, measure } from "./size.ts";
 import type { Trials } from "./trials.ts";
-
-/** The weight of a random network in `measureSize`. For comparison, a fault on one message weighs 1. */
-const RANDOM_NETWORK_SIZE = 4;
 
 /** Keep only the last few improvements, because each holds a whole trace. */
 const MAX_KEPT_IMPROVEMENTS = 3;
@@ -73,8 +70,8 @@ export class Search {
     const queue = listAttempts(edits, seeds);
     while (queue.length > 0) {
       const successes = await this.#tryBatch(queue);
-      const [smallest, ...others] = successes.toSorted(
-        (a, b) => measureSize(a.run.options) - measureSize(b.run.options),
+      const [smallest, ...others] = successes.toSorted((a, b) =>
+        compareSizes(measure(a.run), measure(b.run)),
       );
       if (smallest === undefined) continue;
       this.accept(smallest.run);
@@ -150,9 +147,4 @@ function identify(options: TestOptions): string {
 
 export function formatCommand(options: TestOptions): string {
   return toTestArguments(options).join(" ");
-}
-
-export function measureSize(options: TestOptions): number {
-  const networkSize = hasRandomNetwork(options) || hasNetworkFaults(options) ? RANDOM_NETWORK_SIZE : 0;
-  return countLines(options) + options.nodes.length + networkSize;
 }

@@ -12,8 +12,8 @@ import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { isPreemptible } from "../run/test.ts";
+import type { Budget } from "./budget.ts";
 import { describeProgress } from "./describe-progress.ts";
-import { getRun } from "./extract-script.ts";
 import { describeFailure, writeFailureRecord } from "./failure-record.ts";
 import { offerSnippet } from "./offer-snippet.ts";
 import {
@@ -25,7 +25,7 @@ import {
 import { showsSameFailure } from "./same-failure.ts";
 import { quoteScript, shortenReplayCommand } from "./script-file.ts";
 import { FINAL_REPEATS, shrink } from "./shrink.ts";
-import { measureRun } from "./size.ts";
+import { measure } from "./size.ts";
 import { Trials } from "./trials.ts";
 
 /**
@@ -45,24 +45,20 @@ const BUDGET_GROWTH = 10;
  */
 export async function shrinkAndReport(
   found: CompletedRun,
-  budgetMs: number,
+  budget: Budget,
   root: string,
   context: Context,
 ): Promise<StoredRun> {
   const { output, directory, version } = context;
   const { signal } = context.interruption;
-  const searchMs = found.subject.kind === "bin" ? budgetMs * REAL_TIME_SEARCH_FRACTION : budgetMs;
-  const trials = new Trials(
-    (outcome) => showsSameFailure(found.outcome, outcome),
-    found,
-    { ms: searchMs },
-    {
-      signal,
-    },
-  );
+  const searchBudget = found.subject.kind === "bin" ? { ms: budget.ms * REAL_TIME_SEARCH_FRACTION } : budget;
+  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, searchBudget, {
+    signal,
+  });
   const { run: smallest, failures } = await shrink(found, trials);
+  const isLimitedByTime = budget.events === undefined || trials.isPastTimeLimit;
   const shrunk = await withExperiments(await withSourceLines(smallest, { signal }), signal);
-  const { outcome, again } = shrunk;
+  const { again } = shrunk;
   // The stored command and the regression test include the whole script inline, so that they still work if
   // they are moved.
   const folder = storeRun(shrunk, { root, version });
@@ -79,14 +75,16 @@ export async function shrinkAndReport(
   const source = regressionTestSource(again, headline, relative(folder, directory), runs, isPreempted);
   writeFileSync(testFile, source);
 
-  const budgetSeconds = budgetMs / 1000;
-  const command = buildShrinkCommand(shrunk, displayPath(folder, directory), budgetSeconds * BUDGET_GROWTH);
+  const budgetSeconds = isLimitedByTime ? budget.ms / 1000 : null;
+  // The backstop of a work budget is already several times the usual duration.
+  const nextSeconds = budgetSeconds === null ? budget.ms / 1000 : budgetSeconds * BUDGET_GROWTH;
+  const command = buildShrinkCommand(shrunk, displayPath(folder, directory), nextSeconds);
   const lines = describeProgress({
     seed: found.seed,
     runCount: trials.count,
-    before: measureRun(getRun(found.outcome), found.options),
-    after: measureRun(getRun(outcome), shrunk.options),
-    timeout: trials.hasRunOutOfTime ? { budgetSeconds, command } : null,
+    before: measure(found),
+    after: measure(shrunk),
+    timeout: trials.hasRunOutOfBudget ? { budgetSeconds, command } : null,
   });
   if (failures !== null) lines.push(`It fails in ${failures} of ${FINAL_REPEATS} runs.`);
   if (found.subject.kind === "bin") lines.push(...noteUnofficialFaults(shrunk));

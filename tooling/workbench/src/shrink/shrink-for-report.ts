@@ -23,7 +23,7 @@ import { getScript } from "./changes.ts";
 import { getRun } from "./extract-script.ts";
 import { findLeadingError, showsSameFailure } from "./same-failure.ts";
 import { shrink } from "./shrink.ts";
-import { hasShrunk, measureRun } from "./size.ts";
+import { countParts, measure } from "./size.ts";
 import { Trials } from "./trials.ts";
 
 /** Simulating this many events takes a few seconds. The time limit is a backstop for much slower machines. */
@@ -96,10 +96,7 @@ async function findSmallRun(
   // Let the shrinker try other seeds only if the run is too large even for the HTML report. Other seeds
   // rarely help much.
   const { run } = await shrink(found, trials, (candidate) => fits(candidate, "full-report"));
-  const isSmaller = hasShrunk(
-    measureRun(getRun(found.outcome), found.options),
-    measureRun(getRun(run.outcome), run.options),
-  );
+  const isSmaller = countParts(measure(run)) < countParts(measure(found));
   // A smaller run helps even if it does not fit the short report, because fewer faults and events lead up to
   // the failure.
   const isClearer = isSmaller || (fits(run, "screen") && !fits(found, "screen"));

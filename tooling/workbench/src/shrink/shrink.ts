@@ -5,13 +5,12 @@
  * starting points (small-runs.ts). In real time, the last results are repeated, to see how often they fail.
  */
 
-import { isRecord } from "@gossip-glomers/history";
 import type { CompletedRun } from "../run/run-test.ts";
 import type { TestCase } from "../run/test.ts";
 import { getScript, withoutFinalPhase } from "./changes.ts";
-import { getRun } from "./extract-script.ts";
+import { mayFailWithoutFinalPhase } from "./final-operations.ts";
 import { listSimplifications, type SizeTest, simplify } from "./simplify.ts";
-import { isWithinSize, measureRun } from "./size.ts";
+import { compareSizes, countParts, isWithinSize, measure } from "./size.ts";
 import { findSmallFailures } from "./small-runs.ts";
 import type { Trials } from "./trials.ts";
 
@@ -53,15 +52,15 @@ export async function shrink(
     const finalists = await listSimplifications(found, trials);
     return (await pickReliableRun(finalists, trials)) ?? { run: found, failures: null };
   }
-  const limit = measureRun(getRun(found.outcome), found.options);
+  const limit = measure(found);
   // If the user scripted the operations, do not try random runs, which would discard that scenario.
   if (getScript(found.options).operations.length > 0)
     return { run: await simplify(found, trials, limit, isSmallEnough), failures: null };
   let smallest = await trials.runWithShare(ORIGINAL_RUN_SHARE, () =>
     simplify(found, trials, limit, isSmallEnough),
   );
-  const unfinished = trials.hasRunOutOfTime ? smallest : null;
-  if (isSmallEnough(smallest) || countParts(smallest) <= TRIVIAL_PART_COUNT)
+  const unfinished = trials.hasRunOutOfBudget ? smallest : null;
+  if (isSmallEnough(smallest) || countParts(measure(smallest)) <= TRIVIAL_PART_COUNT)
     return { run: smallest, failures: null };
 
   const starts: TestCase[] = smallest.options.finalPhase ? [found] : [];
@@ -74,18 +73,12 @@ export async function shrink(
     for await (const run of findSmallFailures(start, trials)) {
       const small = await simplify(run, trials, limit, isSmallEnough);
       if (isWithinSize(small, limit) && isSmallEnough(small)) return { run: small, failures: null };
-      if (isWithinSize(small, limit) && totalSize(small) < totalSize(smallest)) smallest = small;
+      if (isWithinSize(small, limit) && compareSizes(measure(small), measure(smallest)) < 0) smallest = small;
       if (++count === MAX_STARTING_RUNS) break;
     }
   }
   if (smallest === unfinished) smallest = await simplify(smallest, trials, limit, isSmallEnough);
   return { run: smallest, failures: null };
-}
-
-/** Whether the final phase ran and passed its check. The failure may then occur without that phase. */
-function mayFailWithoutFinalPhase({ outcome }: CompletedRun): boolean {
-  const finalPhase = outcome.results["final-phase"];
-  return isRecord(finalPhase) && finalPhase["valid?"] === true;
 }
 
 /**
@@ -101,27 +94,10 @@ async function pickReliableRun(runs: readonly CompletedRun[], trials: Trials): P
   let lowestCost = Number.POSITIVE_INFINITY;
   for (const [index, run] of runs.entries()) {
     const failures = repetitions[index]?.length ?? 0;
-    const cost = totalSize(run) / failures ** 2;
+    const cost = countParts(measure(run)) / failures ** 2;
     if (failures === 0 || cost > lowestCost) continue;
     cheapest = { run, failures };
     lowestCost = cost;
   }
   return cheapest;
-}
-
-function countParts({ outcome, options }: CompletedRun): number {
-  const { nodes, operations, faults } = measureRun(getRun(outcome), options);
-  return nodes + operations + faults;
-}
-
-/**
- * In `totalSize`, this many messages count as one script line. Messages count less because a report shows
- * only the relevant ones.
- */
-const MESSAGES_PER_LINE = 5;
-
-/** A measure of how much there is to read. */
-function totalSize({ outcome, options }: CompletedRun): number {
-  const { nodes, operations, faults, messages } = measureRun(getRun(outcome), options);
-  return nodes + operations + faults + messages / MESSAGES_PER_LINE;
 }

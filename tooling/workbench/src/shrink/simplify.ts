@@ -6,7 +6,8 @@
  * cause. A distributed system is chaotic, so the steps that disturb it least come first:
  *
  * 1. End the run at its failure.
- * 2. Replace the random operations and faults by a script of those that occurred.
+ * 2. Replace the random operations and faults by a script of those that occurred, and the final phase by the
+ *    operations that the report cites (final-operations.ts).
  * 3. Take the randomness out of the network.
  * 4. Keep only the operations that the report cites. If that works, all later trials are cheap.
  * 5. Remove and merge faults, and remove operations and nodes. If the network is still random, or a run with
@@ -49,12 +50,13 @@ import {
   TIDYING_EDITS,
 } from "./edits.ts";
 import { extractScript, findFailureTime, getRun, withActualKills } from "./extract-script.ts";
+import { listFinalPhaseEdits } from "./final-operations.ts";
 import { narrowFaults } from "./narrow-faults.ts";
 import { listNeighbourEdits } from "./neighbours.ts";
 import { pinArrivals, pinDraws } from "./pin-network.ts";
 import { listScriptedNetworks } from "./script-network.ts";
-import { formatCommand, measureSize, Search } from "./search.ts";
-import { isWithinSize, measureRun, type RunSize } from "./size.ts";
+import { formatCommand, Search } from "./search.ts";
+import { countParts, isWithinSize, measure, type RunSize } from "./size.ts";
 import type { Trials } from "./trials.ts";
 
 /**
@@ -112,6 +114,12 @@ const RANDOM_NETWORK_SHARE = 0.3;
 const MAX_READABLE_OPERATIONS = 10;
 const MAX_READABLE_FAULTS = 10;
 
+/**
+ * A scripted network may have this many more faults than the random one that it replaces. It shows which
+ * messages matter, and still fails after unrelated edits to the program.
+ */
+const SCRIPTED_NETWORK_ALLOWANCE = 2;
+
 export type SizeTest = (run: CompletedRun) => boolean;
 
 /**
@@ -122,13 +130,14 @@ export type SizeTest = (run: CompletedRun) => boolean;
 export async function simplify(
   found: CompletedRun,
   trials: Trials,
-  limit: RunSize = measureRun(getRun(found.outcome), found.options),
+  limit: RunSize = measure(found),
   isSmallEnough: SizeTest = () => false,
 ): Promise<CompletedRun> {
   const search = new Search(found, trials);
   await search.applyFirst(listFirstCuts(found));
   const unscripted = search.best;
   if (!(await convertToScript(search))) return unscripted;
+  await search.applyFirst(listFinalPhaseEdits(search.best));
   await trials.runShortcut(SHORTCUT_SHARE, () => search.applyEach(listNetworkEdits()));
   await trials.runShortcut(SHORTCUT_SHARE, () => search.applyFirst(listWitnessEdits(search.best)));
   await trials.runWithShare(REMOVAL_SHARE, async () => {
@@ -144,6 +153,7 @@ export async function simplify(
     );
   }
   if (mayDropFinalPhase(found)) await search.applyFirst([withoutFinalPhase]);
+  await search.applyFirst(listFinalPhaseEdits(search.best));
   const untidy = search.best;
   await search.applyFirst([withDistinctValues]);
   await search.applyFirst(listTimeCuts(search.best));
@@ -305,22 +315,18 @@ function convertNetworkToScript(search: Search, unpinned: CompletedRun): Promise
 async function tryPinnedNetwork(search: Search, trials: Trials, limit: RunSize): Promise<void> {
   // A long run with faults needs pinning even if its latency is constant. A removal still changes how long
   // requests queue, and which messages a fault hits.
-  const isLongWithFaults = !isReadable(search.best) && getScript(search.best.options).faults.length > 0;
+  const { operations, faults } = getScript(search.best.options);
+  const isLongWithFaults = operations.length > MAX_READABLE_OPERATIONS && faults.length > 0;
   if (!hasRandomNetwork(search.best.options) && !isLongWithFaults) return;
   const scripted = await reduceWithPinnedNetwork(search.best, trials);
   if (scripted === null || !isWithinSize(scripted, limit)) return;
-  const addsFaults = measureRun(getRun(scripted.outcome), scripted.options).faults > limit.faults;
-  if (addsFaults) {
+  const size = measure(scripted);
+  if (size.faults > limit.faults) {
     // The script has more faults than the original run. Try shrinking on the random network instead, and keep
     // that result if it is short enough to read.
     await trials.runShortcut(RANDOM_NETWORK_SHARE, () => search.repeatUntilMinimal(listReductions));
-    if (isReadable(search.best)) return;
+    if (getScript(search.best.options).operations.length <= MAX_READABLE_OPERATIONS) return;
   }
-  const becomesReadable = isReadable(scripted) && !isReadable(search.best);
-  if (becomesReadable || measureSize(scripted.options) < measureSize(search.best.options))
-    search.accept(scripted);
-}
-
-function isReadable({ options }: CompletedRun): boolean {
-  return getScript(options).operations.length <= MAX_READABLE_OPERATIONS;
+  const allowance = hasRandomNetwork(search.best.options) ? SCRIPTED_NETWORK_ALLOWANCE : 0;
+  if (countParts(size) <= countParts(measure(search.best)) + allowance) search.accept(scripted);
 }

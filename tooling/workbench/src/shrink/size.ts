@@ -31,8 +31,8 @@ export function measureRun(run: Run, options: TestOptions): RunSize {
  * this because one random fault, such as message loss, can become several scripted faults. Message counts are
  * ignored, because they vary with timing even for the same operations.
  */
-export function isWithinSize({ outcome, options }: CompletedRun, limit: RunSize): boolean {
-  const { nodes, operations, faults } = measureRun(getRun(outcome), options);
+export function isWithinSize(run: CompletedRun, limit: RunSize): boolean {
+  const { nodes, operations, faults } = measure(run);
   return (
     nodes <= limit.nodes &&
     operations <= limit.operations &&
@@ -40,9 +40,21 @@ export function isWithinSize({ outcome, options }: CompletedRun, limit: RunSize)
   );
 }
 
-/** Ignores the message count, as `isWithinSize` does. */
-export function hasShrunk(before: RunSize, after: RunSize): boolean {
-  return after.nodes < before.nodes || after.operations < before.operations || after.faults < before.faults;
+export function measure({ outcome, options }: CompletedRun): RunSize {
+  return measureRun(getRun(outcome), options);
+}
+
+/** Counts what the shrinker can remove. */
+export function countParts({ nodes, operations, faults }: RunSize): number {
+  return nodes + operations + faults;
+}
+
+/**
+ * The shrinker's order of runs: negative if `a` is smaller. Messages only break ties, because their number
+ * varies with timing.
+ */
+export function compareSizes(a: RunSize, b: RunSize): number {
+  return countParts(a) - countParts(b) || a.messages - b.messages;
 }
 
 /**

@@ -9,6 +9,7 @@ import type { TraceEvent } from "@gossip-glomers/history";
 import { type CompletedRun, type RunControls, runForVerdict } from "../run/run-test.ts";
 import { Semaphore } from "../run/semaphore.ts";
 import { type Test, type TestCase, vary } from "../run/test.ts";
+import type { Budget } from "./budget.ts";
 
 /** Runs in real time mostly wait, so even two cores can serve this many at once. */
 const MAX_REAL_TIME_BATCH_SIZE = 24;
@@ -38,15 +39,6 @@ const VALUES_PER_EVENT = 50;
  */
 const BUDGET_CHECK_INTERVAL_MS = 100;
 
-/**
- * If `events` is set, it limits the search, which makes the result the same on every machine. `ms` is then
- * only a backstop.
- */
-interface Budget {
-  readonly ms: number;
-  readonly events?: number;
-}
-
 /** Whether the outcome of a candidate shows the failure that is being shrunk. */
 type FailureTest = (candidate: RunOutcome) => boolean;
 
@@ -63,7 +55,7 @@ export class Trials {
   /** The number of runs so far. */
   count = 0;
   /** Whether the budget ran out while the search still had candidates to try. */
-  hasRunOutOfTime = false;
+  hasRunOutOfBudget = false;
 
   /** @param budget - once it is used up, `tryCandidate` rejects every candidate without running it */
   constructor(showsFailure: FailureTest, original: Test, budget: Budget, controls: RunControls = {}) {
@@ -88,14 +80,18 @@ export class Trials {
     return this.#controls.signal?.aborted === true;
   }
 
-  /** Whether the search must stop. Ask only if there is more to try, because this sets `hasRunOutOfTime`. */
+  get isPastTimeLimit(): boolean {
+    return readClock() - this.#start > this.#budget.ms;
+  }
+
+  /** Whether the search must stop. Ask only if there is more to try, because this sets `hasRunOutOfBudget`. */
   mustStop(): boolean {
     return this.#mustStopAt(this.#deadlineFraction);
   }
 
   #mustStopAt(fraction: number): boolean {
-    const isOverdue = this.budgetUsed > fraction || readClock() - this.#start > this.#budget.ms;
-    if (isOverdue) this.hasRunOutOfTime = true;
+    const isOverdue = this.budgetUsed > fraction || this.isPastTimeLimit;
+    if (isOverdue) this.hasRunOutOfBudget = true;
     return this.isInterrupted || isOverdue;
   }
 
@@ -114,13 +110,13 @@ export class Trials {
   }
 
   /**
-   * Like `runWithShare`, but leaves `hasRunOutOfTime` unchanged. Use this if a later step tries the same
+   * Like `runWithShare`, but leaves `hasRunOutOfBudget` unchanged. Use this if a later step tries the same
    * edits again. In that case, stopping this step early loses nothing.
    */
   async runShortcut(share: number, step: () => Promise<unknown>): Promise<void> {
-    const { hasRunOutOfTime } = this;
+    const { hasRunOutOfBudget } = this;
     await this.runWithShare(share, step);
-    this.hasRunOutOfTime = hasRunOutOfTime;
+    this.hasRunOutOfBudget = hasRunOutOfBudget;
   }
 
   /** The fraction of the budget that is used up. */
@@ -171,6 +167,8 @@ export class Trials {
     // Let a run exceed the current step's share, because aborting would waste its work. The run may use up to
     // half of the budget reserved for later steps.
     const abortFraction = (this.#deadlineFraction + 1) / 2;
+    // Check now, or the event count would depend on whether the timer fires before the first event.
+    if (this.#mustStopAt(abortFraction)) return null;
     const overrun = new AbortController();
     const signal = AbortSignal.any(
       [overrun.signal, this.#controls.signal].filter((each) => each !== undefined),

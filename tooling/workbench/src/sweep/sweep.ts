@@ -12,6 +12,7 @@ import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { isDead, measureService } from "../run/service.ts";
 import { isPreemptible, noteIgnoredPreemption } from "../run/test.ts";
+import { chooseBudget } from "../shrink/budget.ts";
 import { getRun } from "../shrink/extract-script.ts";
 import { describeFailure, writeFailureRecord } from "../shrink/failure-record.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
@@ -42,8 +43,8 @@ export interface SweepOptions extends SweepRange {
   /** False if the user chose the recovery time, which every run then gets in full. */
   readonly allowsShortEndings: boolean;
   readonly maxFailures: number;
-  /** The total time for shrinking, which is divided equally among the causes. */
-  readonly budgetSeconds: number;
+  /** The total time for shrinking, which is divided equally among the causes. Null selects the default. */
+  readonly budgetSeconds: number | null;
   readonly store: string;
 }
 
@@ -153,13 +154,13 @@ export async function runSweep(
   if (seedsLeft > 0 && interruption.cause === null) output.print(`\n${stopText(tally.failures, seedsLeft)}`);
   for (const warning of results.warnings.values()) output.print(`\n${warningText(warning)}`);
 
-  const budgetMs = (options.budgetSeconds * 1000) / results.firstFailures.size;
+  const budget = chooseBudget(code.subject, options.budgetSeconds, results.firstFailures.size);
   for (const [cause, failure] of results.firstFailures) {
-    if (interruption.cause !== null || budgetMs === 0) break;
+    if (interruption.cause !== null || budget.ms === 0) break;
     // A run that crashed in its setup has nothing to shrink.
     if (failure.outcome.kind === "crashed" && getRun(failure.outcome).history.length === 0) continue;
     output.print("");
-    examplesByCause.set(cause, await shrinkAndReport(failure, budgetMs, storage.root, context));
+    examplesByCause.set(cause, await shrinkAndReport(failure, budget, storage.root, context));
   }
   reportSweep(options.workload, examplesByCause, results, context);
   const offer = tally.failures > 0 ? await offerVirtualTime(options.subject, context) : null;

@@ -19,15 +19,12 @@ import { readFindings, toPattern } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 
-/** The budget is real time, and a busy machine would use up the default one. */
-const AMPLE_BUDGET = ["--budget", "3600"];
-
 describe("shrinking", () => {
   it("stores the run with its replay command and a failing regression test", async () => {
     const { path } = createDirectory();
     const sweep = ["sweep", "-w", "broadcast", "--module", fixture("send-once.mjs"), "--max-failures", "1"];
     await glomers(path, ...sweep, "--budget", "0");
-    const { code, out, err } = await glomers(path, "shrink", "store/latest", ...AMPLE_BUDGET);
+    const { code, out, err } = await glomers(path, "shrink", "store/latest");
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     const [, file = ""] = /: node (.*)$/m.exec(out) ?? [];
     const [, store = "", command = ""] = /^More +glomers check (.*)\nAgain +glomers (.*)$/m.exec(out) ?? [];
@@ -57,7 +54,7 @@ describe("shrinking", () => {
     const args = ["-w", "broadcast", "--module", fixture("send-once.mjs"), "--node-count", "3", ...script];
     const made = await glomers(path, "test", "--no-color", ...args);
     expect([made.code, made.err]).toEqual([exitCode.invalid, ""]);
-    const { code, out, err } = await glomers(path, "shrink", "store/latest", ...AMPLE_BUDGET);
+    const { code, out, err } = await glomers(path, "shrink", "store/latest");
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     expect(out).toMatch(/: node \S+$/m);
   });

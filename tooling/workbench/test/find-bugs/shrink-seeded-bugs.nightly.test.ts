@@ -6,9 +6,6 @@ import { glomers, useTempDirectories, variant } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();
 
-/** The budget is real time, and a busy machine would use up the default one before the run is small. */
-const AMPLE_BUDGET = ["--budget", "3600"];
-
 /** Reads the shrunk run's numbers of nodes, operations, faults and messages from the report. */
 function parseSize(out: string): readonly number[] {
   const size = /in \d+ runs: (\d+) nodes?, (\d+) operations?, (\d+) faults?, (\d+) messages?\.$/m.exec(out);
@@ -34,7 +31,7 @@ it.each([
   "shrinking gets a failure of %s (%s, bug %s) within its size bounds",
   async (workload, module, bug, bound) => {
     const { path } = createDirectory();
-    const words = ["-w", workload, "--module", variant(module), "--max-failures", "1", ...AMPLE_BUDGET];
+    const words = ["-w", workload, "--module", variant(module), "--max-failures", "1"];
     const { code, out } = await glomers(path, "sweep", ...words, "--", "--bug", bug);
     expect(code).toBe(exitCode.invalid);
     const size = parseSize(out);

@@ -11,8 +11,10 @@ import { createBuiltInTest } from "../../src/run/test.ts";
 import { countLines, getScript, withScript } from "../../src/shrink/changes.ts";
 import { listOperationRemovals, listWitnessEdits } from "../../src/shrink/edits.ts";
 import { getRun } from "../../src/shrink/extract-script.ts";
+import { listFinalPhaseEdits } from "../../src/shrink/final-operations.ts";
 import { narrowFaults } from "../../src/shrink/narrow-faults.ts";
 import { listNeighbourEdits } from "../../src/shrink/neighbours.ts";
+import { showsSameFailure } from "../../src/shrink/same-failure.ts";
 import { Search } from "../../src/shrink/search.ts";
 import { simplify } from "../../src/shrink/simplify.ts";
 import { measureRun } from "../../src/shrink/size.ts";
@@ -70,6 +72,38 @@ test("one edit drops the reads and the failed updates", async () => {
     formatScript(getScript(edit(found.options)), ["n0"]),
   );
   expect(guesses).toContainEqual(["1s n0 write [0 1]", "4s n0 cas [0 [1 2]]"]);
+});
+
+/** The two nodes do not replicate their data. */
+const TWO_STORES = ["-w", "lin-kv", "--module", fixture("wal-store.mjs"), "--node-count", "2"];
+
+test("the boldest edit keeps the updates that a cited cas depends on", async () => {
+  const unneeded = ["1s n0 write [0 9]", "2s n0 write [7 1]"];
+  const needed = ["3s n0 write [0 1]", "4s n0 cas [0 [1 2]]", "5s n0 cas [0 [2 3]]", "6s n1 read [0 nil]"];
+  const { found } = await prepare(TWO_STORES, [...unneeded, ...needed], () => true);
+  const [boldest] = listWitnessEdits(found).map((edit) =>
+    formatScript(getScript(edit(found.options)), ["n0", "n1"]),
+  );
+  expect(boldest).toEqual(needed);
+});
+
+test("the final read that shows a failure replaces the final phase", async () => {
+  const lines = [1, 2, 3].map((key) => `${key}s n0 write [${key} 1]`);
+  const { found } = await prepare([...TWO_STORES, "--final-phase"], lines, () => true);
+  const budget = { ms: Number.POSITIVE_INFINITY };
+  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, budget);
+  const { options } = await simplify(found, trials);
+  expect(options.finalPhase).toBe(false);
+  expect(getScript(options).operations.map(({ f }) => f)).toEqual(["write", "read"]);
+});
+
+test("final reads that test convergence do not move into the script", async () => {
+  const { found } = await prepare(
+    [...SEND_ONCE, "--final-phase"],
+    [...BROADCASTS, "4.5-5.5s lose n0->n1"],
+    () => true,
+  );
+  expect(listFinalPhaseEdits(found)).toEqual([]);
 });
 
 test("delays that are all needed become one fault", async () => {
@@ -165,7 +199,7 @@ test("the search goes on after one step has used up its part of the budget", asy
     expect(await trials.tryCandidate(found)).toBeNull();
   });
   expect(await trials.tryCandidate(found)).not.toBeNull();
-  expect(trials.hasRunOutOfTime).toBe(true);
+  expect(trials.hasRunOutOfBudget).toBe(true);
 });
 
 test("the search for small runs starts even if removals have used most of the budget", async () => {

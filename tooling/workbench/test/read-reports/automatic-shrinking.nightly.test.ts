@@ -66,7 +66,7 @@ test("a candidate whose node hangs is abandoned when the time is up", async () =
   const candidate = createBuiltInTest(await resolveSubject(options.subject, directory.path), options, 1);
   const trials = new Trials(() => true, candidate, { ms: 2000 });
   expect(await trials.tryCandidate(candidate)).toBeNull();
-  expect(trials.hasRunOutOfTime).toBe(true);
+  expect(trials.hasRunOutOfBudget).toBe(true);
 });
 
 test.each([

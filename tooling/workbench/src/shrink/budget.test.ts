@@ -1,0 +1,15 @@
+import { expect, test } from "vitest";
+import type { TestSubject } from "../program/resolved-subject.ts";
+import { chooseBudget } from "./budget.ts";
+
+const subject: TestSubject = { kind: "function", server: () => {} };
+
+test("in virtual time, the default budget counts events, and failures share it", () => {
+  const { events = 0 } = chooseBudget(subject, null);
+  expect(events).toBeGreaterThan(0);
+  expect(chooseBudget(subject, null, 2).events).toBe(events / 2);
+});
+
+test("an explicit budget is only a time limit", () => {
+  expect(chooseBudget(subject, 8, 2)).toEqual({ ms: 4000 });
+});
