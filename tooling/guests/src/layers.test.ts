@@ -10,6 +10,7 @@ const SHARED = [
   "unsupported.ts",
   "template-library.ts",
   "thread-timer.ts",
+  "real-timers.ts",
   "build-cache.ts",
   "self-test.ts",
   "host",

@@ -2,8 +2,8 @@
 import { getOrAdd, type SourceFile } from "@gossip-glomers/history";
 import { readImportedSource } from "../files.ts";
 import type { GuestProgram } from "../guest-program.ts";
+import { realTimers } from "../real-timers.ts";
 import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
-import { realTimers } from "./real-timers.ts";
 import type { JobResult, JobService, TestCase } from "./worker-protocol.ts";
 
 /** How long to keep an idle worker. Reusing it saves compiling and optimizing the code again. */

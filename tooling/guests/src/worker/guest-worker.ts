@@ -7,13 +7,13 @@ import type { TraceEvent } from "@gossip-glomers/history";
 import { isBeingDebugged } from "../debugger.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import { readProcessMegabytes } from "../process/memory.ts";
+import { realTimers } from "../real-timers.ts";
 import { LoadError } from "../server/load-error.ts";
 import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
 import { decodeBatch } from "./event-batch.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { type GuestLimits, getRunSeconds } from "./limits.ts";
-import { realTimers } from "./real-timers.ts";
 import {
   type BlockingReport,
   decodeTestCase,

@@ -8,7 +8,7 @@
  * except for the stateless modules of our library. If a process has changed a built-in object or a class or export of
  * those modules, its realm is discarded.
  */
-import { realTimers } from "../../worker/real-timers.ts";
+import { realTimers } from "../../real-timers.ts";
 import type { AbsentApis } from "./absent-apis.ts";
 import { type LoaderHost, ModuleLoader, type ModuleScript } from "./module-loader.ts";
 import type { ProcessParts } from "./process.ts";

@@ -1,5 +1,5 @@
 /**
- * The timers that supervise workers. They are captured at load time, because a test that calls `simulate` may
+ * The timers that ignore virtual time. They are captured at load time, because a test that calls `simulate` may
  * install fake timers, which would stop the watchdog and the flow of events.
  */
 import timers from "node:timers";
