@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
+import { hashFolder } from "@gossip-glomers/guests/node";
 
 const SOURCE_MAP_COMMENT = /^\/\/# sourceMappingURL=.*$/m;
 
@@ -23,9 +24,11 @@ for (const library of ["protocol", "kv-client"]) {
     const path = join(target, file);
     writeFileSync(path, readFileSync(path, "utf8").replace(SOURCE_MAP_COMMENT, ""));
   }
+  // The hash limits the promise `glomers.stateless` to an unedited copy.
+  const distHash = hashFolder(join(target, "dist"));
   // Omit the dependencies, or npm would look for them in the registry. The new project lists both packages
   // itself.
-  const manifest = { name, version, type, license, glomers, exports: publishConfig.exports };
+  const manifest = { name, version, type, license, glomers: { ...glomers, distHash }, exports: publishConfig.exports };
   // The file becomes package.json only in the new project, because publint rejects a nested package.json with
   // exports.
   writeFileSync(`dist/templates/library/${library}.json`, `${JSON.stringify(manifest, null, 2)}\n`);

@@ -1,7 +1,10 @@
 /** A process may get the realm of an earlier process, and must not be able to tell. */
+import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
+import { createProject } from "@gossip-glomers/config/create-project";
+import { glomers } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
 
 /** The first run's realms are never reused, so reuse begins with the third seed. */
@@ -57,4 +60,25 @@ test("later runs load no further copies of the library", async () => {
   const path = createServer(`Buffer.classes ??= new Set();
     if (Buffer.classes.add(RpcError).add(node.constructor).size > 8) request.echo = "another copy";`);
   await simulate(path, ECHO);
+});
+
+test("a vendored library is reused only until the user edits it", async () => {
+  const parent = createProject({});
+  await glomers(parent, "new", "node", "--library");
+  const folder = join(parent, "node");
+  async function expectAtMost(limit: number, expression: string): Promise<void> {
+    const path = join(folder, `at-most-${limit}.js`);
+    const preamble = `import "node:fs";
+      import * as library from "@gossip-glomers/protocol";
+      const count = ${expression};`;
+    writeFileSync(path, writeEchoServer(`if (count > ${limit}) request.echo = "too many";`, preamble));
+    await simulate(path, ECHO);
+  }
+
+  await expectAtMost(4, "(Buffer.vendoredClasses ??= new Set()).add(library.RpcError).size");
+  appendFileSync(
+    join(folder, "node_modules/@gossip-glomers/protocol/dist/index.js"),
+    "let starts = 0; export const countStarts = () => ++starts;",
+  );
+  await expectAtMost(1, "library.countStarts()");
 });
