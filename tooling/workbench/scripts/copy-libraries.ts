@@ -28,7 +28,14 @@ for (const library of ["protocol", "kv-client"]) {
   const distHash = hashFolder(join(target, "dist"));
   // Omit the dependencies, or npm would look for them in the registry. The new project lists both packages
   // itself.
-  const manifest = { name, version, type, license, glomers: { ...glomers, distHash }, exports: publishConfig.exports };
+  const manifest = {
+    name,
+    version,
+    type,
+    license,
+    glomers: { ...glomers, distHash },
+    exports: publishConfig.exports,
+  };
   // The file becomes package.json only in the new project, because publint rejects a nested package.json with
   // exports.
   writeFileSync(`dist/templates/library/${library}.json`, `${JSON.stringify(manifest, null, 2)}\n`);

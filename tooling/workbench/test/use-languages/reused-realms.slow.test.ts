@@ -1,10 +1,10 @@
 /** A process may get the realm of an earlier process, and must not be able to tell. */
 import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { glomers } from "../utils/glomers.ts";
+import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
 
 /** The first run's realms are never reused, so reuse begins with the third seed. */
@@ -81,4 +81,16 @@ test("a vendored library is reused only until the user edits it", async () => {
     "let starts = 0; export const countStarts = () => ++starts;",
   );
   await expectAtMost(1, "library.countStarts()");
+});
+
+test("the data of killed processes does not use up the memory limit", async () => {
+  const preamble = `import "node:fs";
+    const megabytes = Array.from({ length: 20 }, () => Array(125_000).fill(0.5));`;
+  const folder = createLibraryProject({ "server.js": writeEchoServer("megabytes.reverse();", preamble) });
+  const args = "-w echo --node-count 3 --time-limit 20 --faults kill --nemesis-interval 1 --seed 1".split(
+    " ",
+  );
+  const limit = { GLOMERS_MEMORY_MB: "128" };
+  const { code, err } = await glomersInChild(limit, folder, "test", "--module", "server.js", ...args);
+  expect(code, err).toBe(0);
 });

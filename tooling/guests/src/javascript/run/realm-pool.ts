@@ -8,6 +8,8 @@
  * except for the stateless modules of our library. If a process has changed a built-in object or a class or export of
  * those modules, its realm is discarded.
  */
+import { getHeapStatistics } from "node:v8";
+import { resourceLimits } from "node:worker_threads";
 import { realTimers } from "../../real-timers.ts";
 import type { AbsentApis } from "./absent-apis.ts";
 import { type LoaderHost, ModuleLoader, type ModuleScript } from "./module-loader.ts";
@@ -16,6 +18,9 @@ import { Realm } from "./realm.ts";
 
 /** These APIs can call a process's code after the process has ended. That code would use its successor's globals. */
 const OUTLIVES_PROCESS = /\b(FinalizationRegistry|diagnostics_channel)\b/;
+
+/** A kept realm retains data of its ended processes, which counts towards the nodes' memory limit. */
+const MAX_MEMORY_SHARE = 1 / 4;
 
 export interface LoadedRealm {
   readonly realm: Realm;
@@ -53,7 +58,20 @@ export class RealmPool {
   release(loaded: LoadedRealm): void {
     this.#hasProcessEnded = true;
     loaded.realm.closeChannel();
+    if (!loaded.realm.isReusable) return;
+    if (isMemoryScarce()) {
+      this.#idle.length = 0;
+      return;
+    }
     // Wait for the process's remaining microtasks, which still use the realm.
-    if (loaded.realm.isReusable) realTimers.setImmediate(() => this.#idle.push(loaded));
+    realTimers.setImmediate(() => this.#idle.push(loaded));
   }
+}
+
+function isMemoryScarce(): boolean {
+  const heap = getHeapStatistics();
+  const usedMegabytes = (heap.used_heap_size + heap.external_memory) / 2 ** 20;
+  return (
+    usedMegabytes > MAX_MEMORY_SHARE * (resourceLimits.maxOldGenerationSizeMb ?? Number.POSITIVE_INFINITY)
+  );
 }
