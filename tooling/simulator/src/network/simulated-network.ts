@@ -313,6 +313,11 @@ export class SimulatedNetwork {
     this.#calmSince = this.#clock.now();
   }
 
+  /** The number of messages sent so far. */
+  get sentCount(): number {
+    return this.#nextId;
+  }
+
   /** The time by which all messages that a fault has delayed so far are due. It may be in the past. */
   get delaysEndAt(): Nanoseconds {
     return this.#delaysEndAt;

@@ -62,7 +62,7 @@ export interface SimulationConfig {
   readonly maxTriggerWait?: Nanoseconds;
   /** The quiet period before the final operations. Defaults to Maelstrom's 10 s. */
   readonly recovery?: Nanoseconds;
-  /** Whether the recovery period ends soon after the last delayed message has arrived. */
+  /** Whether the recovery period ends early if the nodes keep sending messages. */
   readonly hasShortRecovery?: boolean;
   /** The recovery period ends early once this probe returns true. */
   readonly recoveryProbe?: RecoveryProbe;

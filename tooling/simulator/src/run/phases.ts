@@ -20,9 +20,6 @@ import type { FinalStage } from "./workload.ts";
 /** Maelstrom waits this long before the final operations, even in a run without faults. */
 export const DEFAULT_RECOVERY_NS: Nanoseconds = seconds(10);
 
-/** Most clusters elect a leader within this time. If one needs longer, the final phase retries its requests. */
-const SHORT_RECOVERY_NS: Nanoseconds = seconds(0.5);
-
 /** The kinds of fault that can start and stop at random times. */
 type TimedKind = Exclude<FaultKind, "straggle"> | "partition";
 
@@ -59,25 +56,13 @@ export function createMainPhase(config: SimulationConfig): Generator {
 
 /** The recovery phase heals all faults, and then gives the nodes time to converge. */
 export function createRecoveryPhase(config: SimulationConfig): Generator {
-  const { partitions, faults, impairment, script } = config;
+  const { partitions, faults, impairment, script, recovery = DEFAULT_RECOVERY_NS } = config;
   const healingOps: OpSpec[] = [];
   if (partitions !== undefined) healingOps.push(createStopOp("partition"));
   for (const kind of faults?.kinds ?? []) healingOps.push(createStopOp(kind));
   if (impairment !== undefined) healingOps.push({ f: NEMESIS_OPERATIONS.impairment.stop, value: null });
   if (script !== undefined) healingOps.push(...listHealingOps(script));
-  return phases(
-    ...healingOps.map(nemesisOnce),
-    log("Waiting for recovery..."),
-    sleep(computeRecovery(config)),
-  );
-}
-
-function computeRecovery(config: SimulationConfig): Nanoseconds {
-  const { clock, network, hasShortRecovery, recovery = DEFAULT_RECOVERY_NS } = config;
-  if (hasShortRecovery !== true) return recovery;
-  // Wait for delayed messages, so that the final reads see any damage that they do.
-  const remainingDelay = Math.max(0, network.delaysEndAt - clock.now());
-  return Math.min(recovery, remainingDelay + SHORT_RECOVERY_NS);
+  return phases(...healingOps.map(nemesisOnce), log("Waiting for recovery..."), sleep(recovery));
 }
 
 /** Lists the stages of the final phase. Without any, the run ends after the main phase. */

@@ -20,6 +20,7 @@ import { Nemesis } from "./nemesis.ts";
 import { NodeRecorder } from "./node-recorder.ts";
 import { createMainPhase, createRecoveryPhase, DEFAULT_RECOVERY_NS, listFinalStages } from "./phases.ts";
 import { RecoveryProber } from "./probe-recovery.ts";
+import { waitForShortRecovery } from "./short-recovery.ts";
 import { startTriggeredFaults } from "./triggered-faults.ts";
 
 /**
@@ -42,15 +43,21 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     shutDown,
   } = createComponents(config, earlyEnd);
   let stopTriggeredFaults = (): void => {};
+  const heal = () =>
+    unlessAborted(signal, () => interpreter.run(createRecoveryPhase({ ...config, recovery: 0 })));
   const recover = async (): Promise<void> => {
     const { recoveryProbe, recovery = DEFAULT_RECOVERY_NS } = config;
+    if (config.hasShortRecovery === true) {
+      await heal();
+      return unlessAborted(signal, () => waitForShortRecovery(config, recovery));
+    }
     // If a request is unanswered, wait for the full recovery period. The reply may still come, and a probe
     // cannot detect that. If we stopped early, we would miss the reply, or it would reach a client that we
     // had already closed. Maelstrom would have kept that client open.
     if (recoveryProbe === undefined || recorder.hasUnansweredRequest) {
       return unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
     }
-    await unlessAborted(signal, () => interpreter.run(createRecoveryPhase({ ...config, recovery: 0 })));
+    await heal();
     await unlessAborted(signal, () =>
       prober.wait((askAll) => recoveryProbe(askAll, recorder.history), recovery),
     );

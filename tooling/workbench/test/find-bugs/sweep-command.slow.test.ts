@@ -15,6 +15,11 @@ import {
 
 const createDirectory = useTempDirectories();
 
+/** Statements for a message handler, which make the node send itself a heartbeat every 50 ms. */
+const HEARTBEATS = `if (body.type === "heartbeat") return;
+  const heartbeat = JSON.stringify({ src: dest, dest, body: { type: "heartbeat" } });
+  if (body.type === "init") setInterval(() => console.log(heartbeat), 50);`;
+
 /** Sweeps a module in `fixtures` with broadcast, without shrinking. `args` override these options. */
 function sweep(path: string, module: string, ...args: readonly string[]): Promise<CliResult> {
   const defaults = ["-w", "broadcast", "--time-limit", "4", "--budget", "0"];
@@ -42,14 +47,24 @@ describe("a sweep", () => {
     }
   });
 
-  it("shortens the recovery, unless --recovery is given", async () => {
+  it("shortens the recovery, unless the nodes are quiet or --recovery is given", async () => {
     const { path } = createDirectory();
-    async function measureMinutes(...extra: readonly string[]): Promise<number> {
+    async function measureMinutes(program: string, ...extra: readonly string[]): Promise<number> {
       const args = "-w echo --node-counts 1 --faults none --time-limit 1 --seeds 24".split(" ");
-      const { out } = await glomers(path, "sweep", "--module", variant("echo"), ...args, ...extra);
+      const { out } = await glomers(path, "sweep", "--module", program, ...args, ...extra);
       return Number(/([\d.]+) min simulated/.exec(out)?.[1]);
     }
-    expect(await measureMinutes()).toBeLessThan(0.7 * (await measureMinutes("--recovery", "10")));
+    const source = `import { createInterface } from "node:readline";
+      createInterface({ input: process.stdin }).on("line", (line) => {
+        const { src, dest, body } = JSON.parse(line);
+        ${HEARTBEATS}
+        const reply = { type: body.type + "_ok", echo: body.echo, in_reply_to: body.msg_id };
+        console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+      });`;
+    writeFileSync(join(path, "busy.mjs"), source);
+    const fullMinutes = await measureMinutes("busy.mjs", "--recovery", "10");
+    expect(await measureMinutes("busy.mjs")).toBeLessThan(0.7 * fullMinutes);
+    expect(await measureMinutes(variant("echo"))).toBeGreaterThan(0.95 * fullMinutes);
   });
 
   it("passes a node that needs its whole recovery time", async () => {
@@ -58,6 +73,7 @@ describe("a sweep", () => {
     const source = `import { createInterface } from "node:readline";
       createInterface({ input: process.stdin }).on("line", (line) => {
         const { src, dest, body } = JSON.parse(line);
+        ${HEARTBEATS}
         const isDown = performance.now() > 900 && performance.now() < 15_000;
         const reply = isDown ? { type: "error", code: 11 } : { type: body.type + "_ok", id: src + " " + body.msg_id };
         console.log(JSON.stringify({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id } }));
