@@ -33,7 +33,10 @@ export function buildRequestBody(
       throw new TypeError(`${type}: a payload must not have the reserved field ${field}; rename it`);
     }
   }
-  return msgId === undefined ? { type, ...payload } : { type, ...payload, msg_id: msgId };
+  // Assign the id separately, because V8 needs a slow runtime call for a literal's field that follows a spread.
+  const body: { type: string; msg_id?: number } = { type, ...payload };
+  if (msgId !== undefined) body.msg_id = msgId;
+  return body;
 }
 
 /**
@@ -48,7 +51,12 @@ export function buildReplyBody(
   handlerResult: unknown,
   inReplyTo: number,
 ): Body {
-  if (isPayload(handlerResult)) return { type: replyType, ...handlerResult, in_reply_to: inReplyTo };
+  if (isPayload(handlerResult)) {
+    // Assign the id separately, as `buildRequestBody` does.
+    const body: { type: string; in_reply_to?: number } = { type: replyType, ...handlerResult };
+    body.in_reply_to = inReplyTo;
+    return body;
+  }
   const emptyReply = { type: replyType, in_reply_to: inReplyTo };
   if (handlerResult === undefined || checkReply?.(emptyReply) === null) return emptyReply;
   const problem = `a handler must return an object or nothing, not ${describeValue(handlerResult)}`;
