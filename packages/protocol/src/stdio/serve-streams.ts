@@ -71,10 +71,13 @@ export function serveStreams(
       await writer.flushed();
       resolve(exitCode);
     };
-    stdin.on("data", (chunk: Buffer) => {
+    const receiveChunk = (chunk: Buffer | string): void => {
       chunkReceivedAt = runtime.now();
-      reader.push(chunk);
-    });
+      if (typeof chunk === "string") reader.pushText(chunk);
+      else reader.push(chunk);
+    };
+    stdin.on("data", receiveChunk);
+    host?.acceptText?.(receiveChunk);
     stdin.once("end", () => {
       chunkReceivedAt = runtime.now();
       reader.end();
