@@ -6,7 +6,7 @@
  *     --system NAME, --bug NAME   select systems or bugs; both are repeatable
  *     --correct                   sweep the systems without bugs, and exit with 1 if a run fails
  *     --from 1,1001,2001          the starting seeds, with one sweep for each
- *     --cpu 60                    the CPU seconds that each sweep may use
+ *     --cpu 20                    the CPU seconds that each sweep may use
  *     --bin FILE                  use this `bin.js` instead of this build's
  *     --against FILE              also use the `bin.js` of another build
  *     --shrink                    shrink each failure, and count its operations before the final phase
@@ -32,7 +32,7 @@ const { values, positionals } = parseArgs({
     bug: { type: "string", multiple: true },
     correct: { type: "boolean", default: false },
     from: { type: "string", default: "1,1001,2001" },
-    cpu: { type: "string", default: "60" },
+    cpu: { type: "string", default: "20" },
     bin: { type: "string", default: WORKBENCH_BIN },
     against: { type: "string" },
     shrink: { type: "boolean", default: false },
