@@ -18,7 +18,7 @@ export {
   toRecordedStartDate,
   updateRepeatCommand,
 } from "./recorded-options.ts";
-export { isRunCode } from "./stored-code.ts";
+export { CODE_FILE, parseRunCode } from "./stored-code.ts";
 export { toExperimentsFile } from "./stored-experiments.ts";
 export { toFindingsFile } from "./stored-findings.ts";
 export { PART_FILE, readStoredPart, type StoredPart } from "./stored-part.ts";

@@ -2,6 +2,8 @@
 import type { LineFact, RunCode } from "@gossip-glomers/history";
 import { isNumber, isText, listOf, nullable, objectWith, optional, type Test } from "./shapes.ts";
 
+export const CODE_FILE = "code.json";
+
 const FACT_FIELDS: { readonly [kind in LineFact["kind"]]: Test } = {
   "assertion-fails": objectWith({ name: isText, actual: isText, expected: isText }),
   "not-decoded": objectWith({ name: isText }),
@@ -54,6 +56,22 @@ const hasCodeShape = objectWith({
   executions: listOf(isExecution),
 });
 
-export function isRunCode(value: unknown): value is RunCode {
+function isRunCode(value: unknown): value is RunCode {
   return hasCodeShape(value);
+}
+
+/** Drops the `call-always-fails` fact that earlier releases stored, so that their listings still open. */
+function omitRetiredFacts(key: string, value: unknown): unknown {
+  if (key !== "facts" || !Array.isArray(value)) return value;
+  return value.filter((fact: unknown) => Object(fact).kind !== "call-always-fails");
+}
+
+/** Returns null if the text is malformed. */
+export function parseRunCode(text: string): RunCode | null {
+  try {
+    const code: unknown = JSON.parse(text, omitRetiredFacts);
+    return isRunCode(code) ? code : null;
+  } catch {
+    return null;
+  }
 }

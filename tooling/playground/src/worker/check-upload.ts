@@ -1,15 +1,17 @@
 /** Checks an uploaded run, as `glomers check` does. */
 import { OptionError } from "@gossip-glomers/engine";
 import {
+  CODE_FILE,
   checkRun,
   NO_OVERRIDES,
+  parseRunCode,
   printTrace,
   toJudgedRun,
   UnknownWorkloadError,
   WRONG_WORKLOAD_ADVICE,
 } from "@gossip-glomers/engine/stored";
 import { StoreError } from "@gossip-glomers/history";
-import { buildPageData, leadWithPart } from "@gossip-glomers/report";
+import { buildPageData, leadWithPart, withExecutedLines } from "@gossip-glomers/report";
 import { createFileSystem } from "../upload/uploaded-files.ts";
 import { type CheckRequest, createStoppedRun, type RunResponse } from "./messages.ts";
 
@@ -17,9 +19,14 @@ export function checkUpload({ files, path, workload }: CheckRequest): RunRespons
   try {
     const checked = checkRun(path, { ...NO_OVERRIDES, workload }, createFileSystem(files));
     const judged = toJudgedRun(checked);
+    const page = leadWithPart(buildPageData(judged), checked.part);
+    const code = parseRunCode(new TextDecoder().decode(files.get(`${path}/${CODE_FILE}`)));
     return {
       kind: "finished",
-      data: leadWithPart(buildPageData(judged), checked.part),
+      data:
+        code === null
+          ? page
+          : { ...page, code, findings: withExecutedLines(page.findings, code, judged.run) },
       trace: printTrace(judged),
       stepLines: {},
       limits: [],

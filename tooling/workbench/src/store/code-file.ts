@@ -4,10 +4,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { isRunCode } from "@gossip-glomers/engine/stored";
+import { CODE_FILE, parseRunCode } from "@gossip-glomers/engine/stored";
 import type { RunCode } from "@gossip-glomers/history";
-
-const CODE_FILE = "code.json";
 
 export function writeCodeFile(folder: string, code: RunCode): void {
   try {
@@ -17,17 +15,10 @@ export function writeCodeFile(folder: string, code: RunCode): void {
   }
 }
 
-/** Drops the `call-always-fails` fact that earlier releases stored, so that their listings still open. */
-function omitRetiredFacts(key: string, value: unknown): unknown {
-  if (key !== "facts" || !Array.isArray(value)) return value;
-  return value.filter((fact: unknown) => Object(fact).kind !== "call-always-fails");
-}
-
 /** Returns null if the file is missing or malformed. */
 export function readCodeFile(folder: string): RunCode | null {
   try {
-    const code: unknown = JSON.parse(readFileSync(join(folder, CODE_FILE), "utf8"), omitRetiredFacts);
-    return isRunCode(code) ? code : null;
+    return parseRunCode(readFileSync(join(folder, CODE_FILE), "utf8"));
   } catch {
     return null;
   }

@@ -10,8 +10,7 @@ type TokenLines = readonly (readonly Token[])[];
 type Highlight = (source: SourceFile) => TokenLines;
 
 /**
- * Only the stand-alone page provides a highlighter, because the parsers are large. The playground's runs have
- * no source to highlight.
+ * Only the stand-alone page provides a highlighter, because the parsers are large.
  */
 export const Highlighter: Context<Highlight | null> = createContext<Highlight | null>(null);
 
