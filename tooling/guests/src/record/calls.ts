@@ -11,6 +11,8 @@ export class RunningCall {
   #iteration: DraftLine | undefined;
   /** Whether a caller on the same thread is in such a loop. A loop in this call is then part of one tick. */
   #isInTick = false;
+  /** The first line that used the node's state during setup. */
+  #firstUse: DraftLine | undefined;
 
   constructor(name: string, caller: DraftLine | undefined) {
     this.#record = { name, caller };
@@ -35,6 +37,7 @@ export class RunningCall {
 
   advance(line: DraftLine): void {
     if (this.latest === undefined) this.#begin(line);
+    if (this.latest?.accesses !== undefined && this.latest.draft.isSetup) this.#firstUse ??= this.latest;
     this.latest = line;
     const { statement } = line;
     if (!this.#isInLoop(statement) || statement === this.#iteration?.statement)
@@ -53,7 +56,9 @@ export class RunningCall {
     const iteration = this.#iteration;
     if (latest === undefined || (iteration !== undefined && next === iteration.statement)) return false;
     if (latest.hasSent || latest.statement.action === "lock") return true;
-    if (iteration === undefined) return !this.#servesNode;
+    // Setup code may run a first tick directly. If the call has used state, its first wait is part of that work.
+    const isFirstTick = isWokenByTimer && this.#firstUse?.segment === latest.segment;
+    if (iteration === undefined) return !this.#servesNode || isFirstTick;
     if (!isWokenByTimer) return false;
     // A loop sleeps either before or after its work. In both forms, one iteration starts only one tick.
     const { lines } = latest.draft;

@@ -69,6 +69,44 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
     },
   );
 
+  test("is found in a tick that setup code ran, and hides no other write to the reply's state", async () => {
+    const source = `import { setTimeout as sleep } from "node:timers/promises";
+import { serve } from "./maelstrom.mjs";
+let total = 0;
+async function save() {
+  const saved = total;
+  await sleep(1000);
+  total = saved;
+}
+save();
+setInterval(() => {
+  total = Math.min(total, 100);
+}, 700);
+serve({
+  add({ delta }) {
+    total += delta;
+    return { type: "add_ok" };
+  },
+  read: () => ({ type: "read_ok", value: total }),
+});`;
+    const { listing, marked } = await report(
+      "two-calls.mjs",
+      ["test", ...script("g-counter", 1, "0.5s n0 add 3")],
+      () => source,
+    );
+    expect(listing).toMatch(/await sleep.*total \+= delta.*total = saved/s);
+    expect(marked).toEqual([expect.stringContaining("total = saved")]);
+    expect(listing).toContain("Math.min");
+  });
+
+  test.skipIf(!hasGo)("is listed although a key's call creates the map that it indexes", async () => {
+    const lazy =
+      "var p *struct{ m map[int]int }\nf := func() int { p = &struct{ m map[int]int }{map[int]int{}}; return 0 }\np.m[f()] = 1\n";
+    await report("stale-counts.go", ["challenges", "4"], (source) =>
+      source.replace("n.Run()", `${lazy}n.Run()`),
+    );
+  });
+
   test("is listed without a mark if the other handler only gave up", async () => {
     const { out, listing, marked } = await report("sending-flag.mjs", ["challenges", "3c"]);
     expect(listing).toMatch(/await call.*queue\.push.*if \(link\.sending\) return.*link\.sending = false;/s);

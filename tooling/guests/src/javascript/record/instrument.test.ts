@@ -44,6 +44,10 @@ it.each([
     "class A { #n = 0; get #next() { return ++this.#n; } f() { if (this.#next) return this.#next; } } return new A().f();",
   ],
   ["yields nothing", "function* f() { yield\n yield* [1] } return [...f()];"],
+  [
+    "inherits from a proxy",
+    "let n = 0; const o = Object.create(new Proxy({}, { getPrototypeOf() { n++; return null; } })); String([o].length); return n;",
+  ],
   ["falls through", "let a = 0; switch (a) { case 0: a++; default: a++; } return a;"],
   [
     "has a generator",
@@ -90,6 +94,13 @@ it("shows no element whose index the statement has changed", () => {
 it("does not take a suspended generator for the caller of the next function", () => {
   const lines = recordLines("function* g() { yield 1; }\nconst f = (a) => a;\nf(g().next());");
   expect(lines.at(-1)?.call).toMatchObject({ name: "f", caller: { statement: { line: 3 } } });
+});
+
+it("records no call for the arrow functions that implement `??`", () => {
+  const lines = recordLines(
+    "function _nullishCoalesce(a, b) { return a ?? b(); }\n_nullishCoalesce(null, () => 1);",
+  );
+  expect(lines).toHaveLength(1);
 });
 
 it("lists the keys of a large object only once", () => {

@@ -1,7 +1,7 @@
 /** Describes the functions of a module for the instrumenter. */
 import type { AnyNode, Function as FunctionNode, Program } from "acorn";
 import { full } from "acorn-walk";
-import { getPropertyName, type Locals } from "./describe-statement.ts";
+import { getPropertyName, type Locals, listNodes } from "./describe-statement.ts";
 import { HOOKS_GLOBAL } from "./hooks.ts";
 
 /**
@@ -16,6 +16,32 @@ export interface Scope {
   readonly node: Pick<AnyNode, "start" | "loc">;
   /** The function's body. Absent for a top-level loop. */
   readonly body?: AnyNode;
+}
+
+/** Matches the functions that Sucrase adds to a file's first line, to implement `??` and `?.`. */
+export const SUCRASE_HELPER = /^_(async)?(nullishCoalesce|optionalChain)/i;
+
+/** Returns the arrow functions in which Sucrase wraps the operands of `??` and `?.`, and the `await`s in them. */
+export function findGeneratedCode(program: Program): ReadonlySet<unknown> {
+  const generated = new Set<unknown>();
+  full(program, (node) => {
+    if (
+      node.type !== "CallExpression" ||
+      node.callee.type !== "Identifier" ||
+      !SUCRASE_HELPER.test(node.callee.name)
+    )
+      return;
+    const [first, second] = node.arguments;
+    const operands = second === undefined && first?.type === "ArrayExpression" ? first.elements : [second];
+    for (const operand of operands) {
+      if (operand?.type !== "ArrowFunctionExpression") continue;
+      generated.add(operand);
+      for (const inner of listNodes([operand.body])) {
+        if (inner.type === "AwaitExpression") generated.add(inner);
+      }
+    }
+  });
+  return generated;
 }
 
 /** Returns the name of the variable that holds a function's `Call`. */

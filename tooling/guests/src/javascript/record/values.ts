@@ -63,7 +63,8 @@ export function printValue(value: unknown, depth = 0): string | null {
 
 /** Whether an object was made by a class, rather than by a literal. */
 export function isInstance(object: object): boolean {
-  return Object.getPrototypeOf(Object.getPrototypeOf(object) ?? object) !== null;
+  const prototype: unknown = Object.getPrototypeOf(object);
+  return prototype !== null && (types.isProxy(prototype) || Object.getPrototypeOf(prototype) !== null);
 }
 
 /** Recognises our library's `Node`, and objects that contain only methods, such as a key-value client. */
