@@ -10,6 +10,7 @@ import {
   type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
+import { mayBeAnsweredLate } from "../steps/steps.ts";
 import { mayFailOnCorrectNode } from "./expected-failures.ts";
 
 interface LateFailure {
@@ -25,6 +26,8 @@ export function findLateFailure(run: Run, failures: readonly Operation[]): LateF
   // Without the messages, we cannot tell which failures a correct node would also have.
   if (first === undefined || exchangeOf(run, first.index).request === undefined) return undefined;
   if (firstSuccess !== undefined && firstSuccess.index < first.index) return undefined;
+  // The run ends before a slow node answers its last request, so only an early one shows the late reply.
+  if (mayBeAnsweredLate(run, first)) return undefined;
 
   const isUnexpected = (failure: Operation): boolean => !mayFailOnCorrectNode(run, failure);
   const last = failures.findLast(isUnexpected);
