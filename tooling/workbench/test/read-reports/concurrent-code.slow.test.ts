@@ -50,7 +50,7 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
     ["lazy_log.py", "5a", "await restore", "logs[key].append", "logs[key] = [] (was ["],
     ["late_dedupe.py", "4", "await seq_kv.write", "applied.add", "applied.add"],
     ["acked-length.go", "3c", "news := own", "own = append", "acked[peer] = len(own)"],
-    ["stale-counts.go", "4", "n.SyncRPC", "+= body.Delta", "counts = next"],
+    ["stale-counts.go", "4", "range counts", "+= body.Delta", "counts = next"],
   ] as const)(
     "is listed in order, and marked, in %s",
     async ([file, part, before, change, misuse], { skip }) => {
