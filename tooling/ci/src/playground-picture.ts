@@ -14,5 +14,7 @@ const page = await context.newPage();
 await page.goto(STEP_URL.href);
 // The editor loads last, and then annotates the line that sent the lost message.
 await page.locator(".has-note:not(.stale)").waitFor();
+// The listing follows, from a replay.
+await page.locator(".beside .code").first().waitFor();
 await page.screenshot({ path: PICTURE, animations: "disabled" });
 await browser.close();

@@ -2,7 +2,7 @@
  * Builds the playground as one self-contained HTML file. `--parts` prints the sizes, and what each bundle consists of.
  *
  * The order within the page is chosen for a quick first result: styles, fonts, the precomputed runs and the app
- * come first. The worker, the editor and the take-home files follow as inert text (see `src/embedded.ts`).
+ * come first. The worker, the editor, the recorder and the take-home files follow as inert text (see `src/embedded.ts`).
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -43,6 +43,7 @@ async function bundleForBrowser(entryPoint: string, globalName = ""): Promise<Bu
     target: "es2022",
     jsx: "automatic",
     jsxImportSource: "preact",
+    alias: { "node:util": join(PACKAGE_DIRECTORY, "src/recorder/node-util.ts") },
     define: LESSON_DEFINES,
     plugins: [licenceNotices],
   });
@@ -104,11 +105,12 @@ function formatKilobytes(bytes: Uint8Array): string {
 Object.assign(globalThis, LESSON_GLOBALS);
 
 // esbuild runs in a separate process, so do this thread's work while it bundles.
-const [fontLoader, app, editor, worker, projectFiles, { precomputeRuns }] = await Promise.all([
+const [fontLoader, app, editor, worker, recorder, projectFiles, { precomputeRuns }] = await Promise.all([
   bundleForBrowser("src/fonts.ts"),
   bundleForBrowser("src/main.tsx"),
   bundleForBrowser("src/editor/bundle.ts", "editorBundle"),
   bundleForBrowser("src/worker/main.ts"),
+  bundleForBrowser("src/recorder/bundle.ts", "recorderBundle"),
   collectProjectFiles(),
   import("./precompute-runs.ts"),
 ]);
@@ -132,6 +134,7 @@ const page = [
   `<script>${escapeScript(app.js)}</script>`,
   embed("worker", worker.js),
   embed("editor", editor.js),
+  embed("recorder", recorder.js),
   embed("project", projectJson),
   "</body></html>",
 ].join("\n");
@@ -145,6 +148,7 @@ if (showsParts) {
     app: app.js,
     editor: editor.js,
     worker: worker.js,
+    recorder: recorder.js,
     fonts: fontFaces,
     "precomputed runs": precomputedJson,
     "take-home files": projectJson,

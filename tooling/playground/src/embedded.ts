@@ -2,11 +2,11 @@
  * Reads the texts that `scripts/build.ts` embeds in the page as inert script elements.
  *
  * The large ones come after the app's script, so that the first result is shown without waiting for them.
- * Await `documentParsed` before reading `worker`, `editor` or `project`.
+ * Await `documentParsed` before reading `worker`, `editor`, `recorder` or `project`.
  */
 
 /** `program` is added by the server of `glomers play --bin`. */
-type EmbeddedId = "precomputed" | "program" | "worker" | "editor" | "project";
+type EmbeddedId = "precomputed" | "program" | "worker" | "editor" | "recorder" | "project";
 
 export const documentParsed: Promise<void> = new Promise((resolve) => {
   if (document.readyState === "loading") addEventListener("DOMContentLoaded", () => resolve());

@@ -2,8 +2,9 @@
 
 export { isAboutValue } from "./code/blame.ts";
 export { withExecutedLines } from "./code/cite-lines.ts";
-export { listStepMessages, toFailure } from "./code/failure.ts";
+export { toFailure } from "./code/failure.ts";
 export { isThrowStatement } from "./code/marks.ts";
+export { annotateExecutions, planRecording } from "./code/recording.ts";
 export { listShownExecutions } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";

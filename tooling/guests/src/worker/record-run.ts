@@ -1,26 +1,13 @@
 /** Replays a failed run with a recorder, and verifies that the replay matches the original. */
 import { createHash } from "node:crypto";
-import {
-  type Execution,
-  isExactRecord,
-  type Nanoseconds,
-  type SendEvent,
-  type TraceEvent,
-  traceLine,
-  type Visit,
-} from "@gossip-glomers/history";
+import type { Execution, Nanoseconds, TraceEvent, Visit } from "@gossip-glomers/history";
+import { printComparedEvents } from "../record/compared-events.ts";
 import type { FailureSubject, Recorder } from "../record/recorder.ts";
 import type { Wait } from "../record/stalls.ts";
 
 /** Stop recording at these limits, so that the code listing does not delay the report too long. */
 const MAX_RECORDED_LINES = 5_000_000;
 const MAX_RECORDING_MS = 60_000;
-
-/**
- * The digest ignores a printed pointer, as in Python's `<function uuid4 at 0x7ff68c1e5f80>`, because the instrumented
- * program has a different memory layout.
- */
-const MEMORY_ADDRESS = /\b0x[0-9a-f]{5,16}\b/g;
 
 /** Save the real clock now, because we must not call the global clocks while a server runs. */
 const readClockMs = performance.now.bind(performance);
@@ -70,19 +57,6 @@ export async function recordExecutions(
 /** Hashes a run's messages and node faults, with their times, up to `until`. */
 export function digestRun(events: readonly TraceEvent[], until: Nanoseconds): string {
   const hash = createHash("sha256");
-  for (const event of events) {
-    if (event.at > until) break;
-    if (event.kind === "send") hash.update(traceLine(withoutErrorText(event)).replace(MEMORY_ADDRESS, "0x"));
-    if (event.kind === "fault") hash.update(`${event.at} ${event.node} ${event.fault.fault}`);
-  }
+  for (const text of printComparedEvents(events, until)) hash.update(text);
   return hash.digest("hex");
-}
-
-/**
- * Strips the text from errors. It may quote code ("x.y is not a function"), and instrumentation changes that
- * code.
- */
-function withoutErrorText(event: SendEvent): SendEvent {
-  const { body } = event;
-  return isExactRecord(body) && body.type === "error" ? { ...event, body: { ...body, text: null } } : event;
 }

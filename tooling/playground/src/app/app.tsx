@@ -22,6 +22,7 @@ import { type Pane, PaneLinks, PaneNav } from "./pane-nav.tsx";
 import { RunPanel } from "./run-panel.tsx";
 import { UploadedRun } from "./uploaded-run.tsx";
 import { type Grading, type GradingFailure, hasPassed, useGrading } from "./use-grading.ts";
+import { useRecordedCode } from "./use-recorded-code.ts";
 import { type RunState, useRun } from "./use-run.ts";
 import { useUpload } from "./use-upload.ts";
 import { useWorkspace } from "./use-workspace.ts";
@@ -42,6 +43,7 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
   useEffect(() => void documentParsed.then(() => runner.startSpareWorker()), [runner]);
   const incompleteCode = useRef<string | null>(null);
   const runState = useRun(runner, workspace, initialRun, incompleteCode);
+  const recordedCode = useRecordedCode(createWorker, runState);
   const grading = useGrading(() => new WorkerRunner(createWorker), workspace, runState.displayed);
 
   const [pane, setPane] = useState<Pane>("lesson");
@@ -116,6 +118,7 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
           <RunPanel
             workspace={workspace}
             runState={runState}
+            recordedCode={recordedCode}
             onChangeSettings={controls.changeSettings}
             onHighlightLine={setHighlightedLine}
           >

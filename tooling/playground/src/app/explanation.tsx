@@ -1,10 +1,11 @@
 /** The result of a run: the report package's page, or the reason why the run was stopped. */
 
 import type { StoryStep } from "@gossip-glomers/diagnostics";
-import type { Run } from "@gossip-glomers/history";
+import type { Run, RunCode } from "@gossip-glomers/history";
+import { withExecutedLines } from "@gossip-glomers/report";
 import { Page, type Selection } from "@gossip-glomers/report/page";
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { explainViolatedLimit } from "../lessons/grading.ts";
 import { getStepKey, type RunResponse } from "../worker/messages.ts";
 import { LogNotice } from "./log-notice.tsx";
@@ -14,6 +15,8 @@ interface Props {
   readonly response: RunResponse;
   /** The parsed trace. Null if the run was stopped. */
   readonly run: Run | null;
+  /** Arrives after the response, from a replay. */
+  readonly recordedCode?: RunCode | null;
   /** Receives the source line of the step under the pointer. */
   readonly onHighlightLine?: ((line: number | null) => void) | undefined;
   /** Whether the user has scrolled down to the details, which must then stay in place. */
@@ -25,7 +28,13 @@ const DETAILS_DELAY_MS = 300;
 
 const NO_SELECTION: Selection = { value: null, finding: null, other: null, window: null, follow: null };
 
-export function Explanation({ response, run, onHighlightLine, isScrolled }: Props): JSX.Element | null {
+export function Explanation({
+  response,
+  run,
+  recordedCode = null,
+  onHighlightLine,
+  isScrolled,
+}: Props): JSX.Element | null {
   const [selection, setSelection] = useState(NO_SELECTION);
   const previousResponse = useRef(response);
   if (previousResponse.current !== response) {
@@ -41,6 +50,13 @@ export function Explanation({ response, run, onHighlightLine, isScrolled }: Prop
     return () => clearTimeout(timer);
   }, [response]);
 
+  const data = useMemo(() => {
+    if (response.kind === "stopped" || run === null) return null;
+    if (recordedCode === null) return response.data;
+    const findings = withExecutedLines(response.data.findings, recordedCode, run);
+    return { ...response.data, findings, code: recordedCode };
+  }, [response, run, recordedCode]);
+
   if (response.kind === "stopped") {
     return (
       <section>
@@ -50,9 +66,9 @@ export function Explanation({ response, run, onHighlightLine, isScrolled }: Prop
       </section>
     );
   }
-  if (run === null) return null;
+  if (run === null || data === null) return null;
 
-  const { data, stepLines } = response;
+  const { stepLines } = response;
   const story = data.findings[selection.finding ?? 0]?.story;
   // The story itself is case 0, and its other cases count from 1.
   const selectedCase = story?.others[(selection.other ?? 0) - 1] ?? story;

@@ -1,4 +1,5 @@
 /** The right side of the page: the controls of the run, and below them its explanation. */
+import type { RunCode } from "@gossip-glomers/history";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { getDurationSeconds, listNodes } from "../workspace/options.ts";
@@ -7,12 +8,18 @@ import { Explanation } from "./explanation.tsx";
 import { RunControls, type RunControlsProps } from "./run-controls.tsx";
 
 interface Props extends Omit<RunControlsProps, "displayed"> {
+  readonly recordedCode?: RunCode | null;
   readonly onHighlightLine?: (line: number | null) => void;
   /** Shown above the explanation. */
   readonly children?: ComponentChildren;
 }
 
-export function RunPanel({ onHighlightLine, children, ...controlsProps }: Props): JSX.Element {
+export function RunPanel({
+  recordedCode = null,
+  onHighlightLine,
+  children,
+  ...controlsProps
+}: Props): JSX.Element {
   const { workspace, runState, isRealTime = false } = controlsProps;
   const { isSlow, isStale, pendingError } = runState;
   const panel = useRef<HTMLElement>(null);
@@ -34,6 +41,7 @@ export function RunPanel({ onHighlightLine, children, ...controlsProps }: Props)
           <Explanation
             response={displayed.response}
             run={displayed.run}
+            recordedCode={recordedCode}
             onHighlightLine={onHighlightLine}
             isScrolled={() => (panel.current?.scrollTop ?? 0) > 0}
           />

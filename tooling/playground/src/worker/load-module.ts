@@ -7,7 +7,7 @@
 
 import type { Node } from "@gossip-glomers/protocol";
 import { isPlaceholder, withoutRefusals } from "./missing-features.ts";
-import { createNodeScope } from "./node-scope.ts";
+import { createNodeScope, type NodeScope } from "./node-scope.ts";
 import { type CodeObserver, observeNode } from "./observe-node.ts";
 import { SOURCE_FILE } from "./stack.ts";
 
@@ -17,28 +17,38 @@ import { SOURCE_FILE } from "./stack.ts";
  */
 const HIDDEN_GLOBALS = ["self", "window", "postMessage", "onmessage", "close", "fetch", "importScripts"];
 
-const FIRST_PID = 1000;
+export const FIRST_PID = 1000;
 
 /** @param code instrumented CommonJS, from `editor/compile.ts` */
 export function loadServer(code: string, observer: CodeObserver): (node: Node) => void {
   let nextPid = FIRST_PID;
   return (node) => {
-    const moduleExports: { server?: unknown } = {};
     const scope = createNodeScope(node.runtime, nextPid++, observer);
-    const { globals } = scope;
-    evaluate(code, createGlobalObject(globals), {
-      ...Object.fromEntries(HIDDEN_GLOBALS.map((name) => [name, undefined])),
-      ...globals,
-      ...createProbes(node, observer),
-      exports: moduleExports,
-      require: scope.require,
-    });
-    if (typeof moduleExports.server !== "function") {
-      throw new Error("The file must export a function named server: export function server(node) { … }");
-    }
+    const server = evaluateServer(code, scope, createProbes(node, observer));
     observeNode(node, code, observer);
-    moduleExports.server(node);
+    server(node);
   };
+}
+
+/** @param probes the variables that the code's instrumentation uses */
+export function evaluateServer(
+  code: string,
+  scope: NodeScope,
+  probes: Readonly<Record<string, unknown>>,
+): (node: Node) => void {
+  const moduleExports: { server?: unknown } = {};
+  const { globals } = scope;
+  evaluate(code, createGlobalObject(globals), {
+    ...Object.fromEntries(HIDDEN_GLOBALS.map((name) => [name, undefined])),
+    ...globals,
+    ...probes,
+    exports: moduleExports,
+    require: scope.require,
+  });
+  if (typeof moduleExports.server !== "function") {
+    throw new Error("The file must export a function named server: export function server(node) { … }");
+  }
+  return moduleExports.server.bind(moduleExports);
 }
 
 /** Writes stay in the returned object. Reads fall back to the worker's globals, such as `Map`. */

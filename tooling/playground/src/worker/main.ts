@@ -1,6 +1,6 @@
 /**
- * The worker's entry point. It simulates a user's node (`simulate.ts`) or checks an uploaded run
- * (`check-upload.ts`).
+ * The worker's entry point. It simulates a user's node (`simulate.ts`), replays a failed run (`replay.ts`)
+ * or checks an uploaded run (`check-upload.ts`).
  *
  * The code runs in a worker so that the page can terminate it if it never returns. The worker is also the
  * sandbox for code from a shared link: it starts from a `data:` URL, whose opaque origin has no storage and
@@ -10,12 +10,14 @@ import { checkUpload } from "./check-upload.ts";
 import { explainCrash, explainUnhandledRejection } from "./explain-error.ts";
 import type {
   ProgressEnvelope,
+  ReplayEnvelope,
   RequestEnvelope,
   ResponseEnvelope,
   RunResponse,
   SimulateRequest,
   StoppedRun,
 } from "./messages.ts";
+import { replay } from "./replay.ts";
 import { simulate } from "./simulate.ts";
 
 /** How long to wait for the browser to report a syntax error, before assuming that there is none. */
@@ -31,7 +33,12 @@ let currentCode = "";
 /** The explanation of the current run's first unhandled rejection. */
 let firstRejection: StoppedRun | null = null;
 
-addEventListener("message", async ({ data: { id, request } }: MessageEvent<RequestEnvelope>) => {
+addEventListener("message", async ({ data }: MessageEvent<RequestEnvelope | ReplayEnvelope>) => {
+  if ("replay" in data) {
+    const bundle = new Function(`${data.recorderScript}\nreturn recorderBundle;`)();
+    return postMessage(await replay(data.replay, bundle));
+  }
+  const { id, request } = data;
   let hasResponded = false;
   firstRejection = null;
   respond = (response) => {

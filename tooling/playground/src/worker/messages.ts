@@ -2,7 +2,7 @@
  * The requests that the page sends to the worker, and their responses. The server of `glomers play --bin`
  * sends the same responses, so they must survive JSON.
  */
-import type { StoryStep } from "@gossip-glomers/diagnostics";
+import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
 import type { Evidence, MetricName, PlannedRun } from "@gossip-glomers/engine";
 import type { PageData } from "@gossip-glomers/report";
 
@@ -35,6 +35,23 @@ export interface CheckRequest {
   readonly path: string;
   /** Null to use the workload that the run recorded. */
   readonly workload: string | null;
+}
+
+/** Replays a failed run, to record the lines behind its first finding. */
+export interface ReplayRequest {
+  /** The user's code, not compiled. */
+  readonly source: string;
+  readonly options: string;
+  readonly seed: number;
+  readonly trace: string;
+  readonly finding: Finding;
+}
+
+/** The only message to a replay's worker. The response is a `RunCode`, or null. */
+export interface ReplayEnvelope {
+  readonly replay: ReplayRequest;
+  /** The bundle of `recorder/bundle.ts`. */
+  readonly recorderScript: string;
 }
 
 export type RunRequest = SimulateRequest | CheckRequest;

@@ -16,33 +16,24 @@ import {
 import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
 import { digestRun, type GuestPool, type RecordingRequest, readSource } from "@gossip-glomers/guests/node";
 import {
-  clientRequests,
   type Execution,
-  findOutcome,
-  groupBy,
-  isClient,
-  isIgnored,
-  isNode,
-  isUnanswered,
-  Journal,
-  type LineFact,
   type Run,
   type RunCode,
   runOfEvents,
-  type SendEvent,
   type TraceEvent,
-  typeOf,
 } from "@gossip-glomers/history";
-import { isAboutValue, listShownExecutions, listStepMessages, toFailure } from "@gossip-glomers/report";
-import { seconds } from "@gossip-glomers/simulator";
+import {
+  annotateExecutions,
+  isAboutValue,
+  listShownExecutions,
+  planRecording,
+  toFailure,
+} from "@gossip-glomers/report";
 import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
 import { writeCodeFile } from "../store/code-file.ts";
 import type { JobSummary, RecordJob } from "./guest-jobs.ts";
 import type { CompletedRun } from "./run-test.ts";
 import type { TestCase } from "./test.ts";
-
-/** The second run continues this long after the last cited step, so that handlers can finish. */
-const GRACE = seconds(1);
 
 const IGNORE_REPORTS = { onEvent() {}, onNote() {}, mutesOutput: true };
 
@@ -54,7 +45,7 @@ interface Failure {
   readonly isAtNamedLines?: boolean;
   readonly isWorthRepeating: boolean;
   /**
-   * If true, the replay skips the `GRACE` period. Storms are slow to replay, and their handlers may never
+   * If true, the replay skips the grace period. Storms are slow to replay, and their handlers may never
    * finish.
    */
   readonly isStorm?: boolean;
@@ -147,39 +138,13 @@ async function recordStory(
   failure: Failure,
   signal: AbortSignal,
 ): Promise<readonly Execution[]> {
-  const { run, steps, subject, isStorm } = failure;
+  const { run, steps, isStorm } = failure;
   if (steps.length === 0) return [];
-  const storyEnd = Math.max(...steps.map(({ at, arrives }) => arrives ?? at));
-  const until = isStorm ? storyEnd : storyEnd + GRACE;
-  const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
-  const messages = new Set([...cited, ...listIgnoredRequests(run)]);
-  const wrongSteps = isAboutValue(failure, run)
-    ? steps.filter(({ isGuilty, isWrong }) => isGuilty || isWrong)
-    : [];
-  const followed = new Set(wrongSteps.flatMap(({ message }) => message ?? []));
-  const visits = steps.flatMap(({ visit }) => visit ?? []);
-  const { key, value } = subject;
-  // If no step points to a source line, record the line at which the node was waiting.
-  const waiting = visits.length === 0 ? subject.waiting : undefined;
-  const wait = waiting && { node: waiting.node, from: waiting.at, to: Math.min(waiting.until, storyEnd) };
-  const wrong = steps.filter(({ isWrong }) => isWrong).flatMap((step) => listStepMessages(step, run));
-  const request = {
-    wrong: isAboutValue(failure, run) ? new Set(wrong) : undefined,
-    messages,
-    followed,
-    subject: { key, value },
-    visits,
-    wait,
-    until,
-    digest: digestRun(run.events, until),
-  };
+  const plan = planRecording(failure, run, isStorm);
+  const request = { ...plan, digest: digestRun(run.events, plan.until) };
   // Ignore errors in the recording run. The user then gets no code listing, but still gets the verdict.
   const executions = await record(pool, test, request, signal).catch((): Execution[] => []);
-  return executions
-    .map((execution) => markWitness(execution, steps, run))
-    .map((execution) =>
-      execution.hasEnded || runtime.notesUnfinishedHandlers ? markOutcome(execution, run) : execution,
-    );
+  return annotateExecutions(executions, steps, run, runtime.notesUnfinishedHandlers);
 }
 
 async function record(
@@ -191,63 +156,6 @@ async function record(
   const job: RecordJob = { kind: "record", options, seed, request };
   const { summary } = await pool.perform<unknown, JobSummary>(job, IGNORE_REPORTS, signal);
   return summary?.executions ?? [];
-}
-
-/**
- * Sets `isWitness` if the execution received a message that the finding cites. We store the flag because
- * reports cannot always compute it. A report that shows the whole run does not have the finding's steps.
- */
-function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
-  const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
-  const received = new Set(ids.filter((id) => id !== null && run.messages.get(id)?.dest === execution.node));
-  const arrivals = steps.filter((step) => listStepMessages(step, run).some((id) => received.has(id)));
-  const wasGivenValue = arrivals.some(({ gives }) => gives?.includes(execution.node));
-  return { ...execution, isWitness: arrivals.length > 0, wasGivenValue };
-}
-
-/** Finds the request types that no node ever answered, and returns the first unanswered request of each. */
-function listIgnoredRequests(run: Run): number[] {
-  const requests = [...run.messages.values()].filter(
-    (message) => isNode(message.dest) && Journal.of(run).isRequest(message),
-  );
-  return [...groupBy(requests, typeOf).values()]
-    .filter((sameType) => sameType.every((request) => findOutcome(run, request).reply === undefined))
-    .flatMap((sameType) => sameType.find((request) => isUnanswered(run, request))?.id ?? []);
-}
-
-function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
-  if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) {
-    if (hasEnded) return { kind: "no-reply" };
-    // The handler may still be running (in JavaScript we can never tell). Report a missing reply only if the
-    // node had time to send it before the node or the run stopped.
-    return isClient(request.src) && isIgnored(run, request) ? { kind: "unanswered" } : null;
-  }
-  const deadline = clientRequests(run).find((asked) => asked.request === request)?.until;
-  if (deadline === undefined) return null;
-  const { kind, reply } = findOutcome(run, request, deadline);
-  // Do not blame the code if it replied in time and the network delayed the reply.
-  return kind === "late" && (reply === undefined || reply.at >= deadline) ? { kind: "late-reply" } : null;
-}
-
-/**
- * Annotates the handler's last line if its reply was missing or late. We look for the reply in the original
- * run, because the replay ends early.
- */
-function markOutcome(execution: Execution, run: Run): Execution {
-  const request = execution.message === null ? undefined : run.messages.get(execution.message);
-  if (request === undefined) return execution;
-  const fact = describeOutcome(run, request, execution.hasEnded);
-  if (fact === null) return execution;
-  // Prefer the line that sent the reply. The last executed line may belong to a later timer or callback.
-  const replyId = Journal.of(run).replyTo(request)?.id;
-  const end = execution.lateReplyOrder ?? Number.POSITIVE_INFINITY;
-  const last =
-    execution.lines.find(({ messages }) => replyId !== undefined && messages.includes(replyId)) ??
-    execution.lines.findLast(({ role, order = 0 }) => role !== "plumbing" && order <= end);
-  const lines = execution.lines.map((line) =>
-    line === last ? { ...line, facts: [...line.facts, fact] } : line,
-  );
-  return { ...execution, lines };
 }
 
 /**

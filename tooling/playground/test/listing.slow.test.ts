@@ -1,0 +1,11 @@
+import { expect } from "vitest";
+import { encodeLink } from "../src/workspace/share-link.ts";
+import { browserTest, openPage, PAGE_URL } from "./page.ts";
+import { STALE_COUNTER } from "./stale-counter.ts";
+
+browserTest("a failed run lists the wait, the other handler and the overwrite in order", async () => {
+  const { page, errors } = await openPage(`${PAGE_URL}${await encodeLink(STALE_COUNTER)}`);
+  const listing = page.locator(".explanation .beside", { hasText: "checkpoint" });
+  expect(await listing.innerText()).toMatch(/await kv\.write.*counter \+= 1.*counter = reached \+ 1/s);
+  expect(errors).toEqual([]);
+});
