@@ -9,3 +9,8 @@ browserTest("a failed run lists the wait, the other handler and the overwrite in
   expect(await listing.innerText()).toMatch(/await kv\.write.*counter \+= 1.*counter = reached \+ 1/s);
   expect(errors).toEqual([]);
 });
+
+browserTest("a precomputed run gets a listing too, which marks the line that the editor marks", async () => {
+  const { page } = await openPage(`${PAGE_URL}#3c`);
+  expect(await page.locator(".listing tr:has(.mark)").innerText()).toContain("node.send(neighbour");
+});

@@ -53,6 +53,7 @@ export function Explanation({
   const data = useMemo(() => {
     if (response.kind === "stopped" || run === null) return null;
     if (recordedCode === null) return response.data;
+    if (recordedCode.executions.length === 0) return { ...response.data, code: recordedCode };
     const findings = withExecutedLines(response.data.findings, recordedCode, run);
     return { ...response.data, findings, code: recordedCode };
   }, [response, run, recordedCode]);

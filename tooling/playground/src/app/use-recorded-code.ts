@@ -10,12 +10,15 @@ import type { RunState } from "./use-run.ts";
 const REPLAY_DELAY_MS = 300;
 const REPLAY_TIMEOUT_MS = 25_000;
 
+/** The report places its controls differently if it has code. This keeps them still when the listing arrives. */
+const NO_CODE: RunCode = { sources: [], executions: [] };
+
 interface Recording {
   readonly run: DisplayedRun;
   readonly code: RunCode | null;
 }
 
-/** Returns null until the displayed run has a recording. */
+/** Returns null unless the displayed run failed. The code is empty until a replay has succeeded. */
 export function useRecordedCode(
   createWorker: () => Worker,
   { displayed, isRunning }: RunState,
@@ -53,5 +56,6 @@ export function useRecordedCode(
     return stop;
   }, [displayed, isRunning]);
 
-  return recording?.run === displayed ? recording.code : null;
+  if (displayed?.response.kind !== "finished" || displayed.response.data.valid === true) return null;
+  return recording?.run === displayed ? (recording.code ?? NO_CODE) : NO_CODE;
 }
