@@ -30,6 +30,7 @@ const ABOVE_RUNTIMES = [
   "worker",
   "index.ts",
   "node.ts",
+  "recorder.ts",
   "server.ts",
   "typescript.ts",
   "worker.ts",
