@@ -76,7 +76,10 @@ describe("under a small limit", () => {
     const args = ["check", "-w", "lin-kv", "--json", "wide.edn", "small.edn"];
     const { code, out, err } = await glomersInChild(SMALL_HEAP, directory.path, ...args);
     expect(err).toMatch(/^wide\.edn is too large: checking it used up Node's heap of \d+ MB\. [^\n]*\n$/);
-    expect(JSON.parse(out)).toMatchObject([{ directory: "small.edn" }]);
+    expect(JSON.parse(out)).toMatchObject([
+      { directory: "small.edn", valid: true },
+      { directory: "wide.edn", valid: "unknown" },
+    ]);
     expect(code).toBe(254);
   });
 
