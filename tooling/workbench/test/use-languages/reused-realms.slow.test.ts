@@ -1,6 +1,6 @@
 /** A process may get the realm of an earlier process, and must not be able to tell. */
 import { appendFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
@@ -22,6 +22,13 @@ function createServer(statements: string): string {
     "node_modules/shared/index.js": "module.exports = {};",
   });
   return join(folder, "server.js");
+}
+
+/** A worker that other tests have used may be too short of memory to keep realms. */
+async function expectPassInNewWorker(path: string): Promise<void> {
+  const args = "-w echo --node-count 2 --rate 20 --time-limit 1 --seed 1 --test-count 5".split(" ");
+  const { code, out } = await glomersInChild({}, dirname(path), "test", "--module", path, ...args);
+  expect(code, out).toBe(0);
 }
 
 test.each([
@@ -59,7 +66,7 @@ test("later runs load no further copies of the library", async () => {
   // `Buffer` belongs to the thread, so it can collect the classes of all realms: two each, from four realms.
   const path = createServer(`Buffer.classes ??= new Set();
     if (Buffer.classes.add(RpcError).add(node.constructor).size > 8) request.echo = "another copy";`);
-  await simulate(path, ECHO);
+  await expectPassInNewWorker(path);
 });
 
 test("a vendored library is reused only until the user edits it", async () => {
@@ -70,9 +77,11 @@ test("a vendored library is reused only until the user edits it", async () => {
     const path = join(folder, `at-most-${limit}.js`);
     const preamble = `import "node:fs";
       import * as library from "@gossip-glomers/protocol";
-      const count = ${expression};`;
-    writeFileSync(path, writeEchoServer(`if (count > ${limit}) request.echo = "too many";`, preamble));
-    await simulate(path, ECHO);
+      let count;`;
+    // Count in the handler, because `glomers` also loads the module once to see whether it starts.
+    const statements = `count ??= ${expression}; if (count > ${limit}) request.echo = "too many";`;
+    writeFileSync(path, writeEchoServer(statements, preamble));
+    await expectPassInNewWorker(path);
   }
 
   await expectAtMost(4, "(Buffer.vendoredClasses ??= new Set()).add(library.RpcError).size");
