@@ -27,7 +27,8 @@ export function findLateFailure(run: Run, failures: readonly Operation[]): LateF
   if (first === undefined || exchangeOf(run, first.index).request === undefined) return undefined;
   if (firstSuccess !== undefined && firstSuccess.index < first.index) return undefined;
   // The run ends before a slow node answers its last request, so only an early one shows the late reply.
-  if (mayBeAnsweredLate(run, first)) return undefined;
+  const hasTimedOut = run.operationEvents.get(first.index)?.reply === undefined;
+  if (hasTimedOut && mayBeAnsweredLate(run, first)) return undefined;
 
   const isUnexpected = (failure: Operation): boolean => !mayFailOnCorrectNode(run, failure);
   const last = failures.findLast(isUnexpected);
