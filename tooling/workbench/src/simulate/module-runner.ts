@@ -2,6 +2,7 @@
  * Runs a module in a worker thread, with the same code as `--module`. The test's thread judges each run, so
  * invariants, a workload's model and the callback may all use the test's variables.
  */
+import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -30,7 +31,13 @@ export function toModuleFile(module: unknown): string {
     );
   }
   const path = location.startsWith("file:") ? fileURLToPath(location) : resolve(location);
-  return displayPath(path, process.cwd());
+  return displayPath(findSourceOrCompiled(path), process.cwd());
+}
+
+/** A test that `tsc` has compiled still names `./server.ts` in its URL, but has only `server.js` beside it. */
+function findSourceOrCompiled(path: string): string {
+  const compiled = path.replace(/\.([cm]?)ts$/, ".$1js");
+  return !existsSync(path) && existsSync(compiled) ? compiled : path;
 }
 
 /** Builds the module for every call, because a test may have edited it. */
