@@ -68,3 +68,14 @@ test("the first call that prints to stdout is found, with its line", () => {
   const uses = inspect("console.error(1);\nconsole.info(2);\nconsole.log(3);");
   expect(uses.printing).toEqual({ name: "console.info", line: 2 });
 });
+
+test.each([
+  ["setTimeout(() => {}, 5);", true],
+  ["const { every = setInterval } = {};", true],
+  ['import { setTimeout as sleep } from "node:timers/promises";', true],
+  ['const load = () => import("timers");', true],
+  ["export const server = (node) => node.every(5, () => node.runtime.setTimeout);", false],
+  ['import { setTimeout } from "library"; setTimeout(5);', false],
+])("%s uses Node's timers: %s", (code, usesTimers) => {
+  expect(inspect(code).timer !== undefined).toBe(usesTimers);
+});

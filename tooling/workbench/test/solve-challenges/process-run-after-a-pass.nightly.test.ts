@@ -12,6 +12,7 @@ import { stripsTypes } from "../../src/new/node-version.ts";
 import { FULL_COPY, QUICK_COPY } from "../../src/program/inputs/plan-copy.ts";
 import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { echoNode } from "../utils/javascript-programs.ts";
+import { writeServer } from "../utils/move-to-real-time.ts";
 
 /** Only a process has a `PATH`. */
 const BROKEN_RETRY = `import { createInterface } from "node:readline";
@@ -73,6 +74,16 @@ it("a part with partitions fails for an error that only a lost message reaches",
   const folder = createProject({ "node.mjs": BROKEN_RETRY });
   const { code, out } = await glomers(folder, "challenges", "3c", "--module", "node.mjs", "--seed", "1");
   expect(out).toContain("the retry is broken");
+  expect(code).toBe(1);
+});
+
+it("a server whose nodes share a realm fails for an error that only Node's own timers cause", async () => {
+  const server =
+    writeServer(`if ("_idleTimeout" in setTimeout(() => {}, 1)) throw new Error("this timer is real");
+    return { echo: request.echo };`);
+  const folder = createProject({ "server.mjs": server });
+  const { code, out } = await glomers(folder, "challenges", "1", "--module", "server.mjs", "--seed", "1");
+  expect(out).toContain("this timer is real");
   expect(code).toBe(1);
 });
 

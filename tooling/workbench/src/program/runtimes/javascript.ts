@@ -151,7 +151,7 @@ async function planConfirmation(
 export function mayBeOurFault(
   { hasStarted, errors, hasLauncher }: ProcessFailure & { readonly hasLauncher: boolean },
   guest: LocatedGuest,
-  program: JavaScriptProgram,
+  program: Pick<JavaScriptProgram, "modules">,
   directory: string,
 ): boolean {
   if (VERSION_ERROR.test(errors)) return true;
@@ -160,7 +160,11 @@ export function mayBeOurFault(
 }
 
 /** Whether a bundler or loader may transform the sources before Node runs them. */
-function mayBeTransformed(guest: LocatedGuest, program: JavaScriptProgram, directory: string): boolean {
+function mayBeTransformed(
+  guest: LocatedGuest,
+  program: Pick<JavaScriptProgram, "modules">,
+  directory: string,
+): boolean {
   if (hasTypeScript(program) || guest.subject.build !== undefined || hasLoader(guest)) return true;
   return mayHaveBuildTool(guest.path, directory);
 }

@@ -46,7 +46,7 @@ export async function findStartProblem(
   return isLeftAsWritten ? { kind: "alias", ...alias } : null;
 }
 
-export function hasTypeScript({ modules }: JavaScriptProgram): boolean {
+export function hasTypeScript({ modules }: Pick<JavaScriptProgram, "modules">): boolean {
   return modules.some(({ path }) => /\.[cm]?ts$/.test(path));
 }
 
