@@ -109,10 +109,7 @@ export function exactInteger(rounded: number, literal: string): number | bigint 
   return Number.isSafeInteger(rounded) ? rounded + 0 : BigInt(literal);
 }
 
-/**
- * Returns a deep copy, with numbers rounded as `JSON.parse` would round them. An in-process node receives the
- * copy and may mutate it.
- */
+/** Returns a deep copy, with numbers rounded as `JSON.parse` would round them. */
 export function roundedJson(value: ExactJson): Json {
   return copyWithNumbers(value, roundToDouble);
 }

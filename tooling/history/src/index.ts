@@ -122,6 +122,12 @@ export type {
   OperationType,
   Process,
 } from "./operation.ts";
+export {
+  copyReceivedBody,
+  printReceivedLine,
+  viewReceivedBody,
+  viewReceivedField,
+} from "./received-message.ts";
 export { flagValue, shellQuote, splitShellWords } from "./run-store/argv.ts";
 export { type Files, joinPath, readUtf8 } from "./run-store/files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";

@@ -3,7 +3,7 @@
  *
  * The target for the first one is 0.2 s for 20 simulated seconds of five nodes.
  */
-import { NS_PER_MS, roundedJson } from "@gossip-glomers/history";
+import { copyReceivedBody, NS_PER_MS } from "@gossip-glomers/history";
 import { echo, type Json, message, type Node } from "@gossip-glomers/protocol";
 import {
   InProcessHost,
@@ -190,7 +190,9 @@ const operationMicros = await measure("20 s of a whole test, 1000 operations a s
 const jsonCopyMicros = await measure("copying a body by JSON.parse(JSON.stringify())", "copies", () =>
   runCopies((value) => JSON.parse(JSON.stringify(value))),
 );
-await measure("copying bodies of many shapes for a receiver", "copies", () => runCopies(roundedJson, bodies));
+await measure("copying bodies of many shapes for a receiver", "copies", () =>
+  runCopies(copyReceivedBody, bodies),
+);
 await measure("  the same by JSON.parse(JSON.stringify())", "copies", () =>
   runCopies((value) => JSON.parse(JSON.stringify(value)), bodies),
 );

@@ -47,6 +47,14 @@ export function describeHost(name: string, setUp: (options: { muteOnFault: boole
       ]);
     });
 
+    test("delivers the keys of a large object in Maelstrom's order", async () => {
+      const harness = await startNode();
+      const toRecord = (keys: string) => Object.fromEntries([...keys].map((key) => [key, 0]));
+      harness.send("n0", { type: "echo", msg_id: 2, value: toRecord("abcdefghi") });
+      await harness.roundTrip("n0");
+      expect(JSON.stringify(harness.events[0])).toContain(JSON.stringify(toRecord("dfeaibghc")));
+    });
+
     test("lets a node send to itself", async () => {
       const harness = await startNode();
       const inner = { type: "send", dest: "c0", body: { type: "hello" } };

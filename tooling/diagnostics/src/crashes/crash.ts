@@ -24,6 +24,7 @@ import {
   type SourceLocation,
   senderOf,
   typeOf,
+  viewReceivedBody,
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { REACTION_NS } from "../evidence/handler-exchanges.ts";
@@ -332,7 +333,10 @@ function quoteEvidence(exit: Exit, error: LoggedError | null, unhandled: FatalMe
   }
   const { message, quotedIn } = unhandled;
   return [
-    phrase("detail-fatal-message", { id: message.id, body: truncateLine(printExactJson(message.body)) }),
+    phrase("detail-fatal-message", {
+      id: message.id,
+      body: truncateLine(printExactJson(viewReceivedBody(message))),
+    }),
     ...quoteOutput(exit.stderr.includes(quotedIn) ? "stderr" : "stdout", [quotedIn]),
   ];
 }

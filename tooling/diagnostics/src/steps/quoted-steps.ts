@@ -13,6 +13,7 @@ import {
   type SendEvent,
   senderOf,
   typeOf,
+  viewReceivedBody,
 } from "@gossip-glomers/history";
 import { findServiceCall, KEY_DOES_NOT_EXIST, parseEmbeddedJson } from "../evidence/service-calls.ts";
 import { renderStep, type Step, type StoryStep } from "../finding/story.ts";
@@ -138,7 +139,7 @@ function expectsExistingValue(run: Run, request: SendEvent): boolean {
 
 /** Parses JSON in a string, unless that would hide something, such as a duplicate key. */
 function readField(message: SendEvent, field: string): ExactJson {
-  const raw = bodyField(message, field);
+  const raw = bodyField({ body: viewReceivedBody(message) }, field);
   const parsed = parseEmbeddedJson(raw) ?? null;
   if (typeof raw !== "string") return parsed;
   // Apart from whitespace, the JSON gets shorter only if parsing has dropped something.

@@ -1,5 +1,11 @@
 /** Shortens a message body for use as a phrase parameter. A whole body can be megabytes long. */
-import { isExactRecord, printExactJson, type SendEvent, typeOf } from "@gossip-glomers/history";
+import {
+  isExactRecord,
+  printExactJson,
+  type SendEvent,
+  typeOf,
+  viewReceivedBody,
+} from "@gossip-glomers/history";
 import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
 
 type Field = { readonly name: string; readonly json: string };
@@ -14,7 +20,7 @@ export type BodyExcerpt = {
 const MAX_FIELDS_CHARS = 64;
 
 export function excerptBody(message: SendEvent): BodyExcerpt {
-  const { body } = message;
+  const body = viewReceivedBody(message);
   const fields: Field[] = [];
   if (!isExactRecord(body) || typeof body.type !== "string") return { type: typeOf(message), fields };
   for (const [name, value] of Object.entries(body)) {

@@ -7,6 +7,7 @@ import {
   isExactRecord,
   printExactJson,
   readExactJson,
+  viewReceivedField,
 } from "@gossip-glomers/history";
 import { truncate } from "./excerpts.ts";
 import type { BodyValue, Operand, Renderer } from "./params.ts";
@@ -44,11 +45,20 @@ export function formatBodyValue(
 ): string {
   const other = comparedTo && readExactJson(comparedTo.json);
   return abbreviateJson(
-    readExactJson(value.json),
+    parseInOrder(value),
     other,
     key ?? undefined,
     sought.map(({ json }) => readExactJson(json)),
   );
+}
+
+/**
+ * Parsing sorts integer keys. They are unsorted only in a value that is quoted as a node received it, so we
+ * restore that order.
+ */
+function parseInOrder({ json }: BodyValue): ExactJson {
+  const parsed = readExactJson(json);
+  return printExactJson(parsed) === json ? parsed : viewReceivedField(parsed);
 }
 
 /**

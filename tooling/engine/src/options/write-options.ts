@@ -96,6 +96,7 @@ export function buildTraceHeader(options: TestOptions, seed: number): TraceHeade
     clock: subject.kind === "module" ? "virtual" : "wall",
     seed,
     options: Object.fromEntries(recorded),
+    keyOrder: "maelstrom",
   };
 }
 

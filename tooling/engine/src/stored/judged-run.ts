@@ -38,7 +38,16 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
 /** Builds a minimal header for a run that did not record its options. */
 function synthesizeHeader(workload: string, { operationEvents }: JudgedRun["run"]): TraceHeader {
   const nodes = new Set([...operationEvents.values()].flatMap(({ node }) => node ?? []));
-  return { kind: "run", version: 1, workload, nodes: [...nodes].sort(), clock: "wall", seed: 0, options: {} };
+  return {
+    kind: "run",
+    version: 1,
+    workload,
+    nodes: [...nodes].sort(),
+    clock: "wall",
+    seed: 0,
+    options: {},
+    keyOrder: "maelstrom",
+  };
 }
 
 /** Prints a run's trace. For a Maelstrom run, this is the reconstructed trace. */

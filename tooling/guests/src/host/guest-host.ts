@@ -12,7 +12,7 @@ import {
   NS_PER_MS,
   nodeFolderName,
   type Preemption,
-  printExactJson,
+  printReceivedLine,
   type SavedFile,
   type SourceLocation,
   type TimerOrigin,
@@ -239,9 +239,8 @@ class GuestNode implements HostedNode, GuestSystem {
     return unfinished === "" ? undefined : quoteLine(unfinished);
   }
 
-  deliver({ id, src, dest, body }: Envelope): void {
-    // The keys are in Maelstrom's order.
-    this.#stdin.write(`${printExactJson({ id, src, dest, body })}\n`, id);
+  deliver(message: Envelope): void {
+    this.#stdin.write(`${printReceivedLine(message)}\n`, message.id);
     this.#dispatch(() => {
       if (this.#guest?.splitsMessages !== true || this.#isInputScheduled) this.#passChunk();
       else if (!this.#stdin.isEmpty) this.#guest.input(this.#stdin.readLine());

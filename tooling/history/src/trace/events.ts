@@ -19,6 +19,8 @@ export interface TraceHeader {
   readonly seed: number;
   /** The options that affect the run, including defaults. */
   readonly options: { readonly [option: string]: Json };
+  /** Set if nodes received large objects in Maelstrom's key order. Missing in traces from older releases. */
+  readonly keyOrder?: "maelstrom";
 }
 
 /** An operation was invoked or completed. */
@@ -55,6 +57,11 @@ export interface SendEvent {
   readonly source?: SourceLocation;
   /** The node that wrote the message, if `src` names another address. Maelstrom does not record it. */
   readonly writer?: string;
+  /**
+   * Set if the body contains a large object that was delivered without reordering. `parseTrace` derives this
+   * from a header without `keyOrder`.
+   */
+  readonly keepsKeyOrder?: boolean;
 }
 
 /**

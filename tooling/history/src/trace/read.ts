@@ -12,6 +12,7 @@ import {
   readExactJson,
 } from "../exact-json.ts";
 import type { Operation } from "../operation.ts";
+import { containsLargeObject } from "../received-message.ts";
 import { CONCURRENCY_UNITS, type ConcurrencyFault, type Preemption, WAIT_KINDS } from "./concurrency.ts";
 import { datumFromJson } from "./datum-json.ts";
 import { DROP_REASONS, type TraceEvent, type TraceHeader } from "./events.ts";
@@ -49,7 +50,11 @@ export function parseTrace(text: string): Trace {
     }
   }
   if (header === null) throw new TraceFormatError(1, "there is no header");
-  return { header, events };
+  return { header, events: header.keyOrder === undefined ? events.map(markKeptKeyOrder) : events };
+}
+
+function markKeptKeyOrder(event: TraceEvent): TraceEvent {
+  return event.kind === "send" && containsLargeObject(event.body) ? { ...event, keepsKeyOrder: true } : event;
 }
 
 /**
@@ -259,6 +264,7 @@ const HEADER_SCHEMA: Schema = {
     description: "an object without numbers beyond 2^53",
     accepts: (value) => isExactRecord(value) && isJson(value),
   },
+  keyOrder: optional(oneOf("maelstrom")),
 };
 
 const EVENT_SCHEMAS: SchemasByKind = {

@@ -19,8 +19,9 @@ import type { SendEvent, TraceEvent, TraceHeader } from "./events.ts";
 
 /** Returns the first line of a trace, without a newline. */
 export function traceHeaderLine(header: TraceHeader): string {
-  const { kind, version, workload, nodes, clock, seed, options } = header;
-  return printExactJson({ kind, version, workload, nodes, clock, seed, options: sortKeys(options) });
+  const { kind, version, workload, nodes, clock, seed, options, keyOrder } = header;
+  const fields = { kind, version, workload, nodes, clock, seed, options: sortKeys(options) };
+  return printExactJson(keyOrder === undefined ? fields : { ...fields, keyOrder });
 }
 
 /** Returns an event's line, without a newline. */

@@ -11,7 +11,7 @@ import { getOrAdd, involvesClient, type Nanoseconds, type TraceEvent } from "@go
 import type { Envelope, Route } from "./message.ts";
 
 /** A message of the baseline, with the time at which it was sent. */
-export interface BaselineSend extends Omit<Envelope, "body"> {
+export interface BaselineSend extends Pick<Envelope, "id" | "src" | "dest"> {
   readonly at: Nanoseconds;
 }
 

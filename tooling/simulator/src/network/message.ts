@@ -16,6 +16,8 @@ export interface Envelope {
   readonly src: string;
   readonly dest: string;
   readonly body: ExactJson;
+  /** Set only when `glomers debug` replays a message that an older release delivered without reordering. */
+  readonly keepsKeyOrder?: boolean;
 }
 
 /** A message before the network has assigned its id. */

@@ -244,7 +244,7 @@ export class SimulatedNetwork {
    * @throws {UnknownAddressError} if an address is unknown; the id is consumed anyway
    */
   send(outgoing: OutgoingMessage, source?: SourceLocation, writer?: string): number {
-    const { src, dest } = outgoing;
+    const { src, dest, keepsKeyOrder } = outgoing;
     // Maelstrom assigns the id before it checks the addresses. Doing the same keeps ids comparable.
     const id = this.#nextId++;
     if (!this.#mailboxes.has(src)) throw new UnknownAddressError(src, "source", this.#detached.has(src));
@@ -252,7 +252,10 @@ export class SimulatedNetwork {
       throw new UnknownAddressError(dest, "destination", this.#detached.has(dest));
     }
 
-    const message: Envelope = { id, src, dest, body: outgoing.body ?? {} };
+    const body = outgoing.body ?? {};
+    const message: Envelope = keepsKeyOrder
+      ? { id, src, dest, body, keepsKeyOrder }
+      : { id, src, dest, body };
     if (this.#sendWatcher?.("before", message) === false) return id;
     this.#trace.write(createSendEvent(this.#clock.now(), message, source, writer));
     this.#pins?.match(message);

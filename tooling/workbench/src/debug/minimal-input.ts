@@ -11,7 +11,7 @@ import { join, resolve } from "node:path";
 import { type Finding, hasSameDiagnosis } from "@gossip-glomers/diagnostics";
 import { type JudgedRun, parseTestArguments, type RunOutcome, shellQuote } from "@gossip-glomers/engine";
 import { type CheckedRun, toJudgedRun } from "@gossip-glomers/engine/stored";
-import { isClient, printExactJson } from "@gossip-glomers/history";
+import { isClient, printReceivedLine } from "@gossip-glomers/history";
 import { milliseconds } from "@gossip-glomers/simulator";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -28,7 +28,6 @@ import { formatOutput } from "./render.ts";
 import { replay } from "./replay.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
 import { recordedArguments, requireWorkload } from "./stored-run.ts";
-import type { Input } from "./transcript.ts";
 
 const SEARCH_BUDGET_MS = 60_000;
 
@@ -81,7 +80,7 @@ export async function writeMinimalInput(
   }
 
   const file = join(checked.directory, "wrong.jsonl");
-  const text = requests.map(toWireFormat).join("\n");
+  const text = requests.map(({ message }) => printReceivedLine(message)).join("\n");
   writeFileSync(file, `${text}\n`);
   const variables = Object.entries(program.env ?? {}).map((variable) => variable.join("="));
   const prefix = variables.length === 0 ? [] : ["env", ...variables];
@@ -92,10 +91,6 @@ export async function writeMinimalInput(
       `To try it, run:\n  ${command} < ${shellQuote(displayPath(file, directory))}`,
   );
   return exitCode.valid;
-}
-
-function toWireFormat({ message: { id, src, dest, body } }: Input): string {
-  return printExactJson({ id, src, dest, body });
 }
 
 /** Returns the smallest single-node run found with the same diagnosis, or null if there is none. */

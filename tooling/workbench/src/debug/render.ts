@@ -1,5 +1,5 @@
 /** The texts that `glomers debug` prints about a replay. */
-import { type ExactJson, printExactJson } from "@gossip-glomers/history";
+import { type ExactJson, printExactJson, viewReceivedBody } from "@gossip-glomers/history";
 import { quoteLine } from "@gossip-glomers/report/terminal";
 import type { Difference, MockPeers } from "./mock-peers.ts";
 import type { Reproduction } from "./recheck.ts";
@@ -72,7 +72,9 @@ export function describeStopPoints({ target, headline }: Reproduction, isInvaria
   const lines = [
     `${node} will stop before ${stopPoints.length === 1 ? "this message" : "each of these messages"}:`,
   ];
-  for (const { message } of stopPoints) lines.push(`  ${message.src} → ${node}  ${formatBody(message.body)}`);
+  for (const { message } of stopPoints) {
+    lines.push(`  ${message.src} → ${node}  ${formatBody(viewReceivedBody(message))}`);
+  }
   if (wrongOutput !== null) {
     // `headline` is set if the replay repeated the mistake with different values. The values will change
     // again under the debugger, so use the past tense.

@@ -116,8 +116,8 @@ export async function replay(
           continue;
         }
         await beforeInput?.(next.input, node);
-        const { src, dest } = next.input.message;
-        network.send({ src, dest, body: next.body });
+        const { src, dest, keepsKeyOrder = false } = next.input.message;
+        network.send({ src, dest, body: next.body, keepsKeyOrder });
         advance(next.input.at);
         continue;
       }

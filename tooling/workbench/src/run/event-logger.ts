@@ -1,7 +1,7 @@
 /** Implements `--log-stderr`, `--log-net-send` and `--log-net-recv`: prints events as they happen. */
 import { AsyncResource } from "node:async_hooks";
 import type { TestOptions } from "@gossip-glomers/engine";
-import { printExactJson, type SendEvent, type TraceSink } from "@gossip-glomers/history";
+import { printExactJson, type SendEvent, type TraceSink, viewReceivedBody } from "@gossip-glomers/history";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 
 export function createEventLogger(
@@ -30,6 +30,8 @@ export function createEventLogger(
 }
 
 /** For example: `recv  1.204 s  c4 → n0  {"type":"echo",…}`. */
-function formatMessage(kind: "send" | "recv", at: number, { src, dest, body }: SendEvent): string {
+function formatMessage(kind: "send" | "recv", at: number, message: SendEvent): string {
+  const { src, dest } = message;
+  const body = kind === "recv" ? viewReceivedBody(message) : message.body;
   return escapeControls(`${kind}  ${(at / 1e9).toFixed(3)} s  ${src} → ${dest}  ${printExactJson(body)}`);
 }

@@ -1,6 +1,13 @@
 /** The table of every message of a run, those of clients and services included. */
 import { formatTime } from "@gossip-glomers/diagnostics";
-import { findFate, printExactJson, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
+import {
+  findFate,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  senderOf,
+  viewReceivedBody,
+} from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { formatSource, truncate } from "../../format.ts";
@@ -30,7 +37,7 @@ export function MessageSection({ run, followedId, ...link }: Props): JSX.Element
       render: (message) => (
         <>
           {isLost(message, run) && <b class="bad">lost </b>}
-          {truncate(printExactJson(message.body), MAX_CELL_LENGTH)}
+          {truncate(printExactJson(viewReceivedBody(message)), MAX_CELL_LENGTH)}
         </>
       ),
     },
@@ -63,8 +70,8 @@ function isLost(message: SendEvent, run: Run): boolean {
 }
 
 function printSearchText(message: SendEvent, run: Run): string {
-  const { id, dest, body, source } = message;
+  const { id, dest, source } = message;
   const fate = isLost(message, run) ? "lost" : "";
   const sourceLine = source === undefined ? "" : formatSource(source);
-  return `id:${id} from:${senderOf(message)} to:${dest} ${fate} ${sourceLine} ${printExactJson(body)}`;
+  return `id:${id} from:${senderOf(message)} to:${dest} ${fate} ${sourceLine} ${printExactJson(viewReceivedBody(message))}`;
 }

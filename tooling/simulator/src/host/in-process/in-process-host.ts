@@ -1,7 +1,12 @@
 /**
  * Runs nodes as modules in this process. On a virtual clock, a run takes milliseconds and replays exactly.
  */
-import { type ClockSkew, printExactJson, roundedJson, type SourceLocation } from "@gossip-glomers/history";
+import {
+  type ClockSkew,
+  copyReceivedBody,
+  printExactJson,
+  type SourceLocation,
+} from "@gossip-glomers/history";
 import {
   type Body,
   createMessageSerializer,
@@ -254,7 +259,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     this.#locator?.noteDelivery(message);
     const readJson = (): string => printExactJson(body);
     this.#dispatch(() =>
-      this.#node.receiveWithJson({ id, src, dest, body: roundedJson(body) }, this.now(), readJson),
+      this.#node.receiveWithJson({ id, src, dest, body: copyReceivedBody(body) }, this.now(), readJson),
     );
   }
 

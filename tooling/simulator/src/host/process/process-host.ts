@@ -4,7 +4,7 @@ import { access } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { printExactJson } from "@gossip-glomers/history";
+import { printReceivedLine } from "@gossip-glomers/history";
 import { adviseOnSystemError } from "@gossip-glomers/history/store";
 import type { Clock } from "../../clock/clock.ts";
 import type { Envelope } from "../../network/message.ts";
@@ -165,13 +165,12 @@ class NodeProcess implements HostedNode {
     return unfinished === "" ? undefined : quoteLine(unfinished);
   }
 
-  deliver({ id, src, dest, body }: Envelope): void {
+  deliver(message: Envelope): void {
     const { stdin } = this.#process;
     // Corking batches the deliveries of one event-loop turn into one system call.
     stdin.cork();
     process.nextTick(() => stdin.uncork());
-    // The keys are in Maelstrom's order.
-    stdin.write(`${printExactJson({ id, src, dest, body })}\n`);
+    stdin.write(`${printReceivedLine(message)}\n`);
   }
 
   pause(): void {
