@@ -2,7 +2,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
-import { hashFolder } from "@gossip-glomers/guests/node";
 
 const SOURCE_MAP_COMMENT = /^\/\/# sourceMappingURL=.*$/m;
 
@@ -11,7 +10,7 @@ const VENDOR = "dist/templates/library/vendor";
 for (const library of ["protocol", "kv-client"]) {
   const source = join("node_modules/@gossip-glomers", library);
   const target = join(VENDOR, library);
-  const { name, version, type, license, glomers, publishConfig, files } = JSON.parse(
+  const { name, version, type, license, publishConfig, files } = JSON.parse(
     readFileSync(join(source, "package.json"), "utf8"),
   );
   // Skip source maps, which would double the size, and manuals, which `copy-manuals.ts` copies.
@@ -24,18 +23,9 @@ for (const library of ["protocol", "kv-client"]) {
     const path = join(target, file);
     writeFileSync(path, readFileSync(path, "utf8").replace(SOURCE_MAP_COMMENT, ""));
   }
-  // The hash limits the promise `glomers.stateless` to an unedited copy.
-  const distHash = hashFolder(join(target, "dist"));
   // Omit the dependencies, or npm would look for them in the registry. The new project lists both packages
   // itself.
-  const manifest = {
-    name,
-    version,
-    type,
-    license,
-    glomers: { ...glomers, distHash },
-    exports: publishConfig.exports,
-  };
+  const manifest = { name, version, type, license, exports: publishConfig.exports };
   // The file becomes package.json only in the new project, because publint rejects a nested package.json with
   // exports.
   writeFileSync(`dist/templates/library/${library}.json`, `${JSON.stringify(manifest, null, 2)}\n`);

@@ -6,10 +6,7 @@
 import type { Runtime } from "../runtime.ts";
 
 /** The methods that a host adds to the runtime of a process. */
-export interface HostHooks extends Required<Pick<Runtime, "reportException" | "noteErrorReply">> {
-  /** Allows the host to pass strings instead of buffers to this `data` listener of stdin. Older hosts lack it. */
-  readonly acceptText?: (listener: (text: string) => void) => void;
-}
+export type HostHooks = Required<Pick<Runtime, "reportException" | "noteErrorReply">>;
 
 /** Programs may use an older copy of this package, so the key and the hooks must never change. */
 const CONNECT_KEY: symbol = Symbol.for("@gossip-glomers/protocol/connectToHost");

@@ -3,17 +3,14 @@ import { expect, test } from "vitest";
 import { LineReader } from "./line-reader.ts";
 
 /** Returns the lines that a reader emits, with null for each line that is too long. */
-function readLines(chunks: readonly (Buffer | string)[], maxBytes?: number): (string | null)[] {
+function readLines(chunks: readonly Buffer[], maxBytes?: number): (string | null)[] {
   const lines: (string | null)[] = [];
   const reader = new LineReader({
     onLine: (line) => lines.push(line),
     onTooLong: () => lines.push(null),
     ...(maxBytes === undefined ? {} : { maxBytes }),
   });
-  for (const chunk of chunks) {
-    if (typeof chunk === "string") reader.pushText(chunk);
-    else reader.push(chunk);
-  }
+  for (const chunk of chunks) reader.push(chunk);
   reader.end();
   return lines;
 }
@@ -75,15 +72,4 @@ test("an overlong line is reported and skipped, without affecting adjacent lines
   }
   expect(readLines([Buffer.from("xxxx\n")], 4)).toEqual(["xxxx"]);
   expect(readLines([Buffer.from("ab"), Buffer.from("cde")], 4)).toEqual([null]);
-});
-
-test("a chunk gives the same lines as text and as bytes", () => {
-  const text = fc.string({ unit: fc.constantFrom("a", "🐢", "\uFEFF", "\r", "\n"), maxLength: 4 });
-  fc.assert(
-    fc.property(fc.array(fc.record({ text, isDecoded: fc.boolean() })), (chunks) => {
-      const mixed = chunks.map((chunk) => (chunk.isDecoded ? chunk.text : Buffer.from(chunk.text)));
-      const bytes = chunks.map((chunk) => Buffer.from(chunk.text));
-      expect(readLines(mixed, 8)).toEqual(readLines(bytes, 8));
-    }),
-  );
 });

@@ -56,12 +56,6 @@ export class LineReader {
     if (lastNewline + 1 < chunk.length) this.#buffer(chunk.subarray(lastNewline + 1));
   }
 
-  /** Like `push`, for a chunk that is already decoded. */
-  pushText(text: string): void {
-    if (this.#bufferedBytes === 0 && text.endsWith("\n")) this.#emitLines(text);
-    else this.push(Buffer.from(text));
-  }
-
   /** Ends the stream, and emits a last line that has no newline. */
   end(): void {
     if (this.#bufferedBytes > 0) this.#emitBuffered();

@@ -14,10 +14,7 @@ interface TrackedNode {
   readonly loopbackTypes: Set<string>;
 }
 
-/**
- * Keyed by `process`, because the simulator lets successive processes use one instance of this package. The
- * `stateless` flag in package.json promises that no module carries state from one process to the next.
- */
+/** Keyed by `process`, because the simulator lets successive processes use its own copy of this package. */
 const nodesByProcess = /* @__PURE__ */ new WeakMap<object, TrackedNode>();
 
 function getTrackedNode(): TrackedNode {

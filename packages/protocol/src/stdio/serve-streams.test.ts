@@ -36,6 +36,16 @@ function replyLater(node: Node): void {
   node.on(ask, ({ ms }) => new Promise((resolve) => ms >= 0 && node.after(ms, () => resolve({ ms }))));
 }
 
+test("stdin may have an encoding, so that it emits strings", async () => {
+  const node = start(replyLater);
+  node.stdin.setEncoding("utf8");
+  node.send({ type: "ask", ms: 5, msg_id: 2 });
+  node.stdin.end();
+  await vi.advanceTimersByTimeAsync(10);
+  await node.ended;
+  expect(node.out()).toContain('"type":"ask_ok"');
+});
+
 test("end of input: pending requests get their replies, then the exit code is 0", async () => {
   const node = start(replyLater);
   node.send({ type: "ask", ms: 3000, msg_id: 2 });

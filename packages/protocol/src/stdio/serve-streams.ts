@@ -71,13 +71,10 @@ export function serveStreams(
       await writer.flushed();
       resolve(exitCode);
     };
-    const receiveChunk = (chunk: Buffer | string): void => {
+    stdin.on("data", (chunk: Buffer | string) => {
       chunkReceivedAt = runtime.now();
-      if (typeof chunk === "string") reader.pushText(chunk);
-      else reader.push(chunk);
-    };
-    stdin.on("data", receiveChunk);
-    host?.acceptText?.(receiveChunk);
+      reader.push(typeof chunk === "string" ? Buffer.from(chunk) : chunk);
+    });
     stdin.once("end", () => {
       chunkReceivedAt = runtime.now();
       reader.end();

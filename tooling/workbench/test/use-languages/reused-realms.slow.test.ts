@@ -1,8 +1,8 @@
 /** A process may get the realm of an earlier process, and must not be able to tell. */
-import { appendFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
@@ -10,10 +10,23 @@ import { createLibraryProject, writeEchoServer } from "../utils/simulate-project
 /** The first run's realms are never reused, so reuse begins with the third seed. */
 const ECHO = { workload: "echo", nodes: 2, latency: 10, seeds: 5, timeLimit: 1 } as const;
 
-const PREAMBLE = `import "node:fs";
+/** Logs to a real file whether the realm is new. `Buffer` belongs to the thread, so it outlives the realms. */
+const LOG_REALM = `import { appendFileSync } from "node:fs";
+const isReused = (Buffer.realms ??= new WeakSet()).has(globalThis);
+Buffer.realms.add(globalThis);
+appendFileSync(import.meta.dirname + "/realms.log", isReused ? "reused " : "new ");`;
+
+const PREAMBLE = `${LOG_REALM}
 import { RpcError } from "@gossip-glomers/protocol";
 import shared from "shared";
 const own = {};`;
+
+// A worker that other tests have used may be too short of memory to keep realms. `simulate` starts a new one
+// if the environment has changed.
+beforeEach(({ task }) => {
+  vi.stubEnv("TEST_ID", task.id);
+  return () => vi.unstubAllEnvs();
+});
 
 function createServer(statements: string): string {
   const folder = createLibraryProject({
@@ -24,11 +37,14 @@ function createServer(statements: string): string {
   return join(folder, "server.js");
 }
 
-/** A worker that other tests have used may be too short of memory to keep realms. */
-async function expectPassInNewWorker(path: string): Promise<void> {
-  const args = "-w echo --node-count 2 --rate 20 --time-limit 1 --seed 1 --test-count 5".split(" ");
-  const { code, out } = await glomersInChild({}, dirname(path), "test", "--module", path, ...args);
-  expect(code, out).toBe(0);
+/** Returns "new" or "reused" for each process, in the order of their start. */
+function listRealms(path: string): string[] {
+  const log = readFileSync(join(dirname(path), "realms.log"), "utf8");
+  return log.trim().split(" ");
+}
+
+function expectReuseBeforeLastSeed(path: string): void {
+  expect(listRealms(path).slice(0, -ECHO.nodes)).toContain("reused");
 }
 
 test.each([
@@ -46,7 +62,11 @@ test.each([
   "node.runtime.send",
   "Object.getPrototypeOf(node.runtime)",
 ])("a node does not see what an earlier node stored in %s", async (holder) => {
-  await simulate(createServer(`if ((${holder}.owner ??= node) !== node) request.echo = "leaked";`), ECHO);
+  // Store only in a reused realm, because a change to a built-in object ends all reuse.
+  const path = createServer(`if ((${holder}.owner ?? node) !== node) request.echo = "leaked";
+    if (isReused) ${holder}.owner = node;`);
+  await simulate(path, ECHO);
+  expectReuseBeforeLastSeed(path);
 });
 
 test("a seed gives the same history in new and reused realms", async () => {
@@ -60,36 +80,36 @@ test("a seed gives the same history in new and reused realms", async () => {
   });
   expect(runs).toHaveLength(2);
   expect(runs[1]).toEqual(runs[0]);
+  expect(listRealms(path).at(0)).toBe("new");
+  expect(listRealms(path).at(-1)).toBe("reused");
 });
 
-test("later runs load no further copies of the library", async () => {
-  // `Buffer` belongs to the thread, so it can collect the classes of all realms: two each, from four realms.
+test("later runs load no further copies of the launcher", async () => {
+  // The first two seeds create two realms each.
   const path = createServer(`Buffer.classes ??= new Set();
-    if (Buffer.classes.add(RpcError).add(node.constructor).size > 8) request.echo = "another copy";`);
-  await expectPassInNewWorker(path);
+    if (Buffer.classes.add(node.constructor).size > 4) request.echo = "another copy";`);
+  await simulate(path, ECHO);
+  expectReuseBeforeLastSeed(path);
 });
 
-test("a vendored library is reused only until the user edits it", async () => {
+test("a variable in the installed library does not outlive its process, whatever the manifest claims", async () => {
   const parent = createProject({});
   await glomers(parent, "new", "node", "--library");
   const folder = join(parent, "node");
-  async function expectAtMost(limit: number, expression: string): Promise<void> {
-    const path = join(folder, `at-most-${limit}.js`);
-    const preamble = `import "node:fs";
-      import * as library from "@gossip-glomers/protocol";
-      let count;`;
-    // Count in the handler, because `glomers` also loads the module once to see whether it starts.
-    const statements = `count ??= ${expression}; if (count > ${limit}) request.echo = "too many";`;
-    writeFileSync(path, writeEchoServer(statements, preamble));
-    await expectPassInNewWorker(path);
-  }
-
-  await expectAtMost(4, "(Buffer.vendoredClasses ??= new Set()).add(library.RpcError).size");
+  const library = join(folder, "node_modules/@gossip-glomers/protocol");
   appendFileSync(
-    join(folder, "node_modules/@gossip-glomers/protocol/dist/index.js"),
+    join(library, "dist/index.js"),
     "let starts = 0; export const countStarts = () => ++starts;",
   );
-  await expectAtMost(1, "library.countStarts()");
+  const manifest = JSON.parse(readFileSync(join(library, "package.json"), "utf8"));
+  writeFileSync(join(library, "package.json"), JSON.stringify({ ...manifest, glomers: { stateless: true } }));
+  const preamble = `${LOG_REALM}
+    import { countStarts } from "@gossip-glomers/protocol";
+    const starts = countStarts();`;
+  const path = join(folder, "counts.js");
+  writeFileSync(path, writeEchoServer('if (starts > 1) request.echo = "leaked";', preamble));
+  await simulate(path, ECHO);
+  expectReuseBeforeLastSeed(path);
 });
 
 test("the data of killed processes does not use up the memory limit", async () => {

@@ -1,6 +1,6 @@
 import { dirname, extname } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
-import { findProgramFolder, isDeclaredEsModule, isDeclaredStateless } from "./program-folder.ts";
+import { findProgramFolder, isDeclaredEsModule } from "./program-folder.ts";
 
 /**
  * Remembers what the nearest `package.json` says about files, because hundreds of files may share a large one.
@@ -9,14 +9,9 @@ import { findProgramFolder, isDeclaredEsModule, isDeclaredStateless } from "./pr
 export class PackageScopes {
   readonly #folders = new Map<string, string>();
   readonly #isEsModule = new Map<string, boolean>();
-  readonly #isStateless = new Map<string, boolean>();
 
   findFolder(file: string): string {
     return getOrAdd(this.#folders, dirname(file), () => findProgramFolder(file));
-  }
-
-  isDeclaredStateless(file: string): boolean {
-    return getOrAdd(this.#isStateless, this.findFolder(file), () => isDeclaredStateless(file));
   }
 
   isDeclaredEsModule(file: string): boolean {

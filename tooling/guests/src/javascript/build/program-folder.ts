@@ -1,7 +1,6 @@
 /** Finds the package that a JavaScript file belongs to. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { hashFolder } from "../../files.ts";
 
 /** Returns the nearest folder above `file` that has a file of this name. */
 export function findFolderWith(name: string, file: string): string | null {
@@ -25,28 +24,8 @@ export function isDeclaredEsModule(path: string): boolean {
   return readManifest(path).type === "module";
 }
 
-/**
- * Whether the file's package promises that its modules keep no state between processes, as our library does. Users may
- * edit a vendored copy, so its promise holds only while its code has the recorded hash.
- */
-export function isDeclaredStateless(path: string): boolean {
-  const { stateless, distHash } = readManifest(path).glomers ?? {};
-  if (stateless !== true) return false;
-  if (distHash === undefined) return true;
-  try {
-    return hashFolder(join(findProgramFolder(path), "dist")) === distHash;
-  } catch {
-    return false;
-  }
-}
-
-interface Manifest {
-  readonly type?: unknown;
-  readonly glomers?: { readonly stateless?: unknown; readonly distHash?: unknown };
-}
-
 /** Reads the nearest `package.json`. A missing or invalid one counts as empty. */
-function readManifest(path: string): Manifest {
+function readManifest(path: string): { readonly type?: unknown } {
   const folder = findFolderWith("package.json", path);
   if (folder === null) return {};
   try {

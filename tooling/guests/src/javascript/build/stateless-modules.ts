@@ -1,6 +1,8 @@
 /**
  * Finds the modules that a reused realm need not evaluate again (see `realm-pool.ts`). Evaluating a module creates
  * new classes, which the optimized code of earlier processes does not fit.
+ *
+ * Only our launcher's modules qualify. Users can edit an installed library, so it may keep state.
  */
 import type { CompiledModule } from "../run/program.ts";
 import type { ModuleGraph } from "./module-graph.ts";
@@ -15,15 +17,14 @@ const BUNDLE_IMPORT = "node:module";
 export function markStatelessModules(
   modules: readonly CompiledModule[],
   graph: ModuleGraph,
-  launcherModules: readonly CompiledModule[] = [],
+  launcherModules: readonly CompiledModule[],
 ): readonly CompiledModule[] {
   const stateless = new Map<number | undefined, CompiledModule>();
   for (const [index, module] of modules.entries()) {
     const file = graph.files[index] ?? "";
     // The entry point and modules without exports run for their side effects.
     if (index === 0 || !module.isDependency || !graph.sources.get(file)?.exportedNames.length) continue;
-    if (launcherModules.includes(module) || graph.scopes.isDeclaredStateless(file))
-      stateless.set(index, module);
+    if (launcherModules.includes(module)) stateless.set(index, module);
   }
 
   // A kept module also keeps its imports, so these must be stateless too. Built-in modules belong to one process.
@@ -43,7 +44,6 @@ export function markStatelessModules(
 
 /** Makes the module return its classes, because a program can reach even unexported ones through their instances. */
 function markStateless(module: CompiledModule): CompiledModule {
-  if (module.isStateless) return module;
   const names = module.code.match(CLASS_NAME) ?? [];
   const classes = names.map((name) => `typeof ${name} === "function" && ${name}`);
   return { ...module, isStateless: true, code: `${module.code}\n;return [${classes.join(", ")}];` };

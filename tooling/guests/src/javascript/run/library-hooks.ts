@@ -1,29 +1,23 @@
 /**
- * Installs hooks that let our library report exceptions from a standalone program, and receive its input as
- * text. The library requests these hooks at startup (see `stdio/host.ts` in `protocol`). Older library releases
- * ignore the hooks. They print exceptions to stderr, and read bytes.
+ * Installs hooks that let our library report exceptions from a standalone program. The library requests
+ * these hooks at startup (see `stdio/host.ts` in `protocol`). Older library releases ignore the hooks, and
+ * print exceptions to stderr.
  */
 import type { Runtime } from "@gossip-glomers/protocol";
 import { toExceptionLog } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "./process.ts";
 import { isServer } from "./random-streams.ts";
 import type { SourceLocator } from "./source-locator.ts";
-import type { TextListener } from "./standard-streams.ts";
-
-interface LibraryHooks extends Partial<Runtime> {
-  acceptText(listener: TextListener): void;
-}
 
 const CONNECT_KEY: symbol = Symbol.for("@gossip-glomers/protocol/connectToHost");
 
 export function installLibraryHooks(global: object, parts: ProcessParts, locator: SourceLocator): void {
   const { system, streams } = parts;
   const locateError = (thrown: unknown) => locator.locateError(thrown);
-  function connect(): LibraryHooks | undefined {
+  function connect(): Partial<Runtime> | undefined {
     const logException = system.connectLibrary?.();
     if (logException === undefined) return undefined;
     return {
-      acceptText: (listener) => streams.acceptText(listener),
       // Draw random numbers one at a time. The library's default generator would consume the node's random
       // stream in kilobyte blocks.
       ...(isServer(parts) && { random: () => system.random.float() }),

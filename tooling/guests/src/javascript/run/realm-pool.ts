@@ -5,7 +5,7 @@
  * would spend most of their time in the interpreter and the compiler.
  *
  * Reuse must not be observable. A realm serves one process at a time, which evaluates the program's modules again,
- * except for the stateless modules of our library. If a process has changed a built-in object or a class or export of
+ * except for the stateless modules of our launcher. If a process has changed a built-in object or a class or export of
  * those modules, its realm is discarded.
  */
 import { getHeapStatistics } from "node:v8";

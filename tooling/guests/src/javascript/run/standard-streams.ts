@@ -13,8 +13,6 @@ import { CallHistory, type SourceLocator } from "./source-locator.ts";
 /** Caps the remembered senders, because a program may serialize messages that it never writes. */
 const MAX_SERIALIZED_MESSAGES = 10_000;
 
-export type TextListener = (text: string) => void;
-
 export class StandardStreams {
   readonly stdin: Readable;
   readonly stdout: Writable;
@@ -34,7 +32,6 @@ export class StandardStreams {
   readonly #sendersByBody = new WeakMap<object, SourceLocation | undefined>();
   /** Calls of `fs.read` that wait for input. */
   readonly #waitingReads: (() => void)[] = [];
-  #textListener: TextListener | null = null;
 
   /** @param locator - null if the messages need no source lines */
   constructor(system: ProcessSystem, locator: SourceLocator | null) {
@@ -52,14 +49,8 @@ export class StandardStreams {
     return !stdin.destroyed && (stdin.readableFlowing === true || stdin.listenerCount("readable") > 0);
   }
 
-  /** Marks a `data` listener of stdin as accepting strings, which saves encoding and decoding each message. */
-  acceptText(listener: TextListener): void {
-    this.#textListener = listener;
-  }
-
   receive(text: string): void {
-    if (this.#mayEmitText()) this.stdin.emit("data", text);
-    else this.stdin.push(Buffer.from(text));
+    this.stdin.push(Buffer.from(text));
     while (this.stdin.readableLength > 0 && this.#waitingReads.length > 0) this.#waitingReads.shift()?.();
   }
 
@@ -122,15 +113,6 @@ export class StandardStreams {
    */
   noteSender(body: object, locate: () => SourceLocation | undefined): void {
     if (this.#locator !== null) this.#sendersByBody.set(body, locate());
-  }
-
-  /** Whether `push` would emit a chunk immediately, and only to the listener that accepts strings. */
-  #mayEmitText(): boolean {
-    const { stdin } = this;
-    if (this.#textListener === null || stdin.readableEncoding !== null) return false;
-    if (!stdin.readable || stdin.readableFlowing !== true || stdin.readableLength > 0) return false;
-    const listeners = stdin.listeners("data");
-    return listeners.length === 1 && listeners[0] === this.#textListener;
   }
 
   #takeSender(line: string): SourceLocation | undefined {
