@@ -1,0 +1,44 @@
+/** Probes of every source of randomness. They observe the shape of a result, because its value is random. */
+import type { Subject } from "../probe.ts";
+
+export const RANDOMNESS: Subject = {
+  probes: {
+    "Math.random returns distinct fractions": `
+      const values = Array.from({ length: 50 }, Math.random);
+      return [new Set(values).size, values.every((value) => value >= 0 && value < 1)];`,
+    "randomUUID returns version 4": `
+      import { randomUUID } from "node:crypto";
+      const pattern = /^[\\da-f]{8}-[\\da-f]{4}-4[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$/;
+      return [randomUUID(), crypto.randomUUID()].map((id) => pattern.test(id));`,
+    "getRandomValues fills and returns its argument": `
+      const whole = new Uint32Array(12);
+      const part = whole.subarray(2, 10);
+      return [crypto.getRandomValues(part) === part, part.some(Boolean), whole[1], whole[10]];`,
+    "randomBytes returns a buffer of any size": `
+      import { randomBytes } from "node:crypto";
+      return [randomBytes(0).length, randomBytes(8).toString("hex").length, randomBytes(65537).length];`,
+    "randomBytes calls its callback later": `
+      import { randomBytes } from "node:crypto";
+      let hasReturned = false;
+      return new Promise((resolve) => {
+        randomBytes(4, (error, bytes) => resolve([error, bytes.length, hasReturned]));
+        hasReturned = true;
+      });`,
+    "randomFillSync fills only the given range": `
+      import { randomFillSync } from "node:crypto";
+      const bytes = randomFillSync(new Uint8Array(20), 2, 16);
+      return [bytes[1], bytes.some(Boolean), bytes[18]];`,
+    "randomFillSync accepts floats": `
+      import { randomFillSync } from "node:crypto";
+      return randomFillSync(new Float64Array(4)).some(Boolean);`,
+    "randomInt includes its minimum, and excludes its maximum": `
+      import { randomInt } from "node:crypto";
+      return [[...new Set(Array.from({ length: 200 }, () => randomInt(-1, 2)))].sort(), randomInt(1)];`,
+    "a hash is not random": {
+      code: `
+        import { createHash, createHmac } from "node:crypto";
+        return [createHash("sha256"), createHmac("md5", "key")].map((hash) => hash.update("a").digest("hex"));`,
+      refusedBy: ["playground"],
+    },
+  },
+};

@@ -1,0 +1,154 @@
+/** Probes from https://nodejs.org/api/timers.html, and of the other functions that defer a callback. */
+import type { Subject } from "../probe.ts";
+
+export const TIMERS: Subject = {
+  probes: {
+    "a callback gets the extra arguments": `
+      const start = (set, ...args) => new Promise((resolve) => set((...given) => resolve(given), ...args));
+      return [await start(setTimeout, 1, "a", 2), await start(setImmediate, "b")];`,
+    "a delay that is too small or not a number counts as 1 ms": `
+      const fired = [];
+      for (const ms of [1, 0, -5, NaN, undefined, null, "soon"]) setTimeout(() => fired.push(String(ms)), ms);
+      await sleep(5);
+      return fired;`,
+    "a delay may be a numeric string": `
+      const fired = [];
+      const timer = setTimeout(() => fired.push("late"), "100000");
+      await sleep(5);
+      clearTimeout(timer);
+      return fired;`,
+    "a delay loses its fraction": {
+      code: `
+        const fired = [];
+        setTimeout(() => fired.push("first"), 2.9);
+        setTimeout(() => fired.push("second"), 2.1);
+        await sleep(10);
+        return fired;`,
+      exception: {
+        hosts: ["function", "shared", "playground"],
+        reason: "Dropping the fraction would change the runs of saved seeds.",
+      },
+    },
+    "timeouts with equal delays fire in order, with microtasks between them": `
+      const fired = [];
+      for (const name of ["a", "b"]) {
+        setTimeout(() => {
+          fired.push(name);
+          Promise.resolve().then(() => fired.push("after " + name));
+        }, 2);
+      }
+      await sleep(10);
+      return fired;`,
+    "immediates run in order, after microtasks": `
+      const fired = [];
+      setImmediate(() => {
+        fired.push("a");
+        setImmediate(() => fired.push("nested"));
+      });
+      setImmediate(() => fired.push("b"));
+      queueMicrotask(() => fired.push("microtask"));
+      while (fired.length < 4) await sleep(5);
+      return fired;`,
+    "an immediate runs before a timeout that the same callback set": {
+      code: `
+        await new Promise((resolve) => setTimeout(resolve, 7));
+        return new Promise((resolve) => {
+          setTimeout(resolve, 0, "timeout");
+          setImmediate(resolve, "immediate");
+        });`,
+      exception: {
+        hosts: ["function", "shared", "playground"],
+        reason: "An immediate takes 1 ms there, and a shorter wait would change the runs of saved seeds.",
+      },
+    },
+    "a callback's ticks run before its microtasks": {
+      code: `
+        return new Promise((resolve) => {
+          setTimeout(() => {
+            Promise.resolve().then(() => resolve("microtask"));
+            process.nextTick(resolve, "tick");
+          }, 1);
+        });`,
+      exception: { hosts: ["playground"], reason: "A browser has no queue that runs before microtasks." },
+    },
+    "an interval repeats until its callback clears it": `
+      let count = 0;
+      await new Promise((resolve) => {
+        const timer = setInterval(() => {
+          if (++count < 3) return;
+          clearInterval(timer);
+          resolve();
+        }, 1);
+      });
+      await sleep(5);
+      return count;`,
+    "a timer can be cleared by its handle, its number or its string": `
+      const fired = [];
+      const start = (name) => setTimeout(() => fired.push(name), 1);
+      clearTimeout(start("handle"));
+      clearTimeout(Number(start("number")));
+      clearTimeout(String(start("string")));
+      clearInterval(start("clearInterval"));
+      start("close").close();
+      clearImmediate(setImmediate(() => fired.push("immediate")));
+      start("kept");
+      await sleep(5);
+      return fired;`,
+    "clearing something else does nothing": `
+      for (const value of [undefined, null, 0, "x", {}]) clearTimeout(value);
+      clearImmediate(undefined);`,
+    "refresh restarts a timeout that has fired, but not one that was cleared": `
+      const fired = [];
+      const timers = ["fired", "cleared"].map((name) => setTimeout(() => fired.push(name), 1));
+      clearTimeout(timers[1]);
+      await sleep(5);
+      for (const timer of timers) timer.refresh();
+      await sleep(5);
+      return fired;`,
+    "ref and unref return the handle, and hasRef follows them": `
+      const timer = setTimeout(() => {}, 1);
+      return [timer.hasRef(), timer.unref() === timer, timer.hasRef(), timer.ref() === timer, timer.hasRef()];`,
+    "an unreferenced timer still fires": `
+      let hasFired = false;
+      setTimeout(() => { hasFired = true; }, 1).unref();
+      await sleep(5);
+      return hasFired;`,
+    "a cleared timeout can be serialized": "return typeof JSON.stringify(setTimeout(() => {}, 1).close());",
+    "a promised timeout resolves with its value": `
+      import { scheduler, setImmediate, setTimeout as wait } from "node:timers/promises";
+      return [await wait(1, "a"), await setImmediate("b"), await scheduler.wait(1), await scheduler.yield()];`,
+    "a promised timeout rejects when its signal aborts": `
+      import { setTimeout as wait } from "node:timers/promises";
+      const controller = new AbortController();
+      const waiting = wait(100000, "late", { signal: controller.signal });
+      controller.abort("why");
+      return waiting.catch(({ name, code, cause }) => [name, code, cause]);`,
+    "a promised interval yields its value": `
+      import { setInterval } from "node:timers/promises";
+      const values = [];
+      for await (const value of setInterval(1, "tick")) if (values.push(value) === 3) break;
+      return values;`,
+    "node:timers exports the global timers": `
+      import timers from "node:timers";
+      let hasFired = false;
+      clearTimeout(timers.setTimeout(() => { hasFired = true; }, 1));
+      await timers.promises.setTimeout(5);
+      return hasFired;`,
+    "promisify turns setTimeout into a promised timeout": {
+      code: `
+        import { promisify } from "node:util";
+        const start = Date.now();
+        return [await promisify(setTimeout)(20, "a"), Date.now() - start < 1000 * 60];`,
+      refusedBy: ["playground"],
+    },
+    "AbortSignal.timeout aborts with a TimeoutError": `
+      const signal = AbortSignal.timeout(2);
+      const wasAborted = signal.aborted;
+      await sleep(10);
+      return [wasAborted, signal.aborted, signal.reason.name, signal instanceof AbortSignal];`,
+    "AbortSignal.any follows a timeout": `
+      const signal = AbortSignal.any([new AbortController().signal, AbortSignal.timeout(2)]);
+      await sleep(10);
+      return signal.aborted;`,
+  },
+};

@@ -1,0 +1,140 @@
+/** Runs probes in a real Node process, and in each host that imitates one. */
+import { execFile } from "node:child_process";
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "vitest";
+import type { RunResponse } from "../../../../playground/src/worker/messages.ts";
+import { bin, environment } from "../../utils/glomers.ts";
+import { createLibraryProject } from "../../utils/simulate-projects.ts";
+import type { Host } from "./probe.ts";
+
+/** What a probe observed. It omits the wording of errors, which may differ from Node's. */
+export type Observation =
+  | { readonly value?: unknown }
+  | { readonly error: string; readonly code?: string }
+  | { readonly refusal: string };
+
+/** A probe that never finished has no observation. */
+export type Observations = readonly (Observation | undefined)[];
+
+/** Runs the source of a module in the playground, with options of `glomers test`. */
+export type RunInPlayground = (source: string, options: string, seed: number) => Promise<RunResponse>;
+
+/** The simulated time that each probe gets. */
+const PROBE_SECONDS = 2;
+
+const OBSERVE = `
+async function observe(probe, index, log) {
+  let observation;
+  try {
+    observation = { value: await probe() };
+  } catch (error) {
+    const isRefusal = / cannot work in virtual time/.test(error.message);
+    observation = isRefusal ? { refusal: error.message } : { error: error.name, code: error.code };
+  }
+  log("observed " + index + " " + encodeURIComponent(JSON.stringify(observation)) + ";");
+}`;
+
+const SCRIPT = "for (const [index, probe] of probes.entries()) await observe(probe, index, console.log);";
+
+const SERVER = `
+import { echo } from "@gossip-glomers/protocol";
+export function server(node) {
+  node.serve(echo, { echo: (request) => ({ echo: request.echo }) });
+  probes.forEach((probe, index) => {
+    node.after(index * ${PROBE_SECONDS * 1000} + 1, () => observe(probe, index, (line) => node.log.info(line)));
+  });
+}`;
+
+/** An import that makes \`glomers test\` choose the host. */
+const SELECTING_IMPORTS = { shared: "node:net", isolated: "node:os" } as const;
+
+/** The note that `glomers test` prints for a shared realm. */
+const SHARING = "share their globals";
+
+export async function runOnNode(node: string, codes: readonly string[]): Promise<Observations> {
+  const folder = createProbeProject(codes, SCRIPT);
+  return parseObservations(await execute(node, ["main.mjs"], folder), codes.length);
+}
+
+/** @param node - the executable that runs the built workbench */
+export async function runInHost(
+  node: string,
+  host: Exclude<Host, "playground">,
+  codes: readonly string[],
+): Promise<Observations> {
+  const timeLimit = (codes.length + 1) * PROBE_SECONDS;
+  if (host === "function") {
+    const options = { workload: "echo", nodes: 1, seeds: 1, rate: 1, timeLimit, options: "--log-stderr" };
+    const folder = createProbeProject(codes, SERVER, {
+      "test.mjs": `import { simulate } from "@gossip-glomers/workbench/simulate";
+        import { server } from "./main.mjs";
+        await simulate(server, ${JSON.stringify(options)});`,
+    });
+    return parseObservations(await execute(node, ["test.mjs"], folder), codes.length);
+  }
+  const folder = createProbeProject(codes, `import "${SELECTING_IMPORTS[host]}";${SERVER}`);
+  const args = `test ${formatOptions(timeLimit)} --module main.mjs --seed 1 --log-stderr`;
+  const output = await execute(node, [bin, ...args.split(" ")], folder);
+  expect(output.replace(/\s+/g, " ").includes(SHARING), output).toBe(host === "shared");
+  return parseObservations(output, codes.length);
+}
+
+/** Makes one run per probe, because the playground stops a run when it refuses a call. */
+export async function runInPlayground(run: RunInPlayground, codes: readonly string[]): Promise<Observations> {
+  const observations: (Observation | undefined)[] = [];
+  for (const code of codes) {
+    const source = `${toModule(code)}\nconst probes = [probe];${OBSERVE}${SERVER}`;
+    const response = await run(source, formatOptions(2 * PROBE_SECONDS), 1);
+    if (response.kind === "finished") observations.push(...parseObservations(response.trace, 1));
+    else if (response.headline.includes("The playground has no"))
+      observations.push({ refusal: response.headline });
+    else observations.push({ error: response.headline });
+  }
+  return observations;
+}
+
+function formatOptions(timeLimit: number): string {
+  return `-w echo --node-count 1 --rate 1 --time-limit ${timeLimit}`;
+}
+
+function toModule(code: string): string {
+  const lines = code.split("\n").map((line) => line.trim());
+  const imports = lines.filter((line) => line.startsWith("import "));
+  const body = lines.filter((line) => !line.startsWith("import "));
+  const sleep = "const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));";
+  return [...imports, sleep, "export async function probe() {", ...body, "}"].join("\n");
+}
+
+/** Creates a project whose `main.mjs` defines `probes` and `observe`, and then continues with `main`. */
+function createProbeProject(codes: readonly string[], main: string, otherFiles = {}): string {
+  const modules = codes.map((code, index) => [`probe-${index}.mjs`, toModule(code)]);
+  const imports = codes.map((_, index) => `import { probe as probe${index} } from "./probe-${index}.mjs";`);
+  const list = `const probes = [${codes.map((_, index) => `probe${index}`)}];`;
+  const folder = createLibraryProject({
+    ...Object.fromEntries(modules),
+    ...otherFiles,
+    "main.mjs": [...imports, list, OBSERVE, main].join("\n"),
+  });
+  mkdirSync(join(folder, "data"));
+  return folder;
+}
+
+/** Returns both output streams. A node with a simulated disk gets another `GLOMERS_DATA_DIR`. */
+function execute(node: string, args: readonly string[], folder: string): Promise<string> {
+  const env = { ...environment, GLOMERS_DATA_DIR: join(folder, "data") };
+  return new Promise((resolve) => {
+    execFile(node, args, { cwd: folder, env }, (error, stdout, stderr) => {
+      // Go on after a failure, because the observations usually show its cause.
+      expect.soft(error, stdout + stderr).toBeNull();
+      resolve(stdout + stderr);
+    });
+  });
+}
+
+function parseObservations(output: string, count: number): Observations {
+  return Array.from({ length: count }, (_, index) => {
+    const encoded = new RegExp(`observed ${index} (\\S+?);`).exec(output)?.[1];
+    return encoded === undefined ? undefined : JSON.parse(decodeURIComponent(encoded));
+  });
+}

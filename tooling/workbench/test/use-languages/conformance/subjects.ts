@@ -1,0 +1,10 @@
+import type { Subject } from "./probe.ts";
+import { CLOCKS } from "./probes/clocks.ts";
+import { RANDOMNESS } from "./probes/randomness.ts";
+import { TIMERS } from "./probes/timers.ts";
+
+export const SUBJECTS: Readonly<Record<string, Subject>> = {
+  timers: TIMERS,
+  clocks: CLOCKS,
+  randomness: RANDOMNESS,
+};
