@@ -93,6 +93,14 @@ export class Unsupported {
     return new Proxy({}, { get: (_, key) => this.refuse(`${name}.${String(key)}`, reason) });
   }
 
+  /** Gives `simulated` a stub for every method of the real object's class that it lacks. */
+  completeObject(name: string, simulated: object, real: object): void {
+    for (const key of Object.getOwnPropertyNames(Object.getPrototypeOf(real))) {
+      if (!(key in simulated))
+        Reflect.set(simulated, key, this.createFunction(`${name}.${key}`, REASONS.missing));
+    }
+  }
+
   /** Returns `supported`, with a stub for every other function that the real module exports. */
   completeModule(name: string, reason: Reason, supported: object = {}): object {
     const exports: Record<string, unknown> = {};
