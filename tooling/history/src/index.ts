@@ -141,6 +141,7 @@ export type { SetupFailure } from "./setup-failure.ts";
 export { parseFileAndLine, parseStack, parseStackFrame, type StackFrame } from "./stack-frame.ts";
 export { decodeText, excerpt } from "./text.ts";
 export { NS_PER_MS, NS_PER_SECOND } from "./time.ts";
+export { isFailedAssertion } from "./trace/assertion.ts";
 export type {
   BlockedHandler,
   ConcurrencyFault,

@@ -2,7 +2,7 @@
  * Converts an exception reported by our library into log lines and trace data. The lines include only the
  * user's stack frames, so they are the same on every machine and host.
  */
-import type { SourceLocation, ThrownException } from "@gossip-glomers/history";
+import { isFailedAssertion, type SourceLocation, type ThrownException } from "@gossip-glomers/history";
 import { describeException, isRpcError, type NodeException } from "@gossip-glomers/protocol";
 import type { HostEvents } from "./host.ts";
 
@@ -46,7 +46,10 @@ function readFirstLine(error: unknown): string {
   try {
     const text = String(error);
     if (text === "[object Object]") return String(JSON.stringify(error));
-    return text.split("\n", 1).join("");
+    const line = text.split("\n", 1).join("");
+    // Jest's assertion errors inherit the name "Error", so only their class identifies them.
+    const className = String(Object(error).constructor?.name);
+    return isFailedAssertion(className) ? line.replace(/^Error\b/, className) : line;
   } catch {
     return "a value that cannot be converted to a string";
   }
