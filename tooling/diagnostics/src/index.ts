@@ -57,6 +57,7 @@ export {
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
 export { explainInvalidSetupReply, explainSetupFailure, isInvalidReplyTo } from "./results/setup-failure.ts";
 export { describeRestart, describeSetupException, listFailedSetupSteps } from "./results/setup-steps.ts";
+export type { UnfiredFault } from "./results/unfired-faults.ts";
 export { addMessageStep } from "./steps/quoted-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
 export {

@@ -44,6 +44,5 @@ export type {
 export type { FatalMistake } from "./run/early-end.ts";
 export { runSimulation } from "./run/run-simulation.ts";
 export type { Script, ScriptedFault, ScriptedOperation } from "./run/script.ts";
-export { expandToLinks } from "./run/script.ts";
 export { attachServices } from "./service/attach-services.ts";
 export * from "./workloads.ts";

@@ -40,3 +40,20 @@ export const LATENCY_DISTRIBUTIONS = ["constant", "uniform", "exponential"] as c
 export type LatencyDistribution = (typeof LATENCY_DISTRIBUTIONS)[number];
 
 export const SEQ_KV_POLICIES: readonly SeqKvPolicy[] = ["clamped", "wrapping", "oldest", "stalest"];
+
+type Link = readonly [src: string, dest: string];
+
+/** Expands the targets of a network fault (see `ScriptedFault.targets`) into directed links. */
+export function expandToLinks(targets: readonly string[], nodes: readonly string[]): readonly Link[] {
+  const listed = targets.filter((target) => nodes.includes(target));
+  const unlisted = nodes.filter((node) => !listed.includes(node));
+  const links: Link[] = [];
+  for (const node of listed) {
+    for (const peer of unlisted) links.push([node, peer], [peer, node]);
+  }
+  for (const target of targets) {
+    const [src, dest] = target.split("->");
+    if (src !== undefined && dest !== undefined) links.push([src, dest]);
+  }
+  return links;
+}

@@ -84,6 +84,7 @@ type OwnKind =
   | "unchecked-model"
   | "undecided"
   | "unexpected-exception"
+  | "unfired-fault"
   | "unheard-answer"
   | "unread-write"
   | "unreadable-error"

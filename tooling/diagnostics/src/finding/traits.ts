@@ -56,13 +56,24 @@ export interface FindingTraits {
   readonly isRoutineWarning: boolean;
   /** Whether an injected fault explains the finding. For example, a partition explains an RPC timeout. */
   readonly isDueToFault: boolean;
+  /** Whether the finding reports an assertion that failed inside a node. */
+  readonly isFailedAssertion: boolean;
   /** Whether the finding describes how we checked the run, rather than what the nodes did. */
   readonly isAboutCheck: boolean;
 }
 
 /** The traits that an individual finding may override. Its kind supplies the defaults. */
 export type OwnTraits = Partial<
-  Pick<FindingTraits, "question" | "reach" | "absence" | "explainsWait" | "mayBeDueToLoad" | "isDueToFault">
+  Pick<
+    FindingTraits,
+    | "question"
+    | "reach"
+    | "absence"
+    | "explainsWait"
+    | "mayBeDueToLoad"
+    | "isDueToFault"
+    | "isFailedAssertion"
+  >
 >;
 
 /** The traits of a finding that shows what a node did instead of replying, such as throwing an error. */
@@ -81,6 +92,7 @@ const PLAIN: FindingTraits = {
   unavailability: null,
   isRoutineWarning: false,
   isDueToFault: false,
+  isFailedAssertion: false,
   isAboutCheck: false,
 };
 const DELAY: FindingTraits = { ...PLAIN, mayBeDueToLoad: true };
@@ -250,6 +262,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   disqualified: PLAIN,
   "missed-limit": DELAY,
   "idle-partitions": PLAIN,
+  "unfired-fault": PLAIN,
   "initial-value": PLAIN,
   interrupted: PLAIN,
   "stored-verdict": PLAIN,

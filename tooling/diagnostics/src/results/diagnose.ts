@@ -31,6 +31,7 @@ import { render } from "../wording/render.ts";
 import { explainDisagreement } from "./disagreement.ts";
 import { explainMalformedOperation, explainVerdict } from "./explain.ts";
 import { explainReplies } from "./explain-replies.ts";
+import { explainUnfiredFaults, type UnfiredFault } from "./unfired-faults.ts";
 
 export interface Results {
   readonly valid: Validity;
@@ -50,6 +51,8 @@ interface DiagnoseOptions extends CheckOptions {
    * index the whole trace. Applies only to a complete, valid run with no failed operations.
    */
   readonly omitsCostlyWarnings?: boolean;
+  /** Lists the lines of the run's script whose faults never fired. */
+  readonly listUnfiredFaults?: () => readonly UnfiredFault[];
 }
 
 /** Explains a verdict. It never changes the verdict's validity. */
@@ -89,6 +92,7 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     ...(hasMaelstromVerdict
       ? explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat))
       : []),
+    ...explainSafely(run, () => explainUnfiredFaults(run, options.listUnfiredFaults?.() ?? [])),
     // Put the uncaught-error warning last, so that it tops the report only if there are no other findings.
     ...explainSafely(run, () => explainUncaughtErrors(run)),
   ];

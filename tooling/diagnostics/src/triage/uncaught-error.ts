@@ -9,7 +9,14 @@
  * In virtual time, the library passes each exception to the host as structured data. For a real process, or
  * an older library release, this module parses callback errors from the log instead.
  */
-import { groupBy, Journal, type Run, type SendEvent, type ThrownException } from "@gossip-glomers/history";
+import {
+  groupBy,
+  isFailedAssertion,
+  Journal,
+  type Run,
+  type SendEvent,
+  type ThrownException,
+} from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { describeCall } from "../crashes/crash.ts";
@@ -17,6 +24,7 @@ import { findRefusedCall } from "../crashes/failed-call.ts";
 import { findUnreturnedCall, isTimeoutUnderFault } from "../evidence/timed-out-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { EventStep } from "../finding/story.ts";
+import type { OwnTraits } from "../finding/traits.ts";
 import { type LogEntry, listEntries, listEntriesByNode } from "../logs/entries.ts";
 import { identifyError, quoteRestOfError } from "../logs/logged-errors.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
@@ -38,13 +46,15 @@ interface UncaughtError extends LogEntry {
 }
 
 /**
- * Returns a warning for each of the first few distinct errors, in time order. Timeouts that occurred during a
- * fault are moved to the end.
+ * Returns a warning for each of the first few distinct errors, in time order. Failed assertions are moved to
+ * the start, because they are certainly bugs. Timeouts that occurred during a fault are moved to the end.
  */
 export function explainUncaughtErrors(run: Run): readonly Finding[] {
   const groups = groupMistakes(run);
   const timeouts = groups.filter(([first]) => first !== undefined && isTimeoutUnderFault(run, first));
-  const cases = [...groups.filter((group) => !timeouts.includes(group)), ...timeouts]
+  const assertions = groups.filter(([first]) => first !== undefined && isAssertion(first));
+  const others = groups.filter((group) => !assertions.includes(group) && !timeouts.includes(group));
+  const cases = [...assertions, ...others, ...timeouts]
     .slice(0, MAX_FINDINGS)
     .flatMap((group) => explainGroup(run, group) ?? []);
   return cases.flatMap((explanation) => buildFindings(run, "uncaught-error", "warning", [explanation]));
@@ -59,7 +69,17 @@ export function explainFirstException(run: Run): FindingCase | undefined {
 function groupMistakes(run: Run): readonly (readonly UncaughtError[])[] {
   const errors = [...listEntriesByNode(run).values()].flat().flatMap(readUncaughtError);
   errors.sort((a, b) => a.position - b.position);
-  return [...groupBy(errors, ({ error }) => identifyError(error)).values()];
+  // One line may throw both an assertion error and another error.
+  return [...groupBy(errors, (each) => `${identifyError(each.error)} ${isAssertion(each)}`).values()];
+}
+
+function isAssertion({ error }: UncaughtError): boolean {
+  return isFailedAssertion(error.message);
+}
+
+function findTraits(run: Run, uncaught: UncaughtError): OwnTraits | undefined {
+  if (isAssertion(uncaught)) return { isFailedAssertion: true };
+  return isTimeoutUnderFault(run, uncaught) ? { isDueToFault: true } : undefined;
 }
 
 /**
@@ -107,7 +127,7 @@ function explainGroup(run: Run, occurrences: readonly UncaughtError[]): FindingC
     at,
     node,
     steps: [],
-    traits: isTimeoutUnderFault(run, first) ? { isDueToFault: true } : undefined,
+    traits: findTraits(run, first),
     ...(thrown && explainThrow(run, first, thrown)),
   });
 }

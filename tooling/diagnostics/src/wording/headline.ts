@@ -157,6 +157,7 @@ export type HeadlineId =
   | "request-unanswered"
   | "run-incomplete"
   | "run-interrupted"
+  | "scripted-faults-unfired"
   | "send-offsets-decreased"
   | "service-request-lacks-field"
   | "service-type-unknown"

@@ -17,6 +17,7 @@ import { PERFORMANCE_WORDING } from "./phrases/performance.ts";
 import { QUEUE_WORDING } from "./phrases/queue.ts";
 import { REPLY_WORDING } from "./phrases/replies.ts";
 import { RESULT_WORDING } from "./phrases/results.ts";
+import { SCRIPT_WORDING } from "./phrases/script.ts";
 import { SET_WORDING } from "./phrases/set-full.ts";
 import { STATS_WORDING } from "./phrases/stats.ts";
 import { STEP_WORDING } from "./phrases/steps.ts";
@@ -45,6 +46,7 @@ export type Wording = typeof REPLY_WORDING &
   typeof RESULT_WORDING &
   typeof SET_WORDING &
   typeof QUEUE_WORDING &
+  typeof SCRIPT_WORDING &
   typeof STATS_WORDING &
   typeof STORED_RUN_WORDING &
   typeof TRANSACTION_WORDING &
@@ -71,6 +73,7 @@ export const WORDING: Wording = {
   ...RESULT_WORDING,
   ...SET_WORDING,
   ...QUEUE_WORDING,
+  ...SCRIPT_WORDING,
   ...STATS_WORDING,
   ...STORED_RUN_WORDING,
   ...TRANSACTION_WORDING,

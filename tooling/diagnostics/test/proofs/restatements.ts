@@ -45,6 +45,8 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "sent-no-reply",
   "sent-without-type",
   "stdout-has-text",
+  // The result of the engine's comparison of a script with its trace, which has tests of its own
+  "scripted-faults-unfired",
   // The result of another run, which the workbench's `verify-experiments.ts` repeats
   "races-without-faults",
   // The behaviour of Maelstrom or Elle, in any run

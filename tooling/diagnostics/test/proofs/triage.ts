@@ -21,6 +21,14 @@ export const TRIAGE_PROOFS: Proofs = {
     listFaults(raw, node, "exited").some(
       ({ code, stderr }) => code === status && stderr.join("").trim() === "",
     ),
+  "type-never-sent": exempting(
+    {
+      nodes: "other nodes may not have sent the type either",
+      type: "a node sends few of all possible types",
+    },
+    ({ nodes, type }, raw) =>
+      !raw.messages.some(({ src, body }) => nodes.includes(src) && body.type === type),
+  ),
   "exited-before-any-message": ({ node }, raw) =>
     listFaults(raw, node, "exited").some(({ at }) =>
       raw.to(node).every(({ arrivalPosition }) => raw.timeAt(arrivalPosition) > at),

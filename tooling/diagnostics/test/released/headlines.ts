@@ -292,6 +292,7 @@ interface Promised {
   "request-unanswered": { node: string; type: string; client: string };
   "run-incomplete": None;
   "run-interrupted": { text: string };
+  "scripted-faults-unfired": { lines: readonly string[] };
   "send-offsets-decreased": { key: string };
   "service-request-lacks-field": { node: string; service: string; type: string; name: string };
   "service-type-unknown": { node: string; service: string; type: string };

@@ -4,9 +4,16 @@
  */
 import { judge, type RunVerdict, type SearchMonitor, type Validity } from "@gossip-glomers/checkers";
 import { diagnose, type Finding } from "@gossip-glomers/diagnostics";
-import { type DatumRecord, hasFaults, type Operation, type Run } from "@gossip-glomers/history";
+import {
+  type DatumRecord,
+  hasFaults,
+  type Operation,
+  type Run,
+  type TraceHeader,
+} from "@gossip-glomers/history";
 import { milliseconds } from "@gossip-glomers/simulator/vocabulary";
 import { isExcusedInScript } from "../script/excuses.ts";
+import { listUnfiredLines } from "../script/unfired-faults.ts";
 import { computePatience } from "../workloads/final-phase.ts";
 import { workloadNames } from "../workloads/names.ts";
 import type { Workload } from "../workloads/workload.ts";
@@ -35,6 +42,8 @@ interface Circumstances {
   readonly isBareHistory?: boolean;
   /** Whether the run was stopped before its end. */
   readonly isCutShort?: boolean;
+  /** The header of the trace, for a warning about its script. Omit it if the test crashed. */
+  readonly header?: TraceHeader | undefined;
   readonly monitor?: SearchMonitor;
   /** See `RunConfig`. */
   readonly omitsCostlyWarnings?: boolean;
@@ -55,7 +64,14 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
   const options = { ...checks, lateness: milliseconds(run.machineLoad?.latestMs ?? 0) };
   const verdict = runCheckers(run, workload, options);
   const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
-  const explained = diagnose(withReplies(run, workload), verdict, { ...options, isUnknownToMaelstrom });
+  const { header, isCutShort } = checks;
+  const explained = diagnose(withReplies(run, workload), verdict, {
+    ...options,
+    isUnknownToMaelstrom,
+    // In a run that was cut short, a fault might have fired later.
+    listUnfiredFaults: () =>
+      header === undefined || isCutShort ? [] : listUnfiredLines(run, header, workload),
+  });
   return {
     valid: verdict.valid,
     verdict,

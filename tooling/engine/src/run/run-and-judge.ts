@@ -237,6 +237,7 @@ function judgeEvents(
   const isCutShort = signal?.aborted === true || fatalMistake !== undefined;
   const verdict = judgeRun(run, getWorkload(config), {
     ...readRecordedChecks(header),
+    header,
     monitor,
     isCutShort,
     omitsCostlyWarnings,

@@ -263,7 +263,7 @@ export function formatScript({ faults, operations }: Script, nodes: readonly str
   return lines.toSorted((a, b) => a.at - b.at).map(({ text }) => text);
 }
 
-function formatFault({ from, to, verb, targets, delayMs, point, skew }: ScriptedFault): string {
+export function formatFault({ from, to, verb, targets, delayMs, point, skew }: ScriptedFault): string {
   const interval = Number.isFinite(to)
     ? `${formatSeconds(from)}-${formatSeconds(to)}s`
     : `${formatSeconds(from)}s`;

@@ -14,6 +14,7 @@ import {
 } from "@gossip-glomers/history";
 import type { Generator, OpSpec } from "../generator/generator.ts";
 import { atTimes, type ScheduledOp } from "../generator/sources.ts";
+import { expandToLinks } from "../vocabulary.ts";
 
 export interface Script {
   readonly faults: readonly ScriptedFault[];
@@ -50,8 +51,6 @@ export interface ScriptedOperation {
   readonly f: string;
   readonly value: Datum;
 }
-
-type Link = readonly [src: string, dest: string];
 
 /** The number of copies of a message that arrive under each link fault. */
 const DELIVERED_COPIES: { readonly [verb in ScriptedFault["verb"]]?: number } = {
@@ -180,19 +179,4 @@ function toLinkFaults(faults: readonly ScriptedFault[], nodes: readonly string[]
     for (const [src, dest] of expandToLinks(targets, nodes)) linkFaults.push([src, dest, delayMs, copies]);
   }
   return linkFaults;
-}
-
-/** Expands the targets of a network fault (see `ScriptedFault.targets`) into directed links. */
-export function expandToLinks(targets: readonly string[], nodes: readonly string[]): readonly Link[] {
-  const listed = targets.filter((target) => nodes.includes(target));
-  const unlisted = nodes.filter((node) => !listed.includes(node));
-  const links: Link[] = [];
-  for (const node of listed) {
-    for (const peer of unlisted) links.push([node, peer], [peer, node]);
-  }
-  for (const target of targets) {
-    const [src, dest] = target.split("->");
-    if (src !== undefined && dest !== undefined) links.push([src, dest]);
-  }
-  return links;
 }

@@ -1,0 +1,39 @@
+/** Warns about the lines of a script whose faults never fired. The engine finds them, because it reads scripts. */
+import { type CrashPoint, isExactRecord, type Run } from "@gossip-glomers/history";
+import { type Finding, plainFinding } from "../finding/finding.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+
+export interface UnfiredFault {
+  readonly line: string;
+  readonly verb: "kill" | "power-loss" | "pause" | "clock" | "cut" | "lose" | "repeat" | "delay";
+  readonly targets: readonly string[];
+  /** The event that the fault waited for. */
+  readonly point?: CrashPoint;
+}
+
+/** Returns one warning for all the lines. It explains the first line. */
+export function explainUnfiredFaults(run: Run, faults: readonly UnfiredFault[]): readonly Finding[] {
+  const [first] = faults;
+  if (first === undefined) return [];
+  const lines = faults.map(({ line }) => line);
+  const headline = phrase("scripted-faults-unfired", { lines });
+  const finding = plainFinding("unfired-fault", "warning", { headline, because: explainLine(run, first) });
+  return [{ ...finding, signature: lines.join("\n") }];
+}
+
+function explainLine(run: Run, { verb, targets, point }: UnfiredFault): readonly Phrase[] {
+  if (verb === "cut") return [phrase("advice-cut-needs-link")];
+  if (verb === "lose" || verb === "repeat" || verb === "delay") return [phrase("advice-fault-needs-message")];
+  if (point === undefined) return [phrase("advice-fault-needs-running-node")];
+  if (point.type === null || hasSent(run, targets, point.type)) return [phrase("advice-kill-needs-event")];
+  return [
+    phrase("type-never-sent", { nodes: targets, type: point.type }),
+    phrase("advice-check-script-type"),
+  ];
+}
+
+function hasSent({ messages }: Run, nodes: readonly string[], type: string): boolean {
+  return [...messages.values()].some(
+    ({ src, body }) => nodes.includes(src) && isExactRecord(body) && body.type === type,
+  );
+}

@@ -1,0 +1,24 @@
+/** The wording for scripted faults that never fired. */
+import { joinWithAnd, listNodes } from "../english.ts";
+import { truncateLine } from "../excerpts.ts";
+
+/** The headline quotes this many lines, and counts the rest. Its params list them all. */
+const MAX_QUOTED_LINES = 3;
+
+export const SCRIPT_WORDING = {
+  "scripted-faults-unfired": ({ lines }: { lines: readonly string[] }): string => {
+    const quotes = lines.slice(0, MAX_QUOTED_LINES).map((line) => `"${truncateLine(line)}"`);
+    if (lines.length > quotes.length) quotes.push(`${lines.length - quotes.length} more`);
+    return `The scripted ${lines.length === 1 ? "fault" : "faults"} ${joinWithAnd(quotes)} never fired.`;
+  },
+  "type-never-sent": ({ nodes, type }: { nodes: readonly string[]; type: string }): string =>
+    `${listNodes(nodes)} sent no message of type ${truncateLine(type)}.`,
+  "advice-check-script-type": "Check the type's spelling in the script.",
+  "advice-kill-needs-event":
+    "A kill at an event fires only if the event occurs between the line's start and the end of the main phase, and --max-down allows it.",
+  "advice-fault-needs-running-node":
+    "A fault is skipped if its nodes are already down or paused, or if it would exceed --max-down.",
+  "advice-fault-needs-message":
+    "A link fault affects only the messages that are sent on its links between its start and its end.",
+  "advice-cut-needs-link": "A cut must separate a node from another node, or from a service that is in use.",
+};
