@@ -165,6 +165,11 @@ export function withShorterGaps(options: TestOptions, maxGapSeconds: number): Te
   return mapTimes(options, (time) => moved.get(time) ?? time);
 }
 
+/** Postpones the script's events from `start` on. */
+export function withGapBefore(options: TestOptions, start: Nanoseconds, gap: Nanoseconds): TestOptions {
+  return mapTimes(options, (time) => (time < start ? time : time + gap));
+}
+
 /** Shifts the whole script earlier, so that its first event is no later than `startSeconds`. */
 export function withEarlierStart(options: TestOptions, startSeconds: number): TestOptions {
   const idle = (listEventTimes(options)[0] ?? 0) - seconds(startSeconds);

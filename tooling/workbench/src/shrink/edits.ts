@@ -4,7 +4,7 @@
  * An edit names what it removes by identity, not by position. So it still applies after other edits have
  * been accepted, and does nothing if its target is gone.
  */
-import type { TestOptions } from "@gossip-glomers/engine";
+import { listUnfiredFaults, type TestOptions } from "@gossip-glomers/engine";
 import { groupBy } from "@gossip-glomers/history";
 import type { ScriptedFault, ScriptedOperation } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
@@ -131,6 +131,12 @@ export function removeIdleFaults({ outcome, options }: CompletedRun): Edit {
   return removeFaults(
     getScript(options).faults.filter((fault) => LINK_VERBS.has(fault.verb) && !hasTraffic(fault)),
   );
+}
+
+/** Lists edits that remove the faults that never fired: first all together, and then in smaller chunks. */
+export function listUnfiredFaultRemovals({ outcome, options }: CompletedRun): readonly Edit[] {
+  const unfired = listUnfiredFaults(getRun(outcome), getScript(options).faults, options.nodes);
+  return listChunkLevels(unfired).flat().map(removeFaults);
 }
 
 /**
@@ -278,4 +284,13 @@ function listTargetRemovals(fault: ScriptedFault): readonly Edit[] {
     );
     return withScript(options, { faults: narrowed.filter(({ targets }) => targets.length > 0), operations });
   });
+}
+
+/** Names the fault by its position, so apply it only while no fault is added or removed. */
+export function changeFault(faultIndex: number, change: Partial<ScriptedFault>): Edit {
+  return (options) => {
+    const { faults, operations } = getScript(options);
+    const changed = faults.map((fault, index) => (index === faultIndex ? { ...fault, ...change } : fault));
+    return { ...options, script: { faults: changed, operations } };
+  };
 }

@@ -9,10 +9,10 @@
  * single retry, without fixing the bug.
  */
 import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
-import { expandToLinks, milliseconds, type ScriptedFault } from "@gossip-glomers/simulator";
+import { expandToLinks, milliseconds } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
 import { getScript } from "./changes.ts";
-import type { Edit } from "./edits.ts";
+import { changeFault, type Edit } from "./edits.ts";
 import { getRun } from "./extract-script.ts";
 import type { Search } from "./search.ts";
 
@@ -64,12 +64,4 @@ function listBoundaries({ outcome, options }: CompletedRun, faultIndex: number):
     if (time < boundary && boundary < next) boundaries.push(boundary);
   }
   return boundaries;
-}
-
-function changeFault(faultIndex: number, change: Partial<ScriptedFault>): Edit {
-  return (options) => {
-    const { faults, operations } = getScript(options);
-    const changed = faults.map((fault, index) => (index === faultIndex ? { ...fault, ...change } : fault));
-    return { ...options, script: { faults: changed, operations } };
-  };
 }

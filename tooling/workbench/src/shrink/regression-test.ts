@@ -14,8 +14,8 @@ const PREEMPTION_CAVEAT = "Any edit moves the pauses, so a pass proves little. C
 
 /** @param isPreempted - whether the failure depends on where the program is preempted */
 export function describeRegressionTest(file: string, isPreempted: boolean): string {
-  if (!isPreempted) return `This test fails until the bug is fixed: node ${file}`;
-  return `This test repeats the failure: node ${file}\n${PREEMPTION_CAVEAT}`;
+  const offer = `This test repeats the failure: node ${file}`;
+  return isPreempted ? `${offer}\n${PREEMPTION_CAVEAT}` : offer;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expandAroundSubject, isUnexplained, phrase, render } from "@gossip-glomers/diagnostics";
-import { shellQuote } from "@gossip-glomers/engine";
+import { type RunOutcome, shellQuote } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
@@ -15,6 +15,7 @@ import { isPreemptible } from "../run/test.ts";
 import type { Budget } from "./budget.ts";
 import { describeProgress } from "./describe-progress.ts";
 import { describeFailure, writeFailureRecord } from "./failure-record.ts";
+import { harden } from "./harden.ts";
 import { offerSnippet } from "./offer-snippet.ts";
 import {
   describeRegressionTest,
@@ -34,6 +35,9 @@ import { Trials } from "./trials.ts";
  */
 const REAL_TIME_SEARCH_FRACTION = 0.6;
 
+/** Hardening gets an extra budget of this fraction, because the search may use up the whole budget. */
+const HARDENING_FRACTION = 0.1;
+
 /** If the budget runs out, the report suggests multiplying it by this factor. */
 const BUDGET_GROWTH = 10;
 
@@ -52,12 +56,14 @@ export async function shrinkAndReport(
   const { output, directory, version } = context;
   const { signal } = context.interruption;
   const searchBudget = found.subject.kind === "bin" ? { ms: budget.ms * REAL_TIME_SEARCH_FRACTION } : budget;
-  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, searchBudget, {
-    signal,
-  });
+  const showsFailure = (outcome: RunOutcome): boolean => showsSameFailure(found.outcome, outcome);
+  const trials = new Trials(showsFailure, found, searchBudget, { signal });
   const { run: smallest, failures } = await shrink(found, trials);
   const isLimitedByTime = budget.events === undefined || trials.isPastTimeLimit;
-  const shrunk = await withExperiments(await withSourceLines(smallest, { signal }), signal);
+  const hardeningBudget = scaleBudget(budget, HARDENING_FRACTION);
+  const hardeningTrials = new Trials(showsFailure, found, hardeningBudget, { signal });
+  const hardened = trials.isDeterministic ? await harden(smallest, hardeningTrials) : smallest;
+  const shrunk = await withExperiments(await withSourceLines(hardened, { signal }), signal);
   const { again } = shrunk;
   // The stored command and the regression test include the whole script inline, so that they still work if
   // they are moved.
@@ -81,7 +87,7 @@ export async function shrinkAndReport(
   const command = buildShrinkCommand(shrunk, displayPath(folder, directory), nextSeconds);
   const lines = describeProgress({
     seed: found.seed,
-    runCount: trials.count,
+    runCount: trials.count + hardeningTrials.count,
     before: measure(found),
     after: measure(shrunk),
     timeout: trials.hasRunOutOfBudget ? { budgetSeconds, command } : null,
@@ -89,13 +95,17 @@ export async function shrinkAndReport(
   if (failures !== null) lines.push(`It fails in ${failures} of ${FINAL_REPEATS} runs.`);
   if (found.subject.kind === "bin") lines.push(...noteUnofficialFaults(shrunk));
   lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
-  lines.push(...offerSnippet({ ...shrunk, folder }, headline, directory));
+  lines.push(...(await offerSnippet({ ...shrunk, folder }, found, headline, hardeningBudget, context)));
   const replayCommand = shortenReplayCommand(shrunk, folder, directory);
   if (replayCommand !== again) lines.push(...quoteScript(shrunk.options));
   output.print(`${lines.join("\n")}\n`);
   await saveCode(shrunk, folder, signal);
   printRun(withCommand(withWholeStory(shrunk, found), replayCommand), folder, context, { isBrief: true });
   return { ...shrunk, folder };
+}
+
+function scaleBudget({ ms, events }: Budget, fraction: number): Budget {
+  return { ms: ms * fraction, ...(events !== undefined && { events: events * fraction }) };
 }
 
 /**

@@ -45,6 +45,7 @@ import {
   listOperationRemovals,
   listRemovals,
   listTimeCuts,
+  listUnfiredFaultRemovals,
   listWitnessEdits,
   removeIdleFaults,
   TIDYING_EDITS,
@@ -168,6 +169,7 @@ export async function simplify(
   await narrowFaults(search);
   // Try removing operations again, because new values or times may have made some unnecessary.
   if (search.best !== untidy) await search.repeatUntilMinimal(listOperationRemovals);
+  await search.repeatUntilMinimal(listUnfiredFaultRemovals);
   await search.applyFirst([withoutIdleClients]);
   const results = isTooLong(search.best, found) ? [unscripted] : [search.best, unscripted];
   return results.find((run) => isWithinSize(run, limit)) ?? found;

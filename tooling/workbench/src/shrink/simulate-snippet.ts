@@ -1,4 +1,9 @@
-/** Turns a shrunk run into a test that calls `simulate`, for the user to paste into their project. */
+/**
+ * Turns a shrunk run into a test that calls `simulate`, for the user to paste into their project.
+ *
+ * An edit that changes the timing can make a script miss the bug. So the test also runs random seeds with the
+ * settings that found the bug, as a property test keeps generating inputs beside its stored examples.
+ */
 import { isAbsolute } from "node:path";
 import {
   DEFAULT_KEY_COUNT,
@@ -11,7 +16,6 @@ import {
   toRunArguments,
   withoutOptions,
 } from "@gossip-glomers/engine";
-import type { TestCase } from "../run/test.ts";
 
 /** The packages from which the test imports `simulate` and `test`. */
 export interface SnippetImports {
@@ -19,46 +23,85 @@ export interface SnippetImports {
   readonly runner: "vitest" | "@jest/globals" | "node:test";
 }
 
+/** One call to `simulate`. */
+export interface SnippetCall {
+  readonly options: TestOptions;
+  readonly seeds: readonly number[];
+}
+
+interface Snippet {
+  readonly title: string;
+  /** The module's entry file, relative to the working directory. */
+  readonly file: string;
+  readonly shrunk: SnippetCall;
+  /** The settings that found the bug. Null if they had no random operations. */
+  readonly random: SnippetCall | null;
+}
+
 /** The options that `simulate` takes as fields, or with another default than `glomers test`. */
 const REWRITTEN_OPTIONS = testOptions.filter(({ flags }) =>
-  /^--(node-count|latency|rate|time-limit|at|concurrency) /.test(flags),
+  /^--(node-count|latency|rate|time-limit|at|concurrency|invariants) /.test(flags),
 );
 
-export function renderSnippet({ options, seed }: TestCase, title: string, imports: SnippetImports): string {
-  const { subject, workload, workloadFile, nodes, script } = options;
-  const lines = [
-    `import { simulate } from "${imports.cli}/simulate";`,
-    `import { test } from "${imports.runner}";`,
-  ];
+export function renderSnippet(
+  { title, file, shrunk, random }: Snippet,
+  { cli, runner }: SnippetImports,
+): string {
+  const { subject, workloadFile, invariantsFile } = shrunk.options;
+  const lines = [`import { simulate } from "${cli}/simulate";`, `import { test } from "${runner}";`];
   if (workloadFile !== null) lines.push(`import workload from ${quote(toSpecifier(workloadFile))};`);
+  if (invariantsFile !== null) lines.push(`import invariants from ${quote(toSpecifier(invariantsFile))};`);
   if (subject.build !== undefined)
     lines.push("", "// simulate does not run your build command, so build first.");
 
+  // Jest gives its tests no signal.
+  const hasSignal = runner !== "@jest/globals";
+  const specifier = quote(toSpecifier(file));
+  const body = [
+    "// Paths are relative to the folder in which glomers ran. Adjust them if this file is elsewhere.",
+    `const server = new URL(${specifier}, import.meta.url);`,
+  ];
+  if (runner === "vitest") {
+    body.push(
+      "// This import makes Vitest rerun the test after an edit. It may fail outside a simulated node.",
+      `await import(${specifier}).catch(() => {});`,
+    );
+  }
+  body.push("", "// The shrunk run.", ...renderCall(shrunk, hasSignal));
+  if (random !== null) {
+    body.push("", "// The settings that found the bug, in case an edit changes the timing.");
+    body.push(...renderCall(random, hasSignal));
+  }
+
+  // Vitest and Jest allow only five seconds by default.
+  const timeout = runner === "node:test" ? "" : ", 60_000";
+  lines.push(
+    "",
+    `test(${quote(`regression: ${title}`)}, async (${hasSignal ? "{ signal }" : ""}) => {`,
+    ...body.map(indent),
+    `}${timeout});`,
+  );
+  return `${lines.join("\n")}\n`;
+}
+
+function renderCall({ options, seeds }: SnippetCall, hasSignal: boolean): readonly string[] {
+  const { workload, workloadFile, invariantsFile, nodes, script } = options;
   const fields = [
     workloadFile === null ? `workload: ${quote(workload)},` : "workload,",
     `nodes: ${nodes.length},`,
     `latency: ${options.latencyMs},`,
     `rate: ${options.rate},`,
     `timeLimit: ${options.timeLimitSeconds},`,
-    `seeds: [${seed}],`,
+    `seeds: [${seeds.join(", ")}],`,
   ];
+  if (invariantsFile !== null) fields.push("invariants,");
   const words = listOtherArguments(options);
   if (words.length > 0) fields.push(`options: ${quote(words.map(shellQuote).join(" "))},`);
   if (script !== null) {
     fields.push("script: [", ...formatScript(script, nodes).map((line) => `  ${quote(line)},`), "],");
   }
-
-  // Vitest and Jest allow five seconds by default, which compiling large packages can exceed.
-  const timeout = imports.runner === "node:test" ? "" : ", 60_000";
-  lines.push(
-    "",
-    `test(${quote(`regression: ${title}`)}, async () => {`,
-    `  await simulate(${quote(subject.file)}, {`,
-    ...fields.map((field) => `    ${field}`),
-    "  });",
-    `}${timeout});`,
-  );
-  return `${lines.join("\n")}\n`;
+  if (hasSignal) fields.push("signal,");
+  return ["await simulate(server, {", ...fields.map(indent), "});"];
 }
 
 /** Also spells out the defaults of `glomers test` that `simulate` would replace with a random choice. */
@@ -76,8 +119,14 @@ function listOtherArguments(options: TestOptions): readonly string[] {
   return words;
 }
 
+/** Converts a path to a URL, relative if the path is. */
 function toSpecifier(file: string): string {
-  return isAbsolute(file) || /^\.\.?\//.test(file) ? file : `./${file}`;
+  const escaped = file.replace(/[%#?]/g, encodeURIComponent);
+  return isAbsolute(file) || /^\.\.?\//.test(file) ? escaped : `./${escaped}`;
+}
+
+function indent(line: string): string {
+  return line === "" ? line : `  ${line}`;
 }
 
 function quote(text: string): string {

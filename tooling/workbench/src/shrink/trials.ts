@@ -25,7 +25,7 @@ const MAX_NODE_PROCESSES = 150;
 const readClock = performance.now.bind(performance);
 
 /** Starting a node takes about as long as this many events. */
-const EVENTS_PER_NODE = 100;
+export const EVENTS_PER_NODE = 100;
 
 /**
  * Large messages take longer to print, parse and search. We charge the budget one event for each chunk of

@@ -15,6 +15,11 @@ test("a wrapper that takes only server functions has the type of simulate", () =
   expectTypeOf<Wrapper>().toExtend<typeof api.simulate>();
 });
 
+test("simulate has one signature, so that a compiler blames a wrong option and not the module", () => {
+  // `Parameters` reads only the last overload, as TypeScript 7 does for its error message.
+  expectTypeOf<URL>().toExtend<Parameters<typeof api.simulate>[0]>();
+});
+
 test("the engine accepts the published invariants", () => {
   expectTypeOf<api.Invariants>().toExtend<engine.Invariants>();
 });

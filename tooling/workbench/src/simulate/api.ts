@@ -82,6 +82,8 @@ export interface SimulateOptions<Workload extends AnyWorkload = WorkloadName> {
    * in a shell, and put the module's own arguments after `--`.
    */
   readonly options?: string;
+  /** Stops the runs, and rejects with the signal's reason. Pass the test's signal, so that a timeout ends them. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** A valid run, for further checks. Times are in milliseconds since its start. */
@@ -96,6 +98,8 @@ export interface SimulatedRun {
   readonly latency: { readonly median: number; readonly max: number };
   /** Kafka: the longest time by which a poll was behind. NaN for other workloads. */
   readonly worstLag: number;
+  /** The warnings about this run, such as an uncaught exception or a scripted fault that never fired. */
+  readonly warnings: readonly string[];
   /** Maelstrom's `results.edn`, as JSON. */
   readonly results: Json;
   /** Operations of clients and the nemesis, in the order of their start. */
@@ -125,13 +129,15 @@ export interface SimulatedMessage {
   readonly receivedAt: number | null;
 }
 
-// The overloads are methods, so that a wrapper that takes only functions is assignable to `typeof simulate`.
-interface Overloads {
+// This is a method, so that a wrapper that takes only functions is assignable to `typeof simulate`.
+interface Simulator {
   /**
-   * Runs a module in virtual time as `--module` does, once per seed, and fails at the first invalid run.
+   * Runs a module in virtual time as `--module` does, once per seed. Fails at the first invalid run, or if an
+   * assertion fails inside a node. Prints warnings to stderr.
    *
    * @param module - a `URL`, such as `new URL("./server.ts", import.meta.url)`, or a path relative to the
-   * working directory. The type includes `Server` so that a wrapper can forward either form.
+   * working directory. A server function runs in the test's thread instead. Its nodes share their modules, and
+   * only their time and randomness are simulated.
    * @param also - further checks of each valid run; if it throws, the error is reported with the seed
    * @throws {Error} with the failure, its cause, the code that ran, and a command that shows the run
    */
@@ -140,20 +146,7 @@ interface Overloads {
     options: SimulateOptions<AnyWorkload>,
     also?: (run: SimulatedRun) => void | Promise<void>,
   ): Promise<void>;
-
-  /**
-   * Runs a server function in the test's thread, once per seed, and fails at the first invalid run. The nodes
-   * share their modules, and only their time and randomness are simulated.
-   *
-   * @param also - further checks of each valid run; if it throws, the error is reported with the seed
-   * @throws {Error} with the failure, its cause, and a command that shows the run
-   */
-  simulate(
-    server: Server,
-    options: SimulateOptions<AnyWorkload>,
-    also?: (run: SimulatedRun) => void | Promise<void>,
-  ): Promise<void>;
 }
 
 /** Runs a module or a server function in virtual time, once per seed, and fails at the first invalid run. */
-export declare const simulate: Overloads["simulate"];
+export declare const simulate: Simulator["simulate"];

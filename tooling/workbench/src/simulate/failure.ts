@@ -3,8 +3,8 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { describeOptionWarnings, render } from "@gossip-glomers/diagnostics";
-import { shellQuote } from "@gossip-glomers/engine";
+import { describeOptionWarnings, getTraits, render } from "@gossip-glomers/diagnostics";
+import { hasOperations, shellQuote } from "@gossip-glomers/engine";
 import { type RunCode, runOfEvents } from "@gossip-glomers/history";
 import {
   createStyle,
@@ -17,10 +17,14 @@ import {
 } from "@gossip-glomers/report/terminal";
 import manifest from "../../package.json" with { type: "json" };
 import { detectCliName } from "../cli/cli-name.ts";
+import { failureCause } from "../run/cause.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { saveCode, saveSendingFiles } from "../run/save-code.ts";
+import { recordException, saveCode, saveSendingFiles } from "../run/save-code.ts";
 import { readCodeFile } from "../store/code-file.ts";
+import { WORKLOAD_PLACEHOLDER } from "./plan.ts";
+
+const INVARIANTS_PLACEHOLDER = "./INVARIANTS";
 
 interface Notes {
   /** Follows the headline. */
@@ -32,7 +36,8 @@ interface Notes {
 export async function createSimulationError(result: CompletedRun, notes: Notes = {}): Promise<Error> {
   const folder = tryToStore(result);
   if (folder !== null) await saveCode(result, folder, new AbortController().signal);
-  const code = folder !== null && result.subject.kind === "guest" ? readCodeFile(folder) : null;
+  const stored = folder !== null && result.subject.kind === "guest" ? readCodeFile(folder) : null;
+  const code = (await recordAssertion(result)) ?? stored;
   const [headline, ...evidence] = explainFailure(result, code);
   const paragraphs = [headline, notes.lead, ...evidence, notes.closing, describeSeed(result, folder)];
   const text = paragraphs.filter((paragraph) => paragraph !== undefined && paragraph !== "").join("\n\n");
@@ -56,6 +61,15 @@ export function appendSeed(error: unknown, result: CompletedRun): unknown {
   // Update the stack's copy of the message too, because Node's test runner prints only the stack.
   if (stack !== undefined && message !== "") error.stack = stack.replace(message, () => extended);
   return error;
+}
+
+/** A valid run stores no listing, so record the code that led to its failed assertion. */
+async function recordAssertion(result: CompletedRun): Promise<RunCode | null> {
+  if (result.outcome.kind === "crashed") return null;
+  const { status, run, findings } = result.outcome.judged;
+  const [first] = findings;
+  if (status !== "valid" || first === undefined || !getTraits(first).isFailedAssertion) return null;
+  return recordException(result, run, first, new AbortController().signal);
 }
 
 function explainFailure({ outcome }: CompletedRun, code: RunCode | null): readonly string[] {
@@ -96,10 +110,32 @@ function tryToStore(result: CompletedRun): string | null {
 }
 
 /** Offers no replay command, because the CLI cannot load a server, workload or invariant from a test. */
-function describeSeed({ seed }: CompletedRun, folder: string | null): string {
+function describeSeed(result: CompletedRun, folder: string | null): string {
+  const { seed } = result;
   const advice = `Seed ${seed}. To run only this seed, use seeds: [${seed}].`;
   if (folder === null) return advice;
   const program = fileURLToPath(new URL("../bin.js", import.meta.url));
   const glomers = detectCliName(program, process.cwd(), process.env.PATH ?? "");
-  return `${advice} To see every message, run:\n${glomers} open ${shellQuote(folder)}`;
+  const open = `To see every message, run:\n${glomers} open ${shellQuote(folder)}`;
+  if (!canShrink(result)) return `${advice} ${open}`;
+  return [advice, offerShrink(result, glomers, folder), open].join("\n");
+}
+
+/** `shrink` needs a module, and a run that is invalid. A run with scripted operations is small already. */
+function canShrink({ subject, options, outcome }: CompletedRun): boolean {
+  const hasStarted = outcome.events.some(({ kind }) => kind === "op");
+  const isRandom = !hasOperations(options.script);
+  return subject.kind === "guest" && hasStarted && isRandom && failureCause(outcome) !== null;
+}
+
+/** The test may have passed a workload or invariants as objects. Only the user knows which files export them. */
+function offerShrink({ options, invariants }: CompletedRun, glomers: string, folder: string): string {
+  const words = ["shrink"];
+  if (options.workloadFile !== null) words.push("-w", options.workloadFile);
+  if (invariants !== null) words.push("--invariants", options.invariantsFile ?? INVARIANTS_PLACEHOLDER);
+  const placeholders = [WORKLOAD_PLACEHOLDER, INVARIANTS_PLACEHOLDER].filter((word) => words.includes(word));
+  const preparation =
+    placeholders.length === 0 ? "" : `put your file in place of ${placeholders.join(" and ")}, and `;
+  const command = [glomers, ...[...words, folder].map(shellQuote)].join(" ");
+  return `To get a small run and a regression test, ${preparation}run:\n${command}`;
 }

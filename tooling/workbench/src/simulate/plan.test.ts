@@ -1,3 +1,4 @@
+import { pathToFileURL } from "node:url";
 import { runInNewContext } from "node:vm";
 import {
   DEFAULT_KEY_COUNT,
@@ -8,20 +9,27 @@ import {
 } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { renderSnippet } from "../shrink/simulate-snippet.ts";
+import { toModuleFile } from "./module-runner.ts";
 import { type Plan, planRuns } from "./plan.ts";
 
-/** Evaluates a snippet without its imports, and returns what its call to `simulate` would run. */
-function planSnippet(source: string): readonly Plan[] {
+/** Evaluates a snippet without its imports, and returns what its calls to `simulate` would run. */
+async function planSnippet(source: string): Promise<readonly Plan[]> {
   const plans: Plan[] = [];
-  runInNewContext(source.replace(/^import .*/gm, ""), {
-    test: (_title: string, body: () => unknown) => body(),
-    simulate: (...args: Parameters<typeof planRuns>) => plans.push(planRuns(...args)),
+  const script = source.replace(/^(import |\s*await import\().*/gm, "").replace("import.meta.url", "testUrl");
+  await runInNewContext(script, {
+    URL,
+    testUrl: pathToFileURL("bug.test.ts").href,
+    invariants: { rule: () => () => {} },
+    test: (_title: string, body: (context: object) => unknown) => body({}),
+    simulate: (url: URL, options: Parameters<typeof planRuns>[1]) =>
+      plans.push(planRuns(toModuleFile(url), options)),
   });
   return plans;
 }
 
 function normalize(options: TestOptions): TestOptions {
-  return { ...options, notes: [], keyCount: options.keyCount ?? DEFAULT_KEY_COUNT };
+  // The snippet imports the invariants instead of naming their file.
+  return { ...options, notes: [], invariantsFile: null, keyCount: options.keyCount ?? DEFAULT_KEY_COUNT };
 }
 
 test.each([
@@ -31,16 +39,22 @@ test.each([
   "-w txn-rw-register --key-count 3 --consistency-models read-committed --concurrency 7",
   "-w lin-kv --node-count 3 --latency 10 --at '1s n0 write [0 1]' --at '1.5-3.5s cut n0'",
   "-w broadcast --nodes a,b --latency 5 --latency-dist uniform --slow a=30 --loss 0.1 --at '1s a broadcast 1'",
+  "-w g-counter --faults kill,straggle --brief-faults --aim --nemesis-interval 0.5 --max-down 1 --fifo",
   "-w mutex --node-count 3 --nemesis partition --faults kill --aim --nemesis-interval 1",
   `-w echo --env "GREETING=it's me" --invariants 'my rules.ts' --at '0s n1 echo "a b"'`,
-])("the snippet for %s repeats that run exactly", (line) => {
-  const argv = [...splitShellWords(line), "--module", 'my "server".ts'];
+])("the snippet for %s repeats that run exactly", async (line) => {
+  const file = 'my "server" #1 100%.ts';
+  const argv = [...splitShellWords(line), "--module", file];
   const options = withDefaultLatency(parseTestArguments(argv, ["--name", "two words"]));
-  for (const seed of [0, 1, 2, 3]) {
-    const source = renderSnippet({ options, seed }, 'a "title"\n', { cli: "glomers", runner: "vitest" });
-    const runs = planSnippet(source).map(({ seeds, swarm }) => [seeds, normalize(swarm.draw(seed))]);
-    expect(runs).toEqual([[[seed], normalize(options)]]);
-  }
+  const snippet = {
+    title: 'a "title"\n',
+    file,
+    shrunk: { options, seeds: [0] },
+    random: { options, seeds: [1, 2, 3] },
+  };
+  const plans = await planSnippet(renderSnippet(snippet, { cli: "glomers", runner: "vitest" }));
+  const runs = plans.flatMap(({ seeds, swarm }) => seeds.map((seed) => [seed, normalize(swarm.draw(seed))]));
+  expect(runs).toEqual([0, 1, 2, 3].map((seed) => [seed, normalize(options)]));
 });
 
 test.each(["/home/o'brien/rules.js", "a\\b.js", '"a".js'])(

@@ -21,7 +21,7 @@ type Options = api.SimulateOptions<api.AnyWorkload>;
  * Stands in for the workload's path in the stored command. The test imports the workload itself, so we do not
  * know the real path.
  */
-const WORKLOAD_PLACEHOLDER = "./WORKLOAD";
+export const WORKLOAD_PLACEHOLDER = "./WORKLOAD";
 
 const OPTION_NAMES: readonly (keyof Options)[] = [
   "workload",
@@ -34,13 +34,24 @@ const OPTION_NAMES: readonly (keyof Options)[] = [
   "timeLimit",
   "invariants",
   "options",
+  "signal",
 ];
+
+/** The flags of `glomers test` that `simulate` ignores, and what to do instead. */
+const IGNORED_FLAGS: ReadonlyMap<string, string> = new Map([
+  ["--seed", "To choose the seeds, pass a list, such as seeds: [9]."],
+  ["--test-count", "To set the number of runs, pass a number, such as seeds: 50."],
+  ["--store", "A failed run is stored in the temporary directory."],
+  ["--watch", "Use your test runner's watch mode."],
+]);
 
 export interface Plan {
   readonly subject: Subject;
   readonly workload: Workload;
   readonly seeds: readonly number[];
   readonly swarm: Swarm;
+  /** A sentence for each flag in `options` that has no effect. */
+  readonly notes: readonly string[];
 }
 
 /** @param file - the module's path, or null for a function */
@@ -55,7 +66,17 @@ export function planRuns(file: string | null, options: Options): Plan {
   if (file !== null && (subject.file !== file || subject.build !== undefined)) {
     throw new TypeError("options cannot contain --module or --build. Pass the module as the first argument.");
   }
-  return { subject, workload, seeds: listSeeds(options), swarm };
+  return { subject, workload, seeds: listSeeds(options), swarm, notes: noteIgnoredFlags(range) };
+}
+
+/** These flags are no error, because tests that contain them have always run. */
+function noteIgnoredFlags({ testArguments }: SweepRange): readonly string[] {
+  const notes: string[] = [];
+  for (const [flag, advice] of IGNORED_FLAGS) {
+    const isGiven = testArguments.some((word) => word === flag || word.startsWith(`${flag}=`));
+    if (isGiven) notes.push(`simulate ignores ${flag} in options. ${advice}`);
+  }
+  return notes;
 }
 
 /**
@@ -70,6 +91,8 @@ function validateOptions(options: Options): void {
   assertKnown("option", Object.keys(options), OPTION_NAMES);
   assertKnown("fault", options.faults ?? [], SWEEP_FAULTS);
   if (options.invariants !== undefined) assertInvariants(options.invariants, "invariants");
+  if (options.signal !== undefined && typeof Object(options.signal).throwIfAborted !== "function")
+    throw new TypeError("signal must be an AbortSignal.");
   if (listSeeds(options).length === 0) throw new TypeError("seeds must be at least 1.");
 }
 

@@ -12,6 +12,13 @@ it("refuses misspelled options", async () => {
   }
 });
 
+it("refuses a signal that is none", async () => {
+  // @ts-expect-error simulates a test that is not type-checked
+  await expect(simulate(server, { workload: "echo", signal: 2000 })).rejects.toThrow(
+    "must be an AbortSignal",
+  );
+});
+
 it("refuses what glomers test refuses", async () => {
   const typo = simulate(server, { workload: "broadcast", options: "--topology ring" });
   await expect(typo).rejects.toThrow('Failed to validate "--topology ring"');

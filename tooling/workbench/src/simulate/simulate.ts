@@ -1,6 +1,7 @@
 /** `simulate`: a sweep that users call from their own tests, with a module or a `server` function. */
 
 import "../abort-signal-any.ts";
+import { getTraits } from "@gossip-glomers/diagnostics";
 import { hasEndedInStorm } from "@gossip-glomers/engine";
 import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
 import { redirectBuiltins } from "@gossip-glomers/simulator/node";
@@ -12,8 +13,10 @@ import type * as api from "./api.ts";
 import { appendSeed } from "./failure.ts";
 import { createFunctionRunner } from "./function-runner.ts";
 import { createModuleRunner, toModuleFile } from "./module-runner.ts";
-import { planRuns } from "./plan.ts";
+import { type Plan, planRuns } from "./plan.ts";
+import type { Runner } from "./runner.ts";
 import { toSimulatedRun } from "./simulated-run.ts";
+import { listWarnings, WarningLog } from "./warnings.ts";
 
 // This must happen on import, before the test loads a server function and its packages.
 redirectBuiltins();
@@ -21,34 +24,72 @@ redirectBuiltins();
 export const simulate: typeof api.simulate = async (server, options, also) => {
   const isFunction = typeof server === "function";
   const plan = planRuns(isFunction ? null : toModuleFile(server), options);
+  for (const note of plan.notes) writeToStderr(`WARNING  ${note}`);
   const runner = isFunction ? createFunctionRunner(server) : await createModuleRunner(plan);
+  const warnings = new WarningLog();
+  try {
+    await runSeeds({ plan, runner, warnings }, options, also);
+  } finally {
+    const name = isFunction ? server.name || "a function" : plan.subject.file;
+    for (const line of warnings.render(`the ${plan.workload.name} simulation of ${name}`))
+      writeToStderr(line);
+  }
+};
+
+interface Simulation {
+  readonly plan: Plan;
+  readonly runner: Runner;
+  readonly warnings: WarningLog;
+}
+
+async function runSeeds(
+  { plan, runner, warnings }: Simulation,
+  options: api.SimulateOptions<api.AnyWorkload>,
+  also: Parameters<typeof api.simulate>[2],
+): Promise<void> {
+  const { signal } = options;
   let hasValidRun = false;
   let firstInconclusive: CompletedRun | null = null;
   for (const seed of plan.seeds) {
+    signal?.throwIfAborted();
     const run = plan.swarm.draw(seed);
     const invariants = options.invariants ?? (await loadInvariants(run.invariantsFile, process.cwd()));
     const test = { workload: plan.workload, invariants, options: run, seed };
-    const result = await runner.run(test, { trace: createEventLogger(run, writeToStderr) });
+    const trace = createEventLogger(run, writeToStderr);
+    const result = await runner.run(test, { trace, ...(signal && { signal }) });
+    signal?.throwIfAborted();
     const { outcome } = result;
     if (outcome.kind === "crashed" || hasEndedInStorm(outcome) || failureCause(outcome) !== null)
       throw await runner.explain(result);
-    if (outcome.judged.valid === true) hasValidRun = true;
+    const { judged } = outcome;
+    // Prefer the node's own error, where we have it, because the test runner can show its diff.
+    await withSeed(result, () => runner.assertHealthy?.());
+    if (judged.findings.some((finding) => getTraits(finding).isFailedAssertion))
+      throw await runner.explain(result);
+
+    warnings.add(listWarnings(judged), seed);
+    if (judged.valid === true) hasValidRun = true;
     else firstInconclusive ??= result;
-    try {
-      runner.assertHealthy?.();
-      // A test with checks of its own may expect every operation to fail.
-      if (also === undefined && invariants === null) runner.assertMeaningful?.(outcome.judged.run);
-      await also?.(toSimulatedRun(seed, outcome.judged.run, outcome.results));
-    } catch (error) {
-      throw appendSeed(error, result);
-    }
+    // A test with checks of its own may expect every operation to fail.
+    if (also === undefined && invariants === null)
+      await withSeed(result, () => runner.assertMeaningful?.(judged.run));
+    await withSeed(result, () => also?.(toSimulatedRun(seed, judged)));
   }
   // Fail if no run was valid, because then the test has checked nothing. Otherwise, tolerate runs that were
   // inconclusive, or unavailable because of faults.
   if (firstInconclusive !== null && !hasValidRun) throw await runner.explain(firstInconclusive);
-};
+}
 
-/** Receives the output of `--log-stderr` and similar options. Stdout belongs to the test runner. */
+/** Runs a check, and adds the run's seed to its error. */
+async function withSeed(result: CompletedRun, check: () => void | Promise<void>): Promise<void> {
+  try {
+    await check();
+  } catch (error) {
+    throw appendSeed(error, result);
+  }
+}
+
+/** Receives warnings, and the output of `--log-stderr` and similar options. Stdout belongs to the test runner. */
 const writeToStderr = (line: string): void => {
   process.stderr.write(`${escapeWorkflowCommands(escapeControls(line))}\n`);
 };

@@ -1,18 +1,13 @@
 /** Converts a run to the public types of api.ts, which use plain JSON and milliseconds. */
 
-import { readReportedMetrics } from "@gossip-glomers/engine";
-import {
-  type Datum,
-  type DatumRecord,
-  type Operation,
-  type Run,
-  roundedJson,
-  wireJson,
-} from "@gossip-glomers/history";
+import { type RunResult, readReportedMetrics } from "@gossip-glomers/engine";
+import { type Datum, type Operation, type Run, roundedJson, wireJson } from "@gossip-glomers/history";
 import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "./api.ts";
+import { listWarnings } from "./warnings.ts";
 
 /** Results, operations and messages are converted lazily, since most tests do not read them. */
-export function toSimulatedRun(seed: number, run: Run, results: DatumRecord): SimulatedRun {
+export function toSimulatedRun(seed: number, judged: RunResult): SimulatedRun {
+  const { run, results } = judged;
   const figures = readReportedMetrics(results);
   return {
     seed,
@@ -22,6 +17,7 @@ export function toSimulatedRun(seed: number, run: Run, results: DatumRecord): Si
       max: figures.get("max latency") ?? Number.NaN,
     },
     worstLag: (figures.get("worst lag") ?? Number.NaN) * 1000,
+    warnings: listWarnings(judged).map(({ summary }) => summary),
     get results() {
       return toJson(results);
     },
