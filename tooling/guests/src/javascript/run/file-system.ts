@@ -2,29 +2,18 @@
  * `node:fs` and `node:fs/promises`, derived from the synchronous functions. An asynchronous call takes effect and
  * completes after a seeded time, so other handlers can run in between, as they can in Node.
  */
-import { constants, createReadStream, createWriteStream } from "node:fs";
+import { createReadStream, createWriteStream, Dirent, Stats } from "node:fs";
 import { constants as osConstants } from "node:os";
 import { promisify } from "node:util";
 import { DiskError } from "../../host/memory-disk.ts";
+import { checkArguments, createArgumentError, isPath, readOptions, toText } from "./file-arguments.ts";
+import { type AsyncCall, createFilePromises, FileHandle, type FileStream } from "./file-promises.ts";
 import { PackageFiles } from "./package-files.ts";
 import type { ProcessParts } from "./process.ts";
-import { isPath, SyncFileSystem, toText } from "./sync-file-system.ts";
+import { SyncFileSystem } from "./sync-file-system.ts";
 import { REASONS } from "./unsupported.ts";
 
 type Call = (...args: unknown[]) => unknown;
-type AsyncCall = (...args: unknown[]) => Promise<unknown>;
-
-/** Maps each `FileHandle` method to the equivalent `fs` function that takes a file descriptor. */
-const HANDLE_METHODS = {
-  close: "close",
-  readFile: "readFile",
-  writeFile: "writeFile",
-  appendFile: "appendFile",
-  stat: "fstat",
-  truncate: "ftruncate",
-  sync: "fsync",
-  datasync: "fdatasync",
-} as const;
 
 /** Maps a function to the `syscall` in its errors. Unlisted functions use their own name. */
 const SYSTEM_CALLS: Readonly<Record<string, string>> = {
@@ -37,6 +26,8 @@ const SYSTEM_CALLS: Readonly<Record<string, string>> = {
 const TWO_PATH_FUNCTIONS: ReadonlySet<string> = new Set(["rename", "copyFile"]);
 
 const READING_FUNCTIONS: ReadonlySet<string> = new Set(["readFile", "readdir", "exists", "stat"]);
+
+const POSSIBLE_PATH = /^[^\0]+$/;
 
 const DEFAULT_READ_BYTES = 16_384;
 
@@ -66,9 +57,11 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
     if (name === "constructor") continue;
     const simulated = toSync(name, Reflect.get(sync, name).bind(sync), packageFiles);
     const call: Call = (...args) => {
+      const [source, target] = args;
+      if (name === "exists" && !(isPath(source) && POSSIBLE_PATH.test(toText(source)))) return false;
+      checkArguments(name, args);
       if (machineFiles === undefined) return simulated(...args);
       machineFiles.divertChange(name, args, sync);
-      const [source, target] = args;
       if (TWO_PATH_FUNCTIONS.has(name)) {
         machineFiles.divertChange("writeFile", [target], sync);
         if (machineFiles.has(source) !== machineFiles.has(target))
@@ -78,33 +71,43 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
     };
     syncCalls[name] = call;
     const asyncCall = toAsync(name, call, parts);
-    asyncCalls[name] = asyncCall;
+    asyncCalls[name] =
+      name === "read" || name === "write" ? (...args) => transfer(name, asyncCall, args) : asyncCall;
     functions[`${name}Sync`] = call;
-    functions[name] = toCallbackStyle(name, asyncCall, parts);
+    functions[name] = Object.assign(toCallbackStyle(name, asyncCall, parts), {
+      [promisify.custom]: asyncCalls[name],
+    });
   }
 
   // Node's own streams do their I/O through the functions in their `fs` option.
   const { open, close, read, write, fsync } = functions;
-  const toStreamOptions = (options: unknown): object => ({
-    ...(typeof options === "string" ? { encoding: options } : Object(options)),
-    fs: { open, close, read, write, fsync },
-  });
+  function openStream<Stream extends FileStream>(
+    create: (path: string, options: object) => Stream,
+    path: string,
+    given: unknown,
+  ): Stream {
+    const options = { ...readOptions(given), fs: { open, close, read, write, fsync } };
+    const { fd } = Object(given);
+    return fd instanceof FileHandle ? FileHandle.lend(fd, create, options) : create(path, options);
+  }
   const fileStreams = {
     createReadStream(path: string, options?: unknown) {
       const isStdin = path === "/dev/stdin" || Object(options).fd === 0;
-      if (!isStdin) return createReadStream(path, toStreamOptions(options));
-      const { encoding } = Object(toStreamOptions(options));
+      if (!isStdin) return openStream(createReadStream, path, options);
+      const { encoding } = readOptions(options);
       return encoding ? streams.stdin.setEncoding(encoding) : streams.stdin;
     },
-    createWriteStream: (path: string, options?: unknown) => createWriteStream(path, toStreamOptions(options)),
+    createWriteStream: (path: string, options?: unknown) => openStream(createWriteStream, path, options),
   };
 
-  const promises = unsupported.completeModule("fs/promises", REASONS.missing, {
-    ...asyncCalls,
-    constants,
-    open: async (...args: unknown[]) => createFileHandle(await asyncCalls.open?.(...args), asyncCalls),
+  const promises = createFilePromises({ calls: asyncCalls, ...fileStreams, unsupported });
+  const fs = unsupported.completeModule("fs", REASONS.missing, {
+    ...functions,
+    ...fileStreams,
+    Dirent,
+    Stats,
+    promises,
   });
-  const fs = unsupported.completeModule("fs", REASONS.missing, { ...functions, ...fileStreams, promises });
   return { fs, promises };
 }
 
@@ -138,6 +141,7 @@ function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): Asy
           return;
         }
         try {
+          if (name.endsWith("File")) throwIfAborted(Object(args.at(-1)).signal);
           resolve(call(...args));
         } catch (error) {
           reject(error);
@@ -150,53 +154,42 @@ function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): Asy
     });
 }
 
+function throwIfAborted(signal: AbortSignal | undefined): void {
+  if (!signal?.aborted) return;
+  const error = new Error("The operation was aborted", { cause: signal.reason });
+  throw Object.assign(error, { name: "AbortError", code: "ABORT_ERR" });
+}
+
 function toCallbackStyle(name: string, asyncCall: AsyncCall, { loop }: ProcessParts): Call {
   const hasBuffer = name === "read" || name === "write";
-  const call: Call = (...args) => {
+  return (...args) => {
     const callback = typeof args.at(-1) === "function" ? args.pop() : undefined;
-    if (typeof callback !== "function" && name !== "close") {
-      throw new TypeError(`The last argument of fs.${name} must be a function`);
-    }
+    if (typeof callback !== "function" && name !== "close")
+      throw createArgumentError("TYPE", "cb", "a function", args.at(-1));
     const respond = (...results: unknown[]): void =>
       loop.guard(() => {
         if (typeof callback === "function") callback(...results);
       });
     const allArgs = name === "read" ? completeReadArguments(args) : args;
+    // Node throws for invalid arguments, instead of passing the error to the callback.
+    checkArguments(name, allArgs);
     asyncCall(...allArgs).then((result) => {
       if (name === "exists") respond(result);
       else if (hasBuffer) respond(null, result, allArgs[1]);
       else respond(null, result);
     }, respond);
   };
-  const promisified = hasBuffer ? (...args: unknown[]) => transfer(name, asyncCall, args) : asyncCall;
-  return Object.assign(call, { [promisify.custom]: promisified });
 }
 
 /** Normalizes the arguments of an asynchronous read, whose buffer may be omitted or passed as an option. */
 function completeReadArguments(args: readonly unknown[]): readonly unknown[] {
   const [descriptor, second] = args;
-  if (ArrayBuffer.isView(second)) return args;
+  if (ArrayBuffer.isView(second) || args.length > 2) return args;
   return [descriptor, Object(second).buffer ?? Buffer.alloc(DEFAULT_READ_BYTES), second];
 }
 
-async function transfer(
-  name: "read" | "write",
-  call: AsyncCall | undefined,
-  args: readonly unknown[],
-): Promise<object> {
+async function transfer(name: "read" | "write", call: AsyncCall, args: readonly unknown[]): Promise<object> {
   const allArgs = name === "read" ? completeReadArguments(args) : args;
-  const count = await call?.(...allArgs);
+  const count = await call(...allArgs);
   return { [name === "read" ? "bytesRead" : "bytesWritten"]: count, buffer: allArgs[1] };
-}
-
-function createFileHandle(fd: unknown, calls: Readonly<Record<string, AsyncCall>>): object {
-  const handle: Record<string, unknown> = {
-    fd,
-    read: (...args: unknown[]) => transfer("read", calls.read, [fd, ...args]),
-    write: (...args: unknown[]) => transfer("write", calls.write, [fd, ...args]),
-  };
-  for (const [method, name] of Object.entries(HANDLE_METHODS)) {
-    handle[method] = (...args: unknown[]) => calls[name]?.(fd, ...args);
-  }
-  return handle;
 }

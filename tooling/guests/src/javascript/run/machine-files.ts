@@ -9,8 +9,9 @@ import fs from "node:fs";
 import { posix } from "node:path";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
 import { type ProcessFiles, STANDARD_STREAMS } from "../../host/process-files.ts";
+import { isPath, toText } from "./file-arguments.ts";
 import { type JavaScriptProgram, MACHINE_ROOT } from "./program.ts";
-import { isPath, type SyncFileSystem, toText } from "./sync-file-system.ts";
+import type { SyncFileSystem } from "./sync-file-system.ts";
 
 /** Keeps real descriptors apart from simulated ones. */
 const DESCRIPTOR_OFFSET = 2 ** 30;

@@ -1,33 +1,29 @@
 /**
  * Implements the synchronous `node:fs` functions on top of the node's in-memory disk and standard streams.
  */
-import { constants } from "node:fs";
+import { constants, Dirent, Stats, statSync } from "node:fs";
 import { posix } from "node:path";
+import { NS_PER_MS } from "@gossip-glomers/history";
 import { DiskError } from "../../host/memory-disk.ts";
+import { type FileStatus, type ProcessFiles, STANDARD_STREAMS } from "../../host/process-files.ts";
 import {
-  type FileStatus,
-  type OpenFlags,
-  type ProcessFiles,
-  STANDARD_STREAMS,
-} from "../../host/process-files.ts";
+  encodeText,
+  type FileOptions,
+  type Path,
+  parseFlags,
+  readOptions,
+  selectRange,
+  toText,
+} from "./file-arguments.ts";
 import type { ProcessSystem } from "./process-system.ts";
 import type { StandardStreams } from "./standard-streams.ts";
 import type { Unsupported } from "./unsupported.ts";
 
-export type Path = string | Buffer | URL;
-export type Data = string | ArrayBufferView;
+type Data = string | ArrayBufferView;
 
-export interface FileOptions {
-  readonly encoding?: BufferEncoding | null;
-  readonly flag?: string | number;
-  /** Whether to sync the file after writing it. */
-  readonly flush?: boolean;
-}
-
-interface Range {
-  readonly offset?: number;
-  readonly length?: number;
-  readonly position?: number | bigint | null;
+interface StatOptions {
+  readonly throwIfNoEntry?: boolean;
+  readonly bigint?: boolean;
 }
 
 /** The parts of a process that its file system uses. */
@@ -39,7 +35,15 @@ interface FileSystemParts {
 
 const READ_CHUNK_BYTES = 65_536;
 
-/** Each method implements the matching `fs.*Sync` function. */
+const FIXED_STATS = { dev: 1, uid: 0, gid: 0, rdev: 0, blksize: 4_096 };
+
+/** Node does not export this class. */
+const BIGINT_STATS: object = Object.getPrototypeOf(statSync("/", { bigint: true }));
+
+/** The unit of `Stats.blocks`. */
+const STAT_BLOCK_BYTES = 512;
+
+/** Each method implements the matching `fs.*Sync` function, for arguments that `checkArguments` accepts. */
 export class SyncFileSystem {
   readonly #parts: FileSystemParts;
   readonly #files: ProcessFiles;
@@ -50,7 +54,7 @@ export class SyncFileSystem {
     this.#files = parts.system.files;
   }
 
-  open(path: Path, flags: string | number = "r"): number {
+  open(path: Path, flags?: string | number): number {
     return STANDARD_STREAMS.get(toText(path)) ?? this.#files.open(toText(path), parseFlags(flags));
   }
 
@@ -94,16 +98,17 @@ export class SyncFileSystem {
   }
 
   writeFile(file: Path | number, data: Data, options?: FileOptions | BufferEncoding): void {
-    const { encoding, flag = "w", flush } = readOptions(options);
+    const { encoding, flag, flush } = readOptions(options);
     const bytes = typeof data === "string" ? Buffer.from(data, encoding ?? "utf8") : data;
-    this.#withDescriptor(file, flag, (descriptor) => {
+    this.#withDescriptor(file, flag ?? "w", (descriptor) => {
       this.write(descriptor, bytes);
       if (flush === true) this.fsync(descriptor);
     });
   }
 
   appendFile(file: Path | number, data: Data, options?: FileOptions | BufferEncoding): void {
-    this.writeFile(file, data, { flag: "a", ...readOptions(options) });
+    const given = readOptions(options);
+    this.writeFile(file, data, { ...given, flag: given.flag ?? "a" });
   }
 
   copyFile(from: Path, to: Path, mode = 0): void {
@@ -118,17 +123,17 @@ export class SyncFileSystem {
     this.#files.stat(toText(path));
   }
 
-  stat(path: Path, options?: { readonly throwIfNoEntry?: boolean }): object | undefined {
+  stat(path: Path, options?: StatOptions): object | undefined {
     if (options?.throwIfNoEntry === false && !this.exists(path)) return undefined;
-    return toStats(this.#files.stat(toText(path)));
+    return toStats(this.#files.stat(toText(path)), options);
   }
 
-  lstat(path: Path, options?: { readonly throwIfNoEntry?: boolean }): object | undefined {
+  lstat(path: Path, options?: StatOptions): object | undefined {
     return this.stat(path, options);
   }
 
-  fstat(descriptor: number): object {
-    return toStats(this.#files.fstat(descriptor));
+  fstat(descriptor: number, options?: StatOptions): object {
+    return toStats(this.#files.fstat(descriptor), options);
   }
 
   /**
@@ -139,13 +144,15 @@ export class SyncFileSystem {
     return this.#files.resolve(toText(path));
   }
 
-  mkdir(path: Path, options?: { readonly recursive?: boolean }): void {
+  /** A recursive call returns the first directory that it created. */
+  mkdir(path: Path, options?: { readonly recursive?: boolean }): string | undefined {
     const directory = this.realpath(path);
-    if (options?.recursive === true) {
-      if (this.#findStatus(directory)?.kind === "directory") return;
-      this.mkdir(posix.dirname(directory), options);
-    }
+    if (options?.recursive !== true) return void this.#files.mkdir(directory);
+    if (this.#findStatus(directory)?.kind === "directory") return undefined;
+    const parent = posix.dirname(directory);
+    const first = this.exists(parent) ? directory : this.mkdir(parent, options);
     this.#files.mkdir(directory);
+    return first;
   }
 
   mkdtemp(prefix: string): string {
@@ -166,11 +173,7 @@ export class SyncFileSystem {
     const parentPath = toText(path);
     const names = this.#files.readdir(parentPath);
     if (options?.withFileTypes !== true) return names;
-    return names.map((name) => ({
-      name,
-      parentPath,
-      ...describeKind(this.#files.stat(`${parentPath}/${name}`)),
-    }));
+    return names.map((name) => createDirent(name, parentPath, this.#files.stat(`${parentPath}/${name}`)));
   }
 
   rename(from: Path, to: Path): void {
@@ -188,20 +191,25 @@ export class SyncFileSystem {
   rm(path: Path, options?: { readonly recursive?: boolean; readonly force?: boolean }): void {
     const name = toText(path);
     if (options?.force === true && !this.exists(name)) return;
-    if (options?.recursive !== true || this.#files.stat(name).kind === "file") {
+    if (this.#files.stat(name).kind === "file") {
       this.#files.unlink(name);
       return;
     }
+    if (options?.recursive !== true)
+      throw Object.assign(new Error(`Path is a directory: ${name}`), {
+        name: "SystemError",
+        code: "ERR_FS_EISDIR",
+      });
     for (const child of this.#files.readdir(name)) this.rm(`${name}/${child}`, options);
     this.#files.rmdir(name);
   }
 
   truncate(path: Path, size = 0): void {
-    this.#files.truncate(toText(path), size);
+    this.#files.truncate(toText(path), Math.max(0, size));
   }
 
   ftruncate(descriptor: number, size = 0): void {
-    this.#files.ftruncate(descriptor, size);
+    this.#files.ftruncate(descriptor, Math.max(0, size));
   }
 
   fsync(descriptor: number): void {
@@ -236,91 +244,27 @@ export class SyncFileSystem {
   }
 }
 
-export function isPath(value: unknown): value is Path {
-  return typeof value === "string" || value instanceof URL || Buffer.isBuffer(value);
+function createDirent(name: string, parentPath: string, { kind }: FileStatus): Dirent {
+  const type = Reflect.get(constants, kind === "file" ? "UV_DIRENT_FILE" : "UV_DIRENT_DIR");
+  return Reflect.construct(Dirent, [name, type, parentPath]);
 }
 
-export function toText(path: Path): string {
-  if (path instanceof URL) return decodeURIComponent(path.pathname);
-  if (typeof path === "string" || Buffer.isBuffer(path)) return path.toString();
-  const message = `The "path" argument must be a string, a Buffer or a URL. Received ${typeof path}`;
-  throw Object.assign(new TypeError(message), { code: "ERR_INVALID_ARG_TYPE" });
-}
-
-function readOptions(options: FileOptions | BufferEncoding | undefined): FileOptions {
-  return typeof options === "string" ? { encoding: options } : (options ?? {});
-}
-
-function parseFlags(flags: string | number): OpenFlags {
-  if (typeof flags === "number") {
-    const has = (flag: number): boolean => (flags & flag) !== 0;
-    return {
-      read: !has(constants.O_WRONLY),
-      write: has(constants.O_WRONLY | constants.O_RDWR),
-      append: has(constants.O_APPEND),
-      create: has(constants.O_CREAT),
-      exclusive: has(constants.O_EXCL),
-      truncate: has(constants.O_TRUNC),
-      sync: has(constants.O_SYNC | constants.O_DSYNC),
-    };
-  }
-  if (!/^[sx]?[rwa][sx]?\+?$/.test(flags))
-    throw new TypeError(`The argument 'flags' is invalid. Received '${flags}'`);
-  return {
-    read: /[r+]/.test(flags),
-    write: /[wa+]/.test(flags),
-    append: flags.includes("a"),
-    create: !flags.includes("r"),
-    exclusive: flags.includes("x"),
-    truncate: flags.includes("w"),
-    sync: flags.includes("s"),
-  };
-}
-
-interface Transfer {
-  readonly bytes: Uint8Array;
-  /** The file position, or null to use the descriptor's current offset. */
-  readonly position: number | null;
-}
-
-/** @param args - offset, length and position, as separate arguments or in one object */
-function selectRange(view: ArrayBufferView, args: readonly unknown[]): Transfer {
-  const [first, length, position] = args;
-  const range: Range = Object(
-    typeof first === "object" && first !== null ? first : { offset: first, length, position },
-  );
-  const offset = range.offset ?? 0;
-  const whole = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
-  const end = offset + (range.length ?? whole.length - offset);
-  if (offset < 0 || end < offset || end > whole.length)
-    throw new RangeError("The offset or the length is out of range");
-  return { bytes: whole.subarray(offset, end), position: toPosition(range.position) };
-}
-
-/** @param args - position and encoding */
-function encodeText(text: string, [position, encoding]: readonly unknown[]): Transfer {
-  const isEncoding = typeof encoding === "string" && Buffer.isEncoding(encoding);
-  return { bytes: Buffer.from(text, isEncoding ? encoding : "utf8"), position: toPosition(position) };
-}
-
-function toPosition(position: unknown): number | null {
-  const isNumeric = typeof position === "number" || typeof position === "bigint";
-  return isNumeric && position >= 0 ? Number(position) : null;
-}
-
-function describeKind({ kind }: FileStatus): object {
-  return {
-    isFile: () => kind === "file",
-    isDirectory: () => kind === "directory",
-    isSymbolicLink: () => false,
-  };
-}
-
-function toStats(status: FileStatus): object {
-  const { kind, inodeId, size, modifiedAtMs } = status;
-  const stats = { ...describeKind(status), ino: inodeId, size, mode: kind === "file" ? 0o100644 : 0o040755 };
+/** Inherits Node's methods, such as `isFile`, which read `mode`. */
+function toStats(status: FileStatus, options?: StatOptions): object {
+  const { kind, inodeId, size, linkCount, modifiedAtMs } = status;
+  const mode = kind === "file" ? 0o100644 : 0o040755;
+  const blocks = Math.ceil(size / STAT_BLOCK_BYTES);
+  const numbers = { ...FIXED_STATS, mode, nlink: linkCount, ino: inodeId, size, blocks };
+  const stats = Object.assign(Object.create(options?.bigint ? BIGINT_STATS : Stats.prototype), numbers);
   for (const name of ["atime", "mtime", "ctime", "birthtime"]) {
     Object.assign(stats, { [name]: new Date(modifiedAtMs), [`${name}Ms`]: modifiedAtMs });
+    if (options?.bigint) stats[`${name}Ns`] = modifiedAtMs * NS_PER_MS;
+    // Node's own getter reads private fields.
+    if (`${name}Instant` in stats) stats[`${name}Instant`] = stats[name].toTemporalInstant?.();
+  }
+  if (!options?.bigint) return stats;
+  for (const [name, value] of Object.entries(stats)) {
+    if (typeof value === "number") stats[name] = BigInt(Math.floor(value));
   }
   return stats;
 }

@@ -1,5 +1,6 @@
 import type { Subject } from "./probe.ts";
 import { CLOCKS } from "./probes/clocks.ts";
+import { FILES } from "./probes/files.ts";
 import { RANDOMNESS } from "./probes/randomness.ts";
 import { TIMERS } from "./probes/timers.ts";
 
@@ -7,4 +8,5 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   timers: TIMERS,
   clocks: CLOCKS,
   randomness: RANDOMNESS,
+  files: FILES,
 };
