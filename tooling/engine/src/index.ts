@@ -5,7 +5,7 @@
  *     const outcome = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
  */
 
-export { simulatedGlobals, simulatedModules } from "@gossip-glomers/simulator";
+export { GLOBAL_KINDS, simulatedGlobals, simulatedModules } from "@gossip-glomers/simulator";
 export { readVirtualTimeSigns } from "./challenges/attempts/virtual-time-signs.ts";
 export * from "./data.ts";
 export type { Invariants } from "./invariants/invariant.ts";

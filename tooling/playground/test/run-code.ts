@@ -3,8 +3,13 @@
  * the globals of the lessons, so the tests of another package can call it.
  */
 import { compile } from "../src/editor/compile.ts";
-import { createStoppedRun, type RunResponse } from "../src/worker/messages.ts";
+import { createStoppedRun, type RunResponse, type SimulateRequest } from "../src/worker/messages.ts";
 import { simulate } from "../src/worker/simulate.ts";
+
+export type Simulate = (request: SimulateRequest) => Promise<RunResponse>;
+
+const simulateHere: Simulate = (request) =>
+  new Promise((resolve, reject) => void simulate(request, resolve).then(resolve, reject));
 
 /**
  * A finished run stores its verdict in `data.valid`, and its events and logs in `trace`. The marked line is
@@ -12,14 +17,14 @@ import { simulate } from "../src/worker/simulate.ts";
  *
  * @param options - arguments of `glomers test`, without `--module` and `--seed`
  */
-export async function runCode(source: string, options: string, seed: number): Promise<RunResponse> {
+export async function runCode(
+  source: string,
+  options: string,
+  seed: number,
+  run: Simulate = simulateHere,
+): Promise<RunResponse> {
   const compiled = compile(source);
   if (!compiled.ok) return createStoppedRun(compiled.error, "", compiled.line);
   const lesson = { isStarterCode: false, challengeId: null, baselineCode: null, isGrading: false };
-  return new Promise((resolve, reject) => {
-    simulate({ kind: "simulate", code: compiled.code, options, seed, ...lesson }, resolve).then(
-      resolve,
-      reject,
-    );
-  });
+  return run({ kind: "simulate", code: compiled.code, options, seed, ...lesson });
 }

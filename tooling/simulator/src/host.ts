@@ -1,5 +1,6 @@
 /** The building blocks that other packages need to implement a `Host`. */
 export type { Clock, Scheduled } from "./clock/clock.ts";
+export { ClockReadings } from "./host/clock-readings.ts";
 export {
   type ExceptionLog,
   type LocateError,
@@ -8,10 +9,23 @@ export {
 } from "./host/exception-log.ts";
 export { FaultReporter } from "./host/fault-reporter.ts";
 export type { DiskCall, Host, HostEvents, HostedNode } from "./host/host.ts";
+export { assertFunction } from "./host/in-process/argument-checks.ts";
+export {
+  createDateFormatHandler,
+  createDateHandler,
+  createHrtime,
+  createTemporalNow,
+} from "./host/in-process/clocks.ts";
+export { EXPORT_KINDS, GLOBAL_KINDS, listFunctions, MODULE_KINDS } from "./host/in-process/node-apis.ts";
 export { PauseGate } from "./host/in-process/pause-gate.ts";
-export { createSeededCrypto } from "./host/in-process/seeded-crypto.ts";
-export { simulatedCrypto } from "./host/in-process/simulated-globals.ts";
-export { createTimerPromises, type Timers } from "./host/in-process/timer-promises.ts";
+export {
+  createGetRandomValues,
+  createSeededCrypto,
+  simulatedCrypto,
+  type WebCrypto,
+} from "./host/in-process/seeded-crypto.ts";
+export { createTimerPromises } from "./host/in-process/timer-promises.ts";
+export { createAbortSignal, createTimers, type Timers } from "./host/in-process/timers.ts";
 export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
 export { LineSplitter } from "./host/process/line-splitter.ts";
 export { DEFAULT_RATE_LIMIT, RateLimiter } from "./host/process/rate-limiter.ts";

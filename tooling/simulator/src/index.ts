@@ -15,6 +15,7 @@ export {
   type SenderLocator,
   type ServerModule,
 } from "./host/in-process/in-process-host.ts";
+export { GLOBAL_KINDS } from "./host/in-process/node-apis.ts";
 export { type SimulatedGlobals, simulatedGlobals } from "./host/in-process/simulated-globals.ts";
 export { simulatedModules } from "./host/in-process/simulated-modules.ts";
 export { parseOutputLine } from "./host/node-output.ts";

@@ -1,7 +1,7 @@
 /** The parts that need Node.js: child processes, real time, and the guard on globals. */
 export { WallClock } from "./clock/wall-clock.ts";
 export { currentNode, leaveNodeContext } from "./host/in-process/node-context.ts";
-export { muteNodeConsole, nodeGuard, redirectBuiltins } from "./host/in-process/node-guard.ts";
+export { bindContext, muteNodeConsole, nodeGuard, redirectBuiltins } from "./host/in-process/node-guard.ts";
 export {
   adoptGroup,
   killGroup,

@@ -19,6 +19,7 @@ import {
 } from "@gossip-glomers/history";
 import {
   type Clock,
+  ClockReadings,
   classifyOverlongLine,
   type Envelope,
   type ExceptionLog,
@@ -48,12 +49,6 @@ const MAX_QUOTED_CHARS = 200;
 
 const QUOTA_ADVICE = "Lower --rate or --time-limit, or run the program in real time, with --bin.";
 
-/**
- * Successive clock readings at the same virtual instant differ by this much. A real `clock_gettime` call
- * takes about this long.
- */
-const CLOCK_READING_NS = 41;
-
 export interface GuestHostOptions {
   /** The run's clock, which must be virtual. */
   readonly clock: Clock;
@@ -73,11 +68,7 @@ export interface GuestHostOptions {
 interface Machine {
   readonly clock: Clock;
   readonly wallClocks: WallClocks;
-  /**
-   * The latest result of `readClock`. Each call advances this value, so repeated calls in one instant run
-   * ahead of `clock`.
-   */
-  lastReading: Nanoseconds;
+  readonly readings: ClockReadings;
   hasListened: boolean;
   readonly latestPreemptions: Map<string, { readonly from: Nanoseconds; readonly to: Nanoseconds }>;
   readonly stdoutQuota: OutputQuota;
@@ -97,7 +88,7 @@ export class GuestHost implements Host {
     this.#machine = {
       clock,
       wallClocks: new WallClocks(random, startDate),
-      lastReading: 0,
+      readings: new ClockReadings(clock),
       hasListened: false,
       latestPreemptions: new Map(),
       stdoutQuota: new OutputQuota(),
@@ -289,14 +280,11 @@ class GuestNode implements HostedNode, GuestSystem {
   }
 
   readClock(): Nanoseconds {
-    const { machine } = this.#context;
-    machine.lastReading = Math.max(Math.ceil(this.now()), machine.lastReading + CLOCK_READING_NS);
-    return machine.lastReading;
+    return this.#context.machine.readings.read();
   }
 
   noteReading(reading: Nanoseconds): void {
-    const { machine } = this.#context;
-    machine.lastReading = Math.max(machine.lastReading, reading);
+    this.#context.machine.readings.note(reading);
   }
 
   noteWallReading(): void {
@@ -304,12 +292,12 @@ class GuestNode implements HostedNode, GuestSystem {
   }
 
   setTimer(delay: Nanoseconds, callback: () => void): Scheduled {
-    const { clock, lastReading } = this.#context.machine;
+    const { clock, readings } = this.#context.machine;
     let isCancelled = false;
     const fire = (): void => {
       if (!isCancelled) callback();
     };
-    const at = delay > 0 ? Math.max(clock.now(), lastReading) + delay : clock.now();
+    const at = delay > 0 ? readings.peek() + delay : clock.now();
     const scheduled = clock.schedule(at, () => this.#dispatch(fire));
     return {
       cancel() {

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import events from "node:events";
+import { expect, onTestFinished, test } from "vitest";
 import { inspectModule, type ModuleUses } from "./inspect-module.ts";
 
 function inspect(code: string): ModuleUses {
@@ -62,6 +63,13 @@ test.each([
   ['import "node:fs"; import "lodash"; process.env;', false],
 ])("only Node itself can run %s: %s", (code, needsMachine) => {
   expect(inspect(code).machine !== undefined).toBe(needsMachine);
+});
+
+test("a module that mentions an export of a future Node needs isolated nodes, which refuse it", () => {
+  Reflect.set(events, "readFutureClock", Date.now);
+  onTestFinished(() => void Reflect.deleteProperty(events, "readFutureClock"));
+  expect(inspect('import { readFutureClock } from "node:events";').revealing?.name).toBe("node:events");
+  expect(inspect('import { once } from "node:events";').revealing).toBeUndefined();
 });
 
 test("the first call that prints to stdout is found, with its line", () => {

@@ -38,7 +38,7 @@ export function evaluateServer(
 ): (node: Node) => void {
   const moduleExports: { server?: unknown } = {};
   const { globals } = scope;
-  evaluate(code, createGlobalObject(globals), {
+  evaluate(code, createGlobalObject(scope), {
     ...Object.fromEntries(HIDDEN_GLOBALS.map((name) => [name, undefined])),
     ...globals,
     ...probes,
@@ -52,11 +52,11 @@ export function evaluateServer(
 }
 
 /** Writes stay in the returned object. Reads fall back to the worker's globals, such as `Map`. */
-function createGlobalObject(globals: object): object {
+function createGlobalObject({ globals, findStub }: NodeScope): object {
   const globalObject: object = new Proxy(Object.assign(Object.create(null), globals), {
-    get: (own, name) => (name in own ? own[name] : Reflect.get(globalThis, name)),
+    get: (own, name) => (name in own ? own[name] : (findStub(name) ?? Reflect.get(globalThis, name))),
     // Hide placeholders, so that a feature test such as `"Buffer" in globalThis` returns false.
-    has: (own, name) => name in own && !isPlaceholder(own[name]),
+    has: (own, name) => (name in own ? !isPlaceholder(own[name]) : findStub(name) !== undefined),
   });
   return Object.assign(globalObject, { globalThis: globalObject, global: globalObject });
 }

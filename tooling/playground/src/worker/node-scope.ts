@@ -2,7 +2,7 @@
  * The Node.js APIs available to the user's code on one node. The clock, timers and random functions are the
  * same as with the CLI's `--module`. Using any other API stops the run with an error that names it.
  */
-import { simulatedGlobals, simulatedModules } from "@gossip-glomers/engine";
+import { GLOBAL_KINDS, simulatedGlobals, simulatedModules } from "@gossip-glomers/engine";
 import type { Runtime } from "@gossip-glomers/protocol";
 import { format, inspect } from "node-inspect-extracted";
 import { createBytes } from "./bytes.ts";
@@ -13,11 +13,11 @@ import { replaceUselessStack } from "./stack.ts";
 
 type Globals = ReturnType<typeof simulatedGlobals>;
 
-const NANOSECONDS_PER_MS = 1e6;
-
 export interface NodeScope {
   readonly globals: Readonly<Record<string, unknown>>;
   require(specifier: string): object;
+  /** Returns a stub if the worker has a global function of this name that nodes must not call. */
+  findStub(name: string | symbol): object | undefined;
 }
 
 /** @param pid - differs for each start of a node */
@@ -50,15 +50,23 @@ export function createNodeScope(runtime: Runtime, pid: number, observer: CodeObs
     return Object.assign(module, { default: module });
   }
 
+  function findStub(name: string | symbol): object | undefined {
+    if (typeof name === "symbol" || (GLOBAL_KINDS.get(name) ?? "unsupported") !== "unsupported")
+      return undefined;
+    const real: unknown = Object.hasOwn(globalThis, name) && Reflect.get(globalThis, name);
+    if (typeof real !== "function") return undefined;
+    return new Proxy(real, { apply: () => refuse(name), construct: () => refuse(name) });
+  }
+
   return {
     globals: {
       ...globals,
       console: refuseOthers("console", console, refuse),
       process: refuseOthers("process", process, refuse),
       Buffer: refuseAll("Buffer", refuse),
-      AbortSignal: createAbortSignalClass(simulated),
     },
     require: requireModule,
+    findStub,
   };
 }
 
@@ -90,40 +98,18 @@ function createConsole(simulated: Globals["console"]) {
   };
 }
 
-function createProcess(
-  { console, performance, queueMicrotask }: Globals,
-  pid: number,
-  refuse: Refuse,
-): object {
+function createProcess({ console, process, queueMicrotask }: Globals, pid: number, refuse: Refuse): object {
   const write = (text: string): boolean => {
     console.error(text.replace(/\n$/, ""));
     return true;
   };
-  const hrtime = () => refuse("process.hrtime(), but it has process.hrtime.bigint()");
   return {
+    ...process,
     pid,
     env: {},
     stderr: refuseOthers("process.stderr", { write }, refuse),
-    hrtime: Object.assign(hrtime, {
-      bigint: () => BigInt(Math.round(performance.now() * NANOSECONDS_PER_MS)),
-    }),
-    nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]) => queueMicrotask(() => task(...args)),
+    // Pass anything but a function on unchanged, so that `queueMicrotask` rejects it.
+    nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]) =>
+      queueMicrotask(typeof task === "function" ? () => task(...args) : task),
   };
-}
-
-/**
- * Makes `AbortSignal.timeout` use virtual time. The browser's version uses real time, which barely advances
- * during a run.
- */
-function createAbortSignalClass({ setTimeout }: Globals): typeof AbortSignal {
-  function timeout(delayMs: number): AbortSignal {
-    const controller = new AbortController();
-    const abort = () =>
-      controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError"));
-    setTimeout(abort, delayMs);
-    return controller.signal;
-  }
-  return new Proxy(AbortSignal, {
-    get: (target, key) => (key === "timeout" ? timeout : Reflect.get(target, key)),
-  });
 }

@@ -98,13 +98,12 @@ export function observeTimers(timers: Timers, runtime: Runtime, observer: CodeOb
     runtime.reportException?.({ origin: "callback", error });
   };
   const wrap = (task: TimerTask): TimerTask => {
-    // Do not wrap a non-function. The wrapper would throw later, and the error would not point to the user's
-    // code.
+    // Do not wrap a non-function, so that the timer rejects it at once.
     if (typeof task !== "function") return task;
-    return (...args) => {
+    return function (this: unknown, ...args) {
       observer.onTimerCall();
       try {
-        const result: unknown = task(...args);
+        const result: unknown = task.apply(this, args);
         if (result instanceof Promise) result.catch(report);
       } catch (error) {
         report(error);

@@ -2,18 +2,20 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { posix } from "node:path";
 import { NS_PER_MS } from "@gossip-glomers/history";
-import type { Timers } from "@gossip-glomers/simulator/host";
-import { createCryptoModule, createWebCrypto, type WebCrypto } from "./crypto.ts";
+import {
+  EXPORT_KINDS,
+  listFunctions,
+  MODULE_KINDS,
+  type Timers,
+  type WebCrypto,
+} from "@gossip-glomers/simulator/host";
+import { createCryptoModule, createWebCrypto } from "./crypto.ts";
 import { createFileSystem, type FileSystemModules } from "./file-system.ts";
 import { createConsole, createOs, createPerformance, createProcess, type ProcessParts } from "./process.ts";
 import { overrideReal, requireReal } from "./real-modules.ts";
-import { createTimers } from "./timers.ts";
+import { createTimerModules } from "./timers.ts";
 import { REASONS } from "./unsupported.ts";
 import { createZlib } from "./zlib.ts";
-
-/** Modules that use no time, randomness or I/O. All nodes share the real implementations. */
-const PURE_MODULES =
-  /^(_stream_\w+|assert|buffer|constants|diagnostics_channel|events|punycode|querystring|readline|stream|string_decoder|url|util)(\/|$)/;
 
 const NETWORK_MODULES = /^(dgram|dns|http|http2|https|net|tls)(\/|$)/;
 
@@ -37,7 +39,7 @@ export class BuiltinModules {
   constructor(parts: ProcessParts, argv: readonly string[], createRequire: (from: string | URL) => unknown) {
     this.#parts = parts;
     this.#createRequire = createRequire;
-    const { timers, promises } = createTimers(parts.loop);
+    const { timers, promises } = createTimerModules(parts.loop);
     this.timers = timers;
     this.#timerPromises = promises;
     this.globals = {
@@ -70,9 +72,12 @@ export class BuiltinModules {
       case "console":
         return this.globals[name];
       case "timers":
-        return { ...this.timers, promises: this.#timerPromises };
+        return unsupported.completeModule(name, REASONS.missing, {
+          ...this.timers,
+          promises: this.#timerPromises,
+        });
       case "timers/promises":
-        return this.#timerPromises;
+        return unsupported.completeModule(name, REASONS.missing, this.#timerPromises);
       case "fs":
         return this.#getFileSystem().fs;
       case "fs/promises":
@@ -83,11 +88,11 @@ export class BuiltinModules {
         return createOs(this.#parts);
       case "path":
       case "path/posix":
-        return this.#createPath();
+        return this.#refuseImpure(name, this.#createPath());
       case "util":
-        return this.#createUtil();
+        return this.#refuseImpure(name, this.#createUtil());
       case "async_hooks":
-        return this.#createAsyncHooks();
+        return this.#refuseImpure(name, this.#createAsyncHooks());
       case "perf_hooks":
         return unsupported.completeModule(name, REASONS.missing, { performance: this.globals.performance });
       case "module":
@@ -109,7 +114,8 @@ export class BuiltinModules {
       case "cluster":
         return unsupported.completeModule(name, REASONS.process);
       default:
-        if (PURE_MODULES.test(name)) return requireReal(name);
+        if (MODULE_KINDS.get(name) === "pure") return requireReal(name);
+        if (EXPORT_KINDS.has(name)) return this.#refuseImpure(name, requireReal(name));
         return unsupported.completeModule(
           name,
           NETWORK_MODULES.test(name) ? REASONS.network : REASONS.missing,
@@ -117,12 +123,28 @@ export class BuiltinModules {
     }
   }
 
+  /** Uses a proxy instead of a copy, because some modules, such as `events`, are functions themselves. */
+  #refuseImpure(name: string, exports: object): object {
+    const stubs = new Map<string | symbol, unknown>();
+    for (const key of listFunctions(name, exports, "unsupported", "unsimulated")) {
+      stubs.set(key, this.#parts.unsupported.createFunction(`${name}.${key}`, REASONS.missing));
+    }
+    if (stubs.size === 0) return exports;
+    const proxy: object = new Proxy(exports, {
+      get(_, key) {
+        const value = stubs.get(key) ?? Reflect.get(exports, key);
+        // Keep `events.EventEmitter === events`.
+        return value === exports ? proxy : value;
+      },
+    });
+    return proxy;
+  }
+
   #getFileSystem(): FileSystemModules {
     this.#fileSystem ??= createFileSystem(this.#parts);
     return this.#fileSystem;
   }
 
-  /** Blocks `createHook`, because a hook would see the simulator and the other nodes. */
   #createAsyncHooks(): object {
     const storages = this.#storages;
     class TrackedStorage extends AsyncLocalStorage<unknown> {
@@ -131,10 +153,7 @@ export class BuiltinModules {
         storages.push(this);
       }
     }
-    return overrideReal("async_hooks", {
-      AsyncLocalStorage: TrackedStorage,
-      createHook: this.#parts.unsupported.createFunction("async_hooks.createHook", REASONS.missing),
-    });
+    return overrideReal("async_hooks", { AsyncLocalStorage: TrackedStorage });
   }
 
   /** Resolves paths against the simulated working directory. */

@@ -1,72 +1,39 @@
 /** Implements `node:crypto` and the global `crypto`. Random values are derived from the run's seed. */
-import { createSeededCrypto, type Random, simulatedCrypto } from "@gossip-glomers/simulator/host";
-import type { ProcessParts } from "./process.ts";
+import {
+  createGetRandomValues,
+  createSeededCrypto,
+  simulatedCrypto,
+  type WebCrypto,
+} from "@gossip-glomers/simulator/host";
+import { type ProcessParts, readWallClock } from "./process.ts";
 import { getRandomStream, isServer } from "./random-streams.ts";
-import { requireReal } from "./real-modules.ts";
+import { omitNewer, pickPure } from "./real-modules.ts";
 import { REASONS } from "./unsupported.ts";
 
-/** The functions whose result depends only on their arguments. */
-const DETERMINISTIC_FUNCTIONS = [
-  "createHash",
-  "createHmac",
-  "hash",
-  "Hash",
-  "Hmac",
-  "getHashes",
-  "createCipheriv",
-  "createDecipheriv",
-  "createSecretKey",
-  "hkdfSync",
-  "pbkdf2Sync",
-  "scryptSync",
-  "timingSafeEqual",
-];
-
-export interface WebCrypto {
-  getRandomValues<View extends ArrayBufferView>(view: View): View;
-  randomUUID(): string;
-  readonly subtle: object;
-}
-
-export function createWebCrypto(parts: ProcessParts): WebCrypto {
+export function createWebCrypto(parts: ProcessParts): WebCrypto & { readonly subtle: object } {
   const random = getRandomStream(parts, "crypto");
   const subtle = parts.unsupported.createObject("crypto.subtle", REASONS.background);
   if (isServer(parts)) return { ...simulatedCrypto(() => random.float()), subtle };
-  return {
-    getRandomValues(view) {
-      fillRandomly(new Uint8Array(view.buffer, view.byteOffset, view.byteLength), random);
-      return view;
-    },
-    randomUUID: () => generateUuid(random),
-    subtle,
-  };
+  const getRandomValues = createGetRandomValues(() => random.integer(256));
+  return { getRandomValues, randomUUID: () => formatUuid(getRandomValues(Buffer.alloc(16))), subtle };
 }
 
 export function createCryptoModule(parts: ProcessParts, webcrypto: WebCrypto): object {
   const { loop, unsupported } = parts;
   const random = getRandomStream(parts, "integers");
-  const real = requireReal("crypto");
-  return unsupported.completeModule("crypto", REASONS.missing, {
-    ...Object.fromEntries(DETERMINISTIC_FUNCTIONS.map((name) => [name, Reflect.get(real, name)])),
-    ...webcrypto,
-    ...createSeededCrypto(
-      webcrypto,
-      () => random.float(),
-      (task) => loop.defer(task),
-      Buffer.alloc,
-    ),
+  const seeded = createSeededCrypto(
     webcrypto,
-  });
+    () => random.float(),
+    (task) => loop.defer(task),
+    Buffer.alloc,
+    () => readWallClock(parts),
+  );
+  const supported = { ...pickPure("crypto"), ...webcrypto, ...omitNewer("crypto", seeded), webcrypto };
+  return unsupported.completeModule("crypto", REASONS.missing, supported);
 }
 
-function fillRandomly(bytes: Uint8Array, random: Random): void {
-  for (let index = 0; index < bytes.length; index += 1) bytes[index] = random.integer(256);
-}
-
-/** Generates a UUID of version 4 (RFC 9562). */
-function generateUuid(random: Random): string {
-  const bytes = Buffer.alloc(16);
-  fillRandomly(bytes, random);
+/** Makes a UUID of version 4 from 16 random bytes (RFC 9562). */
+function formatUuid(bytes: Buffer): string {
   bytes.writeUInt8((bytes.readUInt8(6) & 0x0f) | 0x40, 6);
   bytes.writeUInt8((bytes.readUInt8(8) & 0x3f) | 0x80, 8);
   return bytes.toString("hex").replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");

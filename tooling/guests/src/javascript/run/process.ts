@@ -4,7 +4,7 @@
  */
 import { Console } from "node:console";
 import { NS_PER_MS, NS_PER_SECOND } from "@gossip-glomers/history";
-import { toUnixMs } from "@gossip-glomers/simulator/host";
+import { assertFunction, createHrtime, toUnixMs } from "@gossip-glomers/simulator/host";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { MachineFiles } from "./machine-files.ts";
@@ -43,10 +43,6 @@ export function createProcess(
   getBuiltinModule: (name: string) => unknown,
 ): object {
   const { system, loop, streams, unsupported, startedAt } = parts;
-  const hrtime = ([seconds = 0, nanoseconds = 0]: readonly number[] = []): readonly number[] => {
-    const elapsed = system.readClock() - seconds * NS_PER_SECOND - nanoseconds;
-    return [Math.floor(elapsed / NS_PER_SECOND), elapsed % NS_PER_SECOND];
-  };
   return Object.assign(loop.events, {
     stdin: streams.stdin,
     stdout: streams.stdout,
@@ -75,9 +71,11 @@ export function createProcess(
     },
     exit: (code = loop.events.exitCode) => loop.exit(Number(code ?? 0) & 0xff),
     abort: () => loop.exit(134),
-    nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]) =>
-      process.nextTick(() => loop.guard(() => task(...args))),
-    hrtime: Object.assign(hrtime, { bigint: () => BigInt(system.readClock()) }),
+    nextTick(task: (...args: unknown[]) => void, ...args: unknown[]): void {
+      assertFunction("callback", task);
+      process.nextTick(() => loop.guard(() => task(...args)));
+    },
+    hrtime: createHrtime(() => system.readClock()),
     uptime: () => (system.readClock() - startedAt) / NS_PER_SECOND,
     cpuUsage: () => ({ user: 0, system: 0 }),
     memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),
@@ -86,6 +84,12 @@ export function createProcess(
     getBuiltinModule,
     kill: unsupported.createFunction("process.kill", REASONS.process),
   });
+}
+
+/** Reads the process's wall clock, in whole Unix milliseconds. */
+export function readWallClock({ system }: ProcessParts): number {
+  system.noteWallReading();
+  return Math.floor(toUnixMs(system.toWallTime(system.readClock())));
 }
 
 export function createPerformance({ system, startedAt, unsupported }: ProcessParts): { now(): number } {

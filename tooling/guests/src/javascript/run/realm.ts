@@ -10,44 +10,25 @@ import {
   receiveMessageOnPort,
 } from "node:worker_threads";
 import { getOrAdd } from "@gossip-glomers/history";
-import type { Random, Timers } from "@gossip-glomers/simulator/host";
-import { toUnixMs } from "@gossip-glomers/simulator/host";
+import {
+  assertFunction,
+  createAbortSignal,
+  createDateFormatHandler,
+  createDateHandler,
+  createTemporalNow,
+  GLOBAL_KINDS,
+  type Random,
+  type Timers,
+} from "@gossip-glomers/simulator/host";
 import type { AbsentApis } from "./absent-apis.ts";
-import type { ProcessParts } from "./process.ts";
+import { type ProcessParts, readWallClock } from "./process.ts";
 import { getRandomStream } from "./random-streams.ts";
 import { acceptThreadValues } from "./shared-types.ts";
 import { DeepSnapshot, ObjectSnapshot } from "./snapshot.ts";
-import { REASONS } from "./unsupported.ts";
+import { REASONS, type Unsupported } from "./unsupported.ts";
 
-/**
- * Globals that all nodes share with the host, because they use no time or randomness. The list includes the
- * binary types so that `buffer instanceof Uint8Array` holds in the program. Importing `undici` requires
- * `Blob`, `File` and `MessagePort`.
- */
-const SHARED_GLOBALS = [
-  "AbortController",
-  "ArrayBuffer",
-  "Blob",
-  "Buffer",
-  "CustomEvent",
-  "DOMException",
-  "Event",
-  "EventTarget",
-  "File",
-  "MessagePort",
-  "ReadableStream",
-  "TextDecoder",
-  "TextDecoderStream",
-  "TextEncoder",
-  "TextEncoderStream",
-  "TransformStream",
-  "URL",
-  "URLSearchParams",
-  "Uint8Array",
-  "WritableStream",
-  "atob",
-  "btoa",
-];
+/** Nodes use the thread's copies of these, so that `buffer instanceof Uint8Array` holds in the program. */
+const BINARY_TYPES = ["ArrayBuffer", "Uint8Array"];
 
 /** Large built-ins that few programs use. The snapshot covers each of them only from its first use. */
 const RARE_GLOBALS = ["Atomics", "DataView", "Intl", "Temporal", "WebAssembly"];
@@ -83,9 +64,11 @@ export class Realm {
     this.global = GET_GLOBAL.runInContext(this.#context);
     this.#parts = parts;
     this.#random = getRandomStream(parts, "Math.random");
+    const reporter = { report: (api: string) => this.#parts.unsupported.report(api) };
     this.#adaptBuiltins();
+    this.#adaptClocks(absentApis, reporter);
     for (const name of RARE_GLOBALS) this.#watchOnFirstUse(name);
-    absentApis.watch(this.global, globalThis, "", { report: (api) => this.#parts.unsupported.report(api) });
+    absentApis.watch(this.global, globalThis, "", reporter);
 
     this.#sharedSnapshot = isReusable
       ? new DeepSnapshot([this.global, Object.prototype, Function.prototype])
@@ -109,7 +92,10 @@ export class Realm {
     Object.assign(this.global, timers, nodeGlobals, {
       global: this.global,
       AbortSignal: createAbortSignal(timers),
-      queueMicrotask: (task: () => void) => queueMicrotask(() => loop.guard(task)),
+      queueMicrotask(task: () => void): void {
+        assertFunction("callback", task);
+        queueMicrotask(() => loop.guard(task));
+      },
       structuredClone: (value: unknown) => this.#clone(value),
       fetch: unsupported.createAsyncFunction("fetch", REASONS.network),
       WebSocket: unsupported.createFunction("WebSocket", REASONS.network),
@@ -151,7 +137,7 @@ export class Realm {
   }
 
   /**
-   * Connects the built-in sources of time and randomness to whichever process is current. Replacing them for each
+   * Connects the built-ins to whichever process is current. Replacing them for each
    * process would invalidate optimized code.
    */
   #adaptBuiltins(): void {
@@ -160,12 +146,15 @@ export class Realm {
     compileWebAssemblyInline(Object(Reflect.get(global, "WebAssembly")), (task) =>
       this.#parts.loop.defer(task),
     );
-    for (const name of SHARED_GLOBALS) defineLazily(global, name, () => Reflect.get(globalThis, name));
-    global.Date = createDate(global.Date, () => {
-      const { system } = this.#parts;
-      system.noteWallReading();
-      return Math.floor(toUnixMs(system.toWallTime(system.readClock())));
-    });
+    for (const [name, kind] of GLOBAL_KINDS) {
+      const isShared =
+        BINARY_TYPES.includes(name) || (kind === "pure" && !(name in global) && name in globalThis);
+      if (isShared) defineLazily(global, name, () => Reflect.get(globalThis, name));
+    }
+    // A global that a newer JavaScript engine has added may read the real clock.
+    for (const name of Object.getOwnPropertyNames(global)) {
+      if (!GLOBAL_KINDS.has(name)) Reflect.deleteProperty(global, name);
+    }
 
     // Copy the symbols that `using` needs, because Node 20 defines them only in the main realm.
     for (const name of ["dispose", "asyncDispose"]) {
@@ -185,11 +174,20 @@ export class Realm {
         this.#parts.unsupported.refuse(`Atomics.${name}`, REASONS.background),
       );
     }
-    const temporal: unknown = Reflect.get(global, "Temporal");
+  }
+
+  #adaptClocks(absentApis: AbsentApis, reporter: Pick<Unsupported, "report">): void {
+    const { global } = this;
+    const now = (): number => readWallClock(this.#parts);
+    global.Date.now = now;
+    global.Date = new Proxy(global.Date, createDateHandler(now));
+    global.Date.prototype.constructor = global.Date;
+    global.Intl.DateTimeFormat = new Proxy(global.Intl.DateTimeFormat, createDateFormatHandler(now));
+    const temporal: { Now: object } | undefined = Reflect.get(global, "Temporal");
     if (temporal === undefined) return;
-    const get = (_: object, key: string | symbol) =>
-      this.#parts.unsupported.refuse(`Temporal.Now.${String(key)}`, REASONS.missing);
-    Reflect.set(Object(temporal), "Now", new Proxy({}, { get }));
+    const simulatedNow = createTemporalNow(temporal, now);
+    absentApis.watch(simulatedNow, temporal.Now, "Temporal.Now.", reporter);
+    temporal.Now = simulatedNow;
   }
 
   /**
@@ -242,27 +240,4 @@ function compileWebAssemblyInline(api: WebAssemblyApi, defer: (task: () => void)
     const module = await api.compile(source);
     return { module, instance: new api.Instance(module, imports) };
   };
-}
-
-function createDate(original: DateConstructor, now: () => number): DateConstructor {
-  original.now = now;
-  const simulated = new Proxy(original, {
-    apply: () => new original(now()).toString(),
-    construct: (target, args, self) => Reflect.construct(target, args.length === 0 ? [now()] : args, self),
-  });
-  original.prototype.constructor = simulated;
-  return simulated;
-}
-
-function createAbortSignal(timers: Timers): typeof AbortSignal {
-  const timeout = (delayMs: number): AbortSignal => {
-    const controller = new AbortController();
-    const abort = (): void =>
-      controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError"));
-    timers.setTimeout(abort, delayMs).unref();
-    return controller.signal;
-  };
-  return new Proxy(AbortSignal, {
-    get: (target, key) => (key === "timeout" ? timeout : Reflect.get(target, key)),
-  });
 }

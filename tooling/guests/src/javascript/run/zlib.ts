@@ -1,6 +1,6 @@
 /** Implements `node:zlib` without its streams. A call with a callback does its work in a later turn. */
 import type { ProcessParts } from "./process.ts";
-import { requireReal } from "./real-modules.ts";
+import { pickPure } from "./real-modules.ts";
 import { REASONS } from "./unsupported.ts";
 
 export function createZlib({ loop, unsupported }: ProcessParts): object {
@@ -12,9 +12,8 @@ export function createZlib({ loop, unsupported }: ProcessParts): object {
       loop.defer(() => callback(...toCallbackArguments(() => transform(...args))));
     };
   }
-  const supported: Record<string, unknown> = {};
-  for (const [name, real] of Object.entries(requireReal("zlib"))) {
-    if (name === "crc32" || name.endsWith("Sync")) supported[name] = real;
+  const supported = pickPure("zlib");
+  for (const [name, real] of Object.entries(supported)) {
     if (name.endsWith("Sync")) supported[name.replace(/Sync$/, "")] = withCallback(real);
   }
   return unsupported.completeModule("zlib", REASONS.background, supported);

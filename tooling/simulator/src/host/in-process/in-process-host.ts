@@ -4,6 +4,7 @@
 import {
   type ClockSkew,
   copyReceivedBody,
+  type Nanoseconds,
   printExactJson,
   type SourceLocation,
 } from "@gossip-glomers/history";
@@ -23,6 +24,7 @@ import type { Envelope } from "../../network/message.ts";
 import type { SimulatedNetwork } from "../../network/simulated-network.ts";
 import type { Random } from "../../random/random.ts";
 import { milliseconds } from "../../vocabulary.ts";
+import { ClockReadings } from "../clock-readings.ts";
 import { type LocateError, toExceptionLog, writeExceptionLog } from "../exception-log.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
@@ -31,6 +33,13 @@ import { toUnixMs, WallClocks } from "../wall-time.ts";
 import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
 import { type Print, type SimulatedGlobals, simulatedGlobals } from "./simulated-globals.ts";
+import type { TimerLoop } from "./timers.ts";
+
+/**
+ * A node's first readings of the clock in a turn take no time, because saved seeds depend on that. A node that reads
+ * it more often is waiting for it to advance.
+ */
+const FREE_READINGS_PER_TURN = 100_000;
 
 /** A running instance of a node. Each restart creates a new instance. */
 export interface RunningNode {
@@ -51,7 +60,7 @@ export interface ServerModule {
  * Isolates nodes from real time and randomness, and intercepts their uncaught errors. `nodeGuard` implements
  * this for Node.js. Browsers use no guard, and evaluate each node's code with its `simulatedGlobals` instead.
  */
-export interface NodeGuard {
+export interface NodeGuard extends Pick<TimerLoop, "bindContext"> {
   /** Called when a node starts. Returns a function to call when that node has ended. */
   enter(): () => void;
   /**
@@ -100,6 +109,7 @@ export interface InProcessHostOptions {
 export class InProcessHost implements Host {
   readonly #options: InProcessHostOptions;
   readonly #wallClocks: WallClocks;
+  readonly #readings: ClockReadings;
   readonly #startCounts = new Map<string, number>();
   /** Settles once every node that has been started has loaded its module. */
   #loads: Promise<unknown> = Promise.resolve();
@@ -107,6 +117,7 @@ export class InProcessHost implements Host {
   constructor(options: InProcessHostOptions) {
     this.#options = options;
     this.#wallClocks = new WallClocks(options.random, options.startDate);
+    this.#readings = new ClockReadings(options.clock);
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
@@ -115,6 +126,7 @@ export class InProcessHost implements Host {
       name,
       clock,
       wallClocks: this.#wallClocks,
+      readings: this.#readings,
       network,
       random: this.#createNodeStream(name),
       events,
@@ -169,6 +181,7 @@ interface NodeContext {
   readonly name: string;
   readonly clock: Clock;
   readonly wallClocks: WallClocks;
+  readonly readings: ClockReadings;
   readonly network: SimulatedNetwork;
   readonly random: Random;
   readonly events: HostEvents;
@@ -185,6 +198,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   readonly name: string;
   readonly usesLibrary = true;
   readonly reportException?: (exception: NodeException) => void;
+  readonly bindContext: TimerLoop["bindContext"];
   readonly #context: NodeContext;
   /** Holds back messages and timers during a pause. */
   readonly #gate: PauseGate;
@@ -208,11 +222,13 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   readonly #loopbackTypes = new Set<string>();
   /** The clock's `macrotaskCount` when the node last ran. */
   #lastMacrotask: number | undefined;
+  #readingsInTurn = 0;
   #isHalted = false;
   #isKilled = false;
 
   constructor(context: NodeContext, { createLocator, locateError, onUncaughtError }: InProcessHostOptions) {
     this.name = context.name;
+    this.bindContext = context.guard.bindContext;
     this.#context = context;
     this.#gate = new PauseGate(context.clock);
     this.#node = new Node(this);
@@ -291,13 +307,17 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   }
 
   now(): number {
-    return this.#context.clock.now() / 1e6;
+    return this.#readCoarseClock() / 1e6;
+  }
+
+  readClock(): Nanoseconds {
+    return this.#context.readings.read();
   }
 
   wallTime(): number {
-    const { name, clock, wallClocks } = this.#context;
+    const { name, wallClocks } = this.#context;
     wallClocks.noteReading();
-    return toUnixMs(wallClocks.read(name, clock.now()));
+    return toUnixMs(wallClocks.read(name, this.#readCoarseClock()));
   }
 
   random(): number {
@@ -306,9 +326,9 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
 
   /** Allocates only two closures per pending timer, because a node may have 100,000 timers. */
   setTimer(delayMs: number, callback: () => void): Timer {
-    const { clock } = this.#context;
+    const { clock, readings } = this.#context;
     let isPending = true;
-    const at = clock.now() + Math.max(0, milliseconds(delayMs));
+    const at = readings.peek() + Math.max(0, milliseconds(delayMs));
     const scheduled = clock.schedule(at, () =>
       this.#dispatch(() => {
         if (!isPending) return;
@@ -370,6 +390,11 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     }
   }
 
+  #readCoarseClock(): Nanoseconds {
+    this.#readingsInTurn += 1;
+    return this.#readingsInTurn > FREE_READINGS_PER_TURN ? this.readClock() : this.#context.readings.peek();
+  }
+
   /** Runs `task` as the node's code, after any pause, unless the node has been killed by then. */
   #dispatch(task: () => void): void {
     this.#gate.runWhenOpen(() => {
@@ -381,6 +406,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     const { clock, guard } = this.#context;
     const { macrotaskCount } = clock;
     this.#lastMacrotask = macrotaskCount;
+    this.#readingsInTurn = 0;
     return guard.runAsNode(this, task, (error) => {
       // The node's code runs only within this macrotask. An error in a later macrotask comes from the
       // simulator or a test.

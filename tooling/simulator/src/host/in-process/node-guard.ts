@@ -5,24 +5,24 @@
  * that node's `simulatedGlobals`, and any other call to the original. Otherwise `Date.now()` would show a clock that
  * hardly moves, and `Math.random()` would keep a seed from repeating its run.
  */
+import { AsyncResource } from "node:async_hooks";
 import { createRequire, syncBuiltinESMExports } from "node:module";
 import { isAbsolute, relative } from "node:path";
 import { runInThisContext } from "node:vm";
 import { parseStack } from "@gossip-glomers/history";
+import { createDateFormatHandler, createDateHandler } from "./clocks.ts";
 import type { NodeGuard } from "./in-process-host.ts";
+import { EXPORT_KINDS, listFunctions } from "./node-apis.ts";
 import { bindToNode, currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
-import { createTimeoutSignal, readHrtime, readNanoseconds } from "./process-time.ts";
-import { type SimulatedGlobals, SimulatedTimer } from "./simulated-globals.ts";
+import type { SimulatedGlobals } from "./simulated-globals.ts";
 import { type SimulatedModules, simulatedModules } from "./simulated-modules.ts";
+import { SimulatedTimer } from "./timers.ts";
 
 /** The other methods of `console` print through these. */
 const CONSOLE_METHODS = ["log", "info", "debug", "warn", "error"] as const;
 
 const TIMER_STARTS = ["setTimeout", "setInterval", "setImmediate"] as const;
 const TIMER_CLEARS = ["clearTimeout", "clearInterval", "clearImmediate"] as const;
-
-/** Omits `getRandomValues` and `webcrypto`, which delegate to the global `crypto`. */
-const RANDOM_FUNCTIONS = ["randomBytes", "randomFill", "randomFillSync", "randomInt", "randomUUID"] as const;
 
 const modulesByGlobals = new WeakMap<SimulatedGlobals, SimulatedModules>();
 
@@ -35,7 +35,13 @@ type Undo = () => void;
 export const muteNodeConsole: () => Undo = shareOverrides(() => CONSOLE_METHODS.map(muteConsoleMethod));
 
 /** Replaces the globals when the first node starts, and restores them when the last node stops. */
-export const nodeGuard: NodeGuard = { enter: shareOverrides(replaceGlobals), runAsNode };
+export const nodeGuard: NodeGuard = { enter: shareOverrides(replaceGlobals), runAsNode, bindContext };
+
+/** Binds `task` to the current stores of `AsyncLocalStorage`. */
+export function bindContext(task: () => void): () => void {
+  const context = new AsyncResource("SimulatedTimer");
+  return () => context.runInAsyncScope(task);
+}
 
 /** Runs may overlap, so the first user installs the overrides, and the last one undoes them. */
 function shareOverrides(install: () => readonly Undo[]): () => Undo {
@@ -60,7 +66,8 @@ function replaceGlobals(): readonly Undo[] {
   const realProcess: NodeJS.Process = runInThisContext("process");
   return [
     ...redirectGlobals(),
-    redirectDate(),
+    wrap(globalThis, "Date", createDateHandler(readNodeTime)),
+    redirectTimeOrigin(),
     keepTicksInNode(realProcess),
     forbidExit("exit"),
     forbidExit("abort"),
@@ -70,14 +77,20 @@ function replaceGlobals(): readonly Undo[] {
 }
 
 function redirectGlobals(): readonly Undo[] {
+  const temporalNow: object = Reflect.get(globalThis, "Temporal")?.Now ?? {};
+  const temporalClocks = Object.getOwnPropertyNames(temporalNow).filter((key) => key !== "timeZoneId");
   return [
     ...redirectTimers(globalThis),
     keepTicksInNode(process),
-    redirect(AbortSignal, "timeout", (globals) => (ms: number) => createTimeoutSignal(globals, ms)),
-    redirect(process, "uptime", (globals) => () => globals.performance.now() / 1000),
-    redirect(process.hrtime, "bigint", (globals) => () => readNanoseconds(globals)),
-    redirect(process, "hrtime", (globals) => readHrtime.bind(null, globals)),
+    redirect(AbortSignal, "timeout", (globals) => globals.AbortSignal.timeout),
+    redirect(process, "uptime", (globals) => globals.process.uptime),
+    redirect(process.hrtime, "bigint", (globals) => globals.process.hrtime.bigint),
+    redirect(process, "hrtime", (globals) => globals.process.hrtime),
     redirect(Date, "now", (globals) => globals.Date.now),
+    ...temporalClocks.map((key) =>
+      redirect(temporalNow, key, (globals) => Object(globals.Temporal?.Now)[key]),
+    ),
+    wrap(Intl, "DateTimeFormat", createDateFormatHandler(readNodeTime)),
     redirect(Math, "random", (globals) => globals.Math.random),
     redirect(performance, "now", (globals) => globals.performance.now),
     redirect(crypto, "randomUUID", (globals) => globals.crypto.randomUUID),
@@ -120,8 +133,18 @@ export function redirectBuiltins(): void {
     ["wait", "yield"],
     (modules) => modules["timers/promises"].scheduler,
   );
-  redirectExports(load("node:crypto"), RANDOM_FUNCTIONS, (modules) => modules.crypto);
+  const nodeCrypto = load("node:crypto");
+  redirectExports(nodeCrypto, listFunctions("crypto", nodeCrypto, "simulated"), (modules) => modules.crypto);
+  for (const name of EXPORT_KINDS.keys()) refuseUnsupported(name, load(`node:${name}`));
   syncBuiltinESMExports();
+}
+
+function refuseUnsupported(module: string, exports: object): void {
+  for (const key of listFunctions(module, exports, "unsupported")) {
+    redirect(exports, key, () => {
+      throw new Error(`${module}.${key} cannot work in virtual time: it is not simulated`);
+    });
+  }
 }
 
 function redirectExports(
@@ -181,8 +204,12 @@ function redirect(
  * Replaces a function with a proxy, unless it already is one of ours. A run may still find a plain function
  * after `redirectBuiltins`, because a test runner's fake timers replace the same globals.
  */
-function wrap(owner: object, key: string, handler: ProxyHandler<CallableFunction>): Undo {
-  const original: unknown = Reflect.get(owner, key);
+function wrap<Target extends CallableFunction>(
+  owner: object,
+  key: string,
+  handler: ProxyHandler<Target>,
+): Undo {
+  const original: Target | undefined = Reflect.get(owner, key);
   if (typeof original !== "function" || proxies.has(original)) return () => {};
   const proxy = new Proxy(original, handler);
   proxies.add(proxy);
@@ -194,15 +221,14 @@ function isRealTimer(timer: unknown): boolean {
   return typeof timer === "object" && !(timer instanceof SimulatedTimer);
 }
 
-function redirectDate(): Undo {
-  function addNodeTime(args: readonly unknown[]): readonly unknown[] {
-    const node = currentNode();
-    return node === undefined || args.length > 0 ? args : [node.globals.Date.now()];
-  }
-  return wrap(globalThis, "Date", {
-    apply: (target) => String(Reflect.construct(target, addNodeTime([]))),
-    construct: (target, args, newTarget) => Reflect.construct(target, addNodeTime(args), newTarget),
-  });
+function readNodeTime(): number | undefined {
+  return currentNode()?.globals.Date.now();
+}
+
+function redirectTimeOrigin(): Undo {
+  const { timeOrigin } = performance;
+  const get = (): number => currentNode()?.globals.performance.timeOrigin ?? timeOrigin;
+  return overrideDescriptor(performance, "timeOrigin", { get });
 }
 
 /** Makes the method throw when a node calls it, because exiting would end all nodes and the simulator. */
@@ -225,9 +251,17 @@ type Trap = (target: CallableFunction, self: unknown, args: unknown[]) => unknow
  * methods, so for them the undo deletes the override.
  */
 function overrideProperty(owner: object, key: string, value: unknown): () => void {
+  return overrideDescriptor(owner, key, { value, writable: true });
+}
+
+function overrideDescriptor(owner: object, key: string, descriptor: PropertyDescriptor): Undo {
   const before = Object.getOwnPropertyDescriptor(owner, key);
-  const enumerable = before?.enumerable ?? true;
-  Object.defineProperty(owner, key, { value, configurable: true, writable: true, enumerable });
+  // This skips a property that is not configurable, such as `crypto.getRandomValues`, which calls the global.
+  Reflect.defineProperty(owner, key, {
+    ...descriptor,
+    configurable: true,
+    enumerable: before?.enumerable ?? true,
+  });
   return () => {
     if (before === undefined) Reflect.deleteProperty(owner, key);
     else Object.defineProperty(owner, key, before);

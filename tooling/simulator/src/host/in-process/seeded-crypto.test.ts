@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { createSeededCrypto } from "./seeded-crypto.ts";
+import { createSeededCrypto, simulatedCrypto } from "./seeded-crypto.ts";
 
 /** Every random byte is 1, and every random float is `float`. */
 function createModule(float = 0, deferred: (() => void)[] = []) {
@@ -8,7 +8,13 @@ function createModule(float = 0, deferred: (() => void)[] = []) {
     return view;
   }
   const defer = (task: () => void) => deferred.push(task);
-  const module = createSeededCrypto({ getRandomValues }, () => float, defer, Buffer.alloc);
+  const module = createSeededCrypto(
+    { ...simulatedCrypto(() => float), getRandomValues },
+    () => float,
+    defer,
+    Buffer.alloc,
+    () => 0x0123456789ab,
+  );
   return module as typeof import("node:crypto");
 }
 
@@ -19,15 +25,20 @@ test("randomInt includes its minimum, and excludes its maximum", () => {
 });
 
 test.each([
-  [3, 3],
-  [0.5, 3],
-  [0, 2 ** 48],
-])("randomInt refuses the range from %d to %d", (min, max) => {
-  expect(() => createModule().randomInt(min, max)).toThrow(RangeError);
+  [3, 3, RangeError],
+  [0.5, 3, TypeError],
+  [0, 2 ** 48, RangeError],
+])("randomInt refuses the range from %d to %d", (min, max, type) => {
+  expect(() => createModule().randomInt(min, max)).toThrow(type);
 });
 
 test("the offset and the size of randomFillSync count elements, not bytes", () => {
   expect([...createModule().randomFillSync(new Uint16Array(4), 1, 2)]).toEqual([0, 0x101, 0x101, 0]);
+});
+
+test("randomUUIDv7 begins with the node's time, and continues with its random digits", () => {
+  const randomUUIDv7 = Reflect.get(createModule(0.5), "randomUUIDv7");
+  expect(randomUUIDv7()).toBe("01234567-89ab-7888-a888-888888888888");
 });
 
 test("a callback gets the result in a later turn", () => {

@@ -23,7 +23,7 @@ export function simulatedModules(
   const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } = globals;
   const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
   const promises = createTimerPromises(timers);
-  const seeded = createSeededCrypto(crypto, globals.Math.random, setImmediate, allocate);
+  const seeded = createSeededCrypto(crypto, globals.Math.random, setImmediate, allocate, globals.Date.now);
   return {
     crypto: { ...crypto, ...seeded, webcrypto: crypto },
     perf_hooks: { performance },

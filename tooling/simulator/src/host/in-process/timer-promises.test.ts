@@ -1,24 +1,17 @@
 import { expect, test } from "vitest";
-import { createTimerPromises, type Timers } from "./timer-promises.ts";
+import { createTimerPromises } from "./timer-promises.ts";
+import { createTimers } from "./timers.ts";
 
 /** Returns the module on timers that fire only when the test says so. */
 function createModule() {
   const callbacks = new Set<() => void>();
-  const start = (callback: () => void) => {
+  const schedule = (callback: () => void) => {
     callbacks.add(callback);
-    return { close: () => callbacks.delete(callback), unref() {} };
+    return { cancel: () => callbacks.delete(callback) };
   };
-  const ignore = (): void => {};
-  const timers: Timers = {
-    setTimeout: start,
-    setInterval: start,
-    setImmediate: start,
-    clearTimeout: ignore,
-    clearInterval: ignore,
-    clearImmediate: ignore,
-  };
+  const timers = createTimers({ prepareTimer: () => schedule, scheduleImmediate: schedule });
   function fire(): void {
-    for (const callback of callbacks) callback();
+    for (const callback of [...callbacks]) callback();
   }
   const promises = createTimerPromises(timers) as typeof import("node:timers/promises");
   return { promises, callbacks, fire };

@@ -1,20 +1,5 @@
 /** `node:timers/promises`, on any implementation of `node:timers`. It also runs in a browser. */
-
-type Callback = (...args: unknown[]) => void;
-
-interface TimerHandle {
-  close(): unknown;
-  unref(): unknown;
-}
-
-export interface Timers {
-  setTimeout(callback: Callback, delayMs?: unknown, ...args: unknown[]): TimerHandle;
-  setInterval(callback: Callback, delayMs?: unknown, ...args: unknown[]): TimerHandle;
-  setImmediate(callback: Callback, ...args: unknown[]): TimerHandle;
-  clearTimeout(timer: unknown): void;
-  clearInterval(timer: unknown): void;
-  clearImmediate(timer: unknown): void;
-}
+import type { SimulatedTimer, Timers } from "./timers.ts";
 
 export type TimerPromises = Readonly<
   Record<"setTimeout" | "setImmediate" | "setInterval" | "scheduler", object>
@@ -66,7 +51,7 @@ export function createTimerPromises(timers: Timers): TimerPromises {
 }
 
 function waitForTimer(
-  start: (callback: () => void) => TimerHandle,
+  start: (callback: () => void) => SimulatedTimer,
   value: unknown,
   { signal, ref = true }: TimerOptions = {},
 ): Promise<unknown> {

@@ -46,6 +46,11 @@ export function server(node) {
   });
 }`;
 
+/** Every process preloads this, to imitate a Node release that adds a function which reads the real clock. */
+const FUTURE_NODE = `
+const { now } = Date;
+require("node:events").readFutureClock = () => now();`;
+
 /** An import that makes \`glomers test\` choose the host. */
 const SELECTING_IMPORTS = { shared: "node:net", isolated: "node:os" } as const;
 
@@ -114,6 +119,7 @@ function createProbeProject(codes: readonly string[], main: string, otherFiles =
   const folder = createLibraryProject({
     ...Object.fromEntries(modules),
     ...otherFiles,
+    "future-node.cjs": FUTURE_NODE,
     "main.mjs": [...imports, list, OBSERVE, main].join("\n"),
   });
   mkdirSync(join(folder, "data"));
@@ -122,7 +128,11 @@ function createProbeProject(codes: readonly string[], main: string, otherFiles =
 
 /** Returns both output streams. A node with a simulated disk gets another `GLOMERS_DATA_DIR`. */
 function execute(node: string, args: readonly string[], folder: string): Promise<string> {
-  const env = { ...environment, GLOMERS_DATA_DIR: join(folder, "data") };
+  const env = {
+    ...environment,
+    GLOMERS_DATA_DIR: join(folder, "data"),
+    NODE_OPTIONS: "--require ./future-node.cjs",
+  };
   return new Promise((resolve) => {
     execFile(node, args, { cwd: folder, env }, (error, stdout, stderr) => {
       // Go on after a failure, because the observations usually show its cause.

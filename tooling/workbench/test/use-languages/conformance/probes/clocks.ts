@@ -9,7 +9,16 @@ function followsTimers(readMs: string): string {
     return ${readMs} - before >= 90;`;
 }
 
+/** The loop is bounded, so that a clock that stands still fails the probe instead of hanging it. */
+function advancesInLoop(readMs: string): string {
+  return `
+    const end = ${readMs} + 2;
+    for (let count = 0; count < 500000; count += 1) if (${readMs} >= end) return true;
+    return false;`;
+}
+
 const HRTIME_MS = "Number(process.hrtime.bigint()) / 1e6";
+const TEMPORAL_MS = "Temporal.Now.instant().epochMilliseconds";
 
 export const CLOCKS: Subject = {
   probes: {
@@ -20,6 +29,25 @@ export const CLOCKS: Subject = {
       import { performance as imported } from "node:perf_hooks";
       ${followsTimers("imported.now()")}`,
     "process.hrtime.bigint follows the timers": followsTimers(HRTIME_MS),
+    "process.uptime follows the timers": followsTimers("process.uptime() * 1000"),
+    "Temporal.Now follows the timers": { code: followsTimers(TEMPORAL_MS), since: 26 },
+    "Date.now advances in a loop": advancesInLoop("Date.now()"),
+    "performance.now advances in a loop": advancesInLoop("performance.now()"),
+    "process.hrtime.bigint advances in a loop": advancesInLoop(HRTIME_MS),
+    "a timer starts when a loop on the clock has ended": `
+      const start = performance.now();
+      for (let count = 0; count < 500000 && performance.now() < start + 8; ) count += 1;
+      await sleep(10);
+      return performance.now() - start >= 15;`,
+    "process.hrtime advances while other code runs": `
+      const before = process.hrtime.bigint();
+      for (let count = 0; count < 100; count += 1) JSON.parse(JSON.stringify({ count }));
+      return process.hrtime.bigint() > before;`,
+    "process.hrtime subtracts an earlier reading": `
+      const before = process.hrtime();
+      await sleep(20);
+      const [seconds, nanoseconds] = process.hrtime(before);
+      return [before.map(Number.isInteger), seconds * 1e9 + nanoseconds >= 15e6, nanoseconds >= 0 && nanoseconds < 1e9];`,
     "Date.now is a whole number": "return Number.isInteger(Date.now());",
     "Date as a function returns the current time":
       "return Math.abs(Date.parse(Date()) - Date.now()) < 60000;",
@@ -36,5 +64,28 @@ export const CLOCKS: Subject = {
         reason: "The nodes share Date.prototype with the simulator, whose Date is the real one.",
       },
     },
+    "performance.timeOrigin agrees with Date": `
+      return Math.abs(performance.timeOrigin + performance.now() - Date.now()) < 60000;`,
+    "all of Temporal.Now agrees with Date": {
+      code: `
+        const { Now } = Temporal;
+        const today = Temporal.Instant.fromEpochMilliseconds(Date.now()).toZonedDateTimeISO("UTC");
+        return [
+          Math.abs(Now.zonedDateTimeISO().epochMilliseconds - Date.now()) < 60000,
+          Math.abs(Now.plainDateTimeISO("UTC").since(today.toPlainDateTime()).total("minutes")) < 1,
+          Math.abs(Now.plainDateISO("UTC").since(today.toPlainDate()).days) <= 1,
+          Now.plainTimeISO() instanceof Temporal.PlainTime,
+          Now.zonedDateTimeISO("Asia/Tokyo").offset,
+          typeof Now.timeZoneId(),
+        ];`,
+      since: 26,
+    },
+    "Intl.DateTimeFormat formats the current time by default": `
+      const formatter = new Intl.DateTimeFormat("en", { dateStyle: "short", timeStyle: "short" });
+      const before = formatter.format(new Date());
+      const parts = formatter.formatToParts().map(({ value }) => value);
+      const texts = [formatter.format(), parts.join("")];
+      const digits = (text) => text.replace(/\\D/g, "");
+      return texts.map((text) => [before, formatter.format(new Date())].map(digits).includes(digits(text)));`,
   },
 };

@@ -10,10 +10,24 @@ export const RANDOMNESS: Subject = {
       import { randomUUID } from "node:crypto";
       const pattern = /^[\\da-f]{8}-[\\da-f]{4}-4[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$/;
       return [randomUUID(), crypto.randomUUID()].map((id) => pattern.test(id));`,
+    "randomUUIDv7 begins with the time": {
+      code: `
+        import { randomUUIDv7 } from "node:crypto";
+        const id = randomUUIDv7();
+        const time = Number.parseInt(id.replace("-", "").slice(0, 12), 16);
+        const pattern = /^[\\da-f]{8}-[\\da-f]{4}-7[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$/;
+        return [pattern.test(id), Math.abs(time - Date.now()) < 60000, id === randomUUIDv7()];`,
+      since: 26,
+    },
+    "randomUUIDv7 exists only if Node has it": `
+      import nodeCrypto from "node:crypto";
+      return "randomUUIDv7" in nodeCrypto;`,
     "getRandomValues fills and returns its argument": `
       const whole = new Uint32Array(12);
       const part = whole.subarray(2, 10);
       return [crypto.getRandomValues(part) === part, part.some(Boolean), whole[1], whole[10]];`,
+    "getRandomValues rejects floats": "crypto.getRandomValues(new Float64Array(1));",
+    "getRandomValues rejects more than 65,536 bytes": "crypto.getRandomValues(new Uint8Array(65537));",
     "randomBytes returns a buffer of any size": `
       import { randomBytes } from "node:crypto";
       return [randomBytes(0).length, randomBytes(8).toString("hex").length, randomBytes(65537).length];`,
@@ -34,6 +48,12 @@ export const RANDOMNESS: Subject = {
     "randomInt includes its minimum, and excludes its maximum": `
       import { randomInt } from "node:crypto";
       return [[...new Set(Array.from({ length: 200 }, () => randomInt(-1, 2)))].sort(), randomInt(1)];`,
+    "randomInt rejects an empty range": `
+      import { randomInt } from "node:crypto";
+      randomInt(0);`,
+    "randomInt rejects a fraction": `
+      import { randomInt } from "node:crypto";
+      randomInt(1.5);`,
     "a hash is not random": {
       code: `
         import { createHash, createHmac } from "node:crypto";

@@ -6,10 +6,25 @@ export const TIMERS: Subject = {
     "a callback gets the extra arguments": `
       const start = (set, ...args) => new Promise((resolve) => set((...given) => resolve(given), ...args));
       return [await start(setTimeout, 1, "a", 2), await start(setImmediate, "b")];`,
+    "a callback's this is its handle": `
+      return new Promise((resolve) => {
+        const timer = setTimeout(function () { resolve(this === timer); }, 1);
+      });`,
+    "setTimeout rejects a callback that is not a function": "setTimeout(undefined, 10000).unref();",
+    "setInterval rejects a string of code": 'clearInterval(setInterval("tick()", 10));',
+    "setImmediate rejects a promise": "clearImmediate(setImmediate(Promise.resolve()));",
+    "process.nextTick rejects a callback that is not a function": "process.nextTick(undefined);",
+    "queueMicrotask rejects a callback that is not a function": "queueMicrotask(undefined);",
     "a delay that is too small or not a number counts as 1 ms": `
       const fired = [];
       for (const ms of [1, 0, -5, NaN, undefined, null, "soon"]) setTimeout(() => fired.push(String(ms)), ms);
       await sleep(5);
+      return fired;`,
+    "a delay above 2 ** 31 - 1 counts as 1 ms": `
+      const fired = [];
+      const timers = [2 ** 31 - 1, 2 ** 31, Infinity].map((ms) => setTimeout(() => fired.push(String(ms)), ms));
+      await sleep(5);
+      timers.forEach(clearTimeout);
       return fired;`,
     "a delay may be a numeric string": `
       const fired = [];
@@ -17,6 +32,7 @@ export const TIMERS: Subject = {
       await sleep(5);
       clearTimeout(timer);
       return fired;`,
+    "a delay must not be a BigInt": "clearTimeout(setTimeout(() => {}, 5n));",
     "a delay loses its fraction": {
       code: `
         const fired = [];
@@ -97,6 +113,11 @@ export const TIMERS: Subject = {
     "clearing something else does nothing": `
       for (const value of [undefined, null, 0, "x", {}]) clearTimeout(value);
       clearImmediate(undefined);`,
+    "clearTimeout does not clear an immediate": `
+      let hasRun = false;
+      clearTimeout(setImmediate(() => { hasRun = true; }));
+      await new Promise((resolve) => setImmediate(resolve));
+      return hasRun;`,
     "refresh restarts a timeout that has fired, but not one that was cleared": `
       const fired = [];
       const timers = ["fired", "cleared"].map((name) => setTimeout(() => fired.push(name), 1));
@@ -108,12 +129,32 @@ export const TIMERS: Subject = {
     "ref and unref return the handle, and hasRef follows them": `
       const timer = setTimeout(() => {}, 1);
       return [timer.hasRef(), timer.unref() === timer, timer.hasRef(), timer.ref() === timer, timer.hasRef()];`,
+    "a handle has Node's public methods": `
+      const timer = setTimeout(() => {}, 1);
+      return ["close", "hasRef", "ref", "refresh", "unref", Symbol.toPrimitive].map((key) => typeof timer[key]);`,
     "an unreferenced timer still fires": `
       let hasFired = false;
       setTimeout(() => { hasFired = true; }, 1).unref();
       await sleep(5);
       return hasFired;`,
+    "a pending timeout cannot be serialized": "JSON.stringify({ timer: setTimeout(() => {}, 1) });",
     "a cleared timeout can be serialized": "return typeof JSON.stringify(setTimeout(() => {}, 1).close());",
+    "disposing of a handle clears it": `
+      const fired = [];
+      setTimeout(() => fired.push("timeout"), 1)[Symbol.dispose]();
+      setImmediate(() => fired.push("immediate"))[Symbol.dispose]();
+      await sleep(5);
+      return fired;`,
+    "using clears a timer at the end of its block": {
+      code: `
+        let hasFired = false;
+        {
+          using timer = setTimeout(() => { hasFired = true; }, 1);
+        }
+        await sleep(5);
+        return hasFired;`,
+      since: 24,
+    },
     "a promised timeout resolves with its value": `
       import { scheduler, setImmediate, setTimeout as wait } from "node:timers/promises";
       return [await wait(1, "a"), await setImmediate("b"), await scheduler.wait(1), await scheduler.yield()];`,
@@ -138,7 +179,14 @@ export const TIMERS: Subject = {
       code: `
         import { promisify } from "node:util";
         const start = Date.now();
-        return [await promisify(setTimeout)(20, "a"), Date.now() - start < 1000 * 60];`,
+        return [await promisify(setTimeout)(20, "a"), Date.now() - start >= 15];`,
+      refusedBy: ["playground"],
+    },
+    "a timer keeps the store of an AsyncLocalStorage": {
+      code: `
+        import { AsyncLocalStorage } from "node:async_hooks";
+        const storage = new AsyncLocalStorage();
+        return new Promise((resolve) => storage.run("store", () => setTimeout(() => resolve(storage.getStore()), 1)));`,
       refusedBy: ["playground"],
     },
     "AbortSignal.timeout aborts with a TimeoutError": `
@@ -146,6 +194,9 @@ export const TIMERS: Subject = {
       const wasAborted = signal.aborted;
       await sleep(10);
       return [wasAborted, signal.aborted, signal.reason.name, signal instanceof AbortSignal];`,
+    "AbortSignal.timeout rejects a fraction": "AbortSignal.timeout(1.5);",
+    "AbortSignal.timeout rejects a negative delay": "AbortSignal.timeout(-1);",
+    "AbortSignal.timeout rejects a missing delay": "AbortSignal.timeout();",
     "AbortSignal.any follows a timeout": `
       const signal = AbortSignal.any([new AbortController().signal, AbortSignal.timeout(2)]);
       await sleep(10);
