@@ -24,7 +24,9 @@ const EVENT_BUDGET = 40_000;
 
 /** With fewer seeds, faults might make every run unavailable, and the test would fail for a correct node. */
 const MIN_SEEDS = 3;
-const MAX_SEEDS = 20;
+
+/** Each run also has a cost that its events do not reflect, such as its disk writes. */
+const MAX_SEEDS = 12;
 
 /**
  * Returns the line that offers the test, or no line if the program is not a `server` module.
