@@ -66,8 +66,13 @@ test.each([0, 100])(
   },
 );
 
-test("only the official tests of 3d and 3e have jitter", () => {
+test("only the contention tests of 3b and 3c, and the official tests of 3d and 3e, have jitter", () => {
   const runs = PARTS.flatMap((part) => planRuns(part).map((run) => ({ ...run, id: part.id })));
   const withJitter = runs.filter(({ args }) => args.includes("--jitter"));
-  expect(withJitter.map(({ id, name }) => `${id} ${name}`)).toEqual(["3d official", "3e official"]);
+  expect(withJitter.map(({ id, name }) => `${id} ${name}`)).toEqual([
+    "3b contention",
+    "3c contention",
+    "3d official",
+    "3e official",
+  ]);
 });

@@ -7,6 +7,7 @@
  */
 import {
   findUnmatchedReplies,
+  isClient,
   Journal,
   type NodeFault,
   type Run,
@@ -81,7 +82,28 @@ export function isInvalidReplyTo(type: string, fault: NodeFault): boolean {
 function explainEarlyExit(run: Run, node: string): SetupExplanation {
   const launchError = findLaunchError(run, node);
   const facts = launchError === null ? describeExitCause(run, node) : [launchError];
-  return { facts, advice: facts.length > 0 ? [] : [phrase("advice-run-until-killed")] };
+  return {
+    facts: [...facts, ...describeMissedSetup(run, node)],
+    advice: facts.length > 0 ? [] : [phrase("advice-run-until-killed")],
+  };
+}
+
+/**
+ * Names the setup request that was sent only after the node's exit, such as `topology`. Skips `init`, because
+ * the failure already says that the node exited before replying to it.
+ */
+function describeMissedSetup(run: Run, node: string): readonly Phrase[] {
+  const exitIndex = run.events.findIndex(
+    (event) => event.kind === "fault" && event.node === node && event.fault.fault === "exited",
+  );
+  // Once operations have begun, a client's request need not be part of the setup.
+  if (exitIndex < 0 || run.history.length > 0) return [];
+  const request = run.events
+    .slice(exitIndex)
+    .filter((event) => event.kind === "send")
+    .find(({ src, dest }) => isClient(src) && dest === node);
+  if (request === undefined || typeOf(request) === "init") return [];
+  return [phrase("exited-before-setup-message", { node, type: typeOf(request) })];
 }
 
 function explainTimeout(run: Run, failure: FailedRequest): SetupExplanation {

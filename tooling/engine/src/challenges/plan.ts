@@ -82,7 +82,24 @@ export function planRuns(
   };
   const runs = isHealthy ? [...extraTests, official] : [...extraTests, official, followUp];
   if (isRealTime) return runs.map((run) => withoutNeedlessWaits(run, part));
-  return processRun === undefined ? runs : [...runs, planProcessRun(part, processRun)];
+  const virtualRuns = runs.map((run) => withStaggeredStart(run, part));
+  return processRun === undefined ? virtualRuns : [...virtualRuns, planProcessRun(part, processRun)];
+}
+
+/**
+ * Adds `--jitter` to the contention test of a broadcast cluster. On Maelstrom, a node gets `topology` only once
+ * the slowest node has booted, so its timers can fire first. Without `--jitter`, that never happens in
+ * virtual time.
+ */
+function withStaggeredStart(run: PlannedRun, part: Part): PlannedRun {
+  if (run.name !== "contention") return run;
+  const { workload, nodes } = getOfficialOptions(part);
+  if (workload !== "broadcast" || nodes.length === 1) return run;
+  return {
+    ...run,
+    difference: `${run.difference} The nodes also start at different times, as on Maelstrom.`,
+    args: [...run.args, runOptions.jitter.flags],
+  };
 }
 
 /** Returns Maelstrom's arguments for a part, plus `--jitter` if virtual time must reproduce its latencies. */

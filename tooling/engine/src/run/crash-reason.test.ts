@@ -36,6 +36,22 @@ test("a node that printed nothing is told that it must flush stdout", () => {
   );
 });
 
+test.each([
+  ["before", true],
+  ["after", false],
+])("a node that exits %s topology is sent is told that it had not received it: %s", (_, isMissed) => {
+  const fault = { fault: "exited", code: 2, signal: null, stdout: [], stderr: [] } as const;
+  const exit: TraceEvent = { kind: "fault", at: 0, node: "n0", fault };
+  const topology: readonly TraceEvent[] = [
+    { kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body: { type: "topology", msg_id: 1 } },
+    { kind: "recv", at: 0, id: 1 },
+  ];
+  const run = runOfEvents([...initRequest, ...(isMissed ? [exit, ...topology] : [...topology, exit])]);
+  const reason = explainCrash(new SetupError({ node: "n0", problem: "exit" }, "exited", []), run);
+  const sentence = render(phrase("exited-before-setup-message", { node: "n0", type: "topology" }));
+  expect(reason.includes(sentence)).toBe(isMissed);
+});
+
 test("a process whose log has an exception from our library gets no advice on its output", () => {
   const explain = (line: string) =>
     explainCrash(error, runOfEvents([...initRequest, { kind: "log", at: 1, node: "n0", line }]));

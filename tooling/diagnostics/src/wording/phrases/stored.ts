@@ -37,6 +37,8 @@ export const STORED_RUN_WORDING = {
   // Setup failures, in our runs or Maelstrom's
   "advice-run-until-killed":
     "A node must run until it is killed. Try it in the temporary directory, where nodes run.",
+  "exited-before-setup-message": (p: { node: string; type: string }): string =>
+    `${p.node} had not received its ${p.type} message yet.`,
   "no-line-on-stdout":
     "No complete line arrived from its stdout. Buffered output is not sent, so end each message with a newline, and flush stdout.",
   "replied-after-timeout": "Its reply arrived after the client had timed out.",

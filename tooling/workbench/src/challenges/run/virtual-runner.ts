@@ -108,7 +108,7 @@ async function runControl(
     const realTimeNeed = outcome.kind === "crashed" ? outcome.realTimeNeed : undefined;
     return { ...signs, realTimeNeed, failedAfter: undefined };
   }
-  const calmTest = withoutFaultsOrPreemption(run);
+  const calmTest = withoutDisturbances(run);
   if (control === "other seed") return checkForCrash(vary(calmTest, { seed: chooseOtherSeed(run) }), signal);
   // Replay the original message latencies and client order. Otherwise the control run might pass just because
   // its schedule was luckier.
@@ -129,7 +129,7 @@ async function repeatOneAtATime(
   const operations = extractScript(getRun(run.outcome), run.options)
     .operations.slice(0, MAX_SPACED_OPERATIONS)
     .map((operation, index) => ({ ...operation, at: index * SPACING_NS }));
-  const scripted = withScript(withoutFaultsOrPreemption(run).options, { faults: [], operations });
+  const scripted = withScript(withoutDisturbances(run).options, { faults: [], operations });
   const options = {
     ...scripted,
     concurrency: run.options.concurrency,
@@ -148,9 +148,10 @@ function chooseOtherSeed({ seed }: CompletedRun): number {
   return seed === 1 ? 2 : 1;
 }
 
-function withoutFaultsOrPreemption(run: CompletedRun): Test {
-  const { options } = run;
-  return vary(run, { options: { ...withoutFaults(options, listFaultNames(options)), preemptMs: 0 } });
+/** Removes what real time cannot repeat exactly: faults, preemption and the nodes' staggered start. */
+function withoutDisturbances(run: CompletedRun): Test {
+  const faultless = withoutFaults(run.options, listFaultNames(run.options));
+  return vary(run, { options: { ...faultless, preemptMs: 0, jitter: false } });
 }
 
 async function checkForCrash(
