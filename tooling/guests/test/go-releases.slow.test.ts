@@ -55,6 +55,17 @@ test.skipIf(!hasGo)(
   GO_BUILD_TIMEOUT_MS,
 );
 
+/** Runs a variant of an echo node under so much load that its handlers overtake each other. */
+async function listFindings(program: GuestProgram, variant: string): Promise<string[]> {
+  const flags = "-w echo --node-count 1 --concurrency 4 --rate 300 --time-limit 4 --preempt 10";
+  const options = parseTestArguments(["--module", FIXTURES, ...flags.split(" ")]);
+  const loaded = await loadProgram({ ...program, args: [variant] });
+  const { environment } = loaded.prepareRun(options)(() => {});
+  const outcome = await runAndJudge({ options, seed: 1, environment });
+  if (outcome.kind === "crashed") throw new Error(outcome.reason);
+  return outcome.judged.findings.map(({ kind }) => kind);
+}
+
 const toolchain = hasGo ? await findToolchain({ directory: FIXTURES, env: process.env }) : null;
 const hasJsonV2 = toolchain !== null && toolchain.minorVersion >= 25;
 if (!hasJsonV2) process.stderr.write("JSON v2 needs Go 1.25 or newer, so its tests are skipped.\n");
@@ -69,24 +80,58 @@ describe.skipIf(!hasJsonV2)("with JSON v2", () => {
     program = await build.finally(() => vi.unstubAllEnvs());
   }, GO_BUILD_TIMEOUT_MS);
 
-  async function listFindings(variant: string): Promise<string[]> {
-    const flags = "-w echo --node-count 1 --concurrency 4 --rate 300 --time-limit 4 --preempt 10";
-    const options = parseTestArguments(["--module", directory, ...flags.split(" ")]);
-    const loaded = await loadProgram({ ...program, args: [variant] });
-    const { environment } = loaded.prepareRun(options)(() => {});
-    const outcome = await runAndJudge({ options, seed: 1, environment });
-    if (outcome.kind === "crashed") throw new Error(outcome.reason);
-    return outcome.judged.findings.map(({ kind }) => kind);
-  }
-
   test.each(["map", "slice", "map-in-any", "slice-in-any"])("a race on a %s is found", async (variant) => {
-    expect(await listFindings(variant)).toEqual(["data-race", "verdicts-differ"]);
+    expect(await listFindings(program, variant)).toEqual(["data-race", "verdicts-differ"]);
   });
 
   test.each(["locking-method", "locking-function"])(
     "elements that a %s encodes have no race",
     async (variant) => {
-      expect(await listFindings(variant)).toEqual([]);
+      expect(await listFindings(program, variant)).toEqual([]);
     },
   );
+});
+
+const hasIterators = toolchain !== null && toolchain.minorVersion >= 23;
+if (!hasIterators) process.stderr.write("Iterators need Go 1.23 or newer, so their tests are skipped.\n");
+
+describe.skipIf(!hasIterators)("with the packages maps and slices", () => {
+  const directory = join(FIXTURES, "go-collections");
+  let program: GuestProgram;
+
+  beforeAll(async () => {
+    program = await buildGoGuest(directory, [], { directory, notify: expect.unreachable });
+  }, GO_BUILD_TIMEOUT_MS);
+
+  test.each([
+    "collect-keys",
+    "range-over-keys",
+    "stored-iterator",
+    "clone-map",
+    "copy-map",
+    "insert-into-map",
+    "delete-from-map",
+    "clone-slice",
+    "collect-values",
+    "search",
+    "sort",
+    "sort-func",
+    "reverse",
+    "delete-from-slice",
+    "insert-into-slice",
+  ])("a race is found (%s)", async (variant) => {
+    expect(await listFindings(program, variant)).toEqual(["data-race", "verdicts-differ"]);
+  });
+
+  test.each([
+    "under-lock",
+    "iterator-made-before-lock",
+    "iterator-of-swapped-map",
+    "lock-in-argument",
+    "sort-of-sorted",
+    "insert-into-full-slice",
+    "search-that-stops-early",
+  ])("a correct program has no finding (%s)", async (variant) => {
+    expect(await listFindings(program, variant)).toEqual([]);
+  });
 });

@@ -2,8 +2,8 @@
  * Instruments a Go program for race and lock checks. The Go code for this is in `instrumenter/`. Its
  * `instrument` tool rewrites the user's files. Its `hooks` and `runtime` folders are added to the build.
  *
- * Dependencies are not instrumented. In the standard library, we check only reads of the user's maps and
- * slices (hooks/reflection.go). Reads of other struct fields go unchecked.
+ * Dependencies are not instrumented. In the standard library, we check only accesses to the user's maps and
+ * slices (hooks/reflection.go and hooks/collections.go). Reads of other struct fields go unchecked.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";

@@ -21,6 +21,8 @@ type access struct {
 	// The package of the standard library that reads for the author's line, if any. There is no expression then.
 	reader    string
 	goroutine *goroutine
+	// Keeps a write from attracting pauses (sharing.go), which would change the run of a saved seed.
+	isUnsampled bool
 }
 
 func (a *access) conflictsWith(other *access) bool {
@@ -73,14 +75,20 @@ func (s *Site) WriteMap(line int, expression string, contents any) {
 // Append notes that the statement appends so many elements to the slice. If they fit, they are written in place,
 // where another slice of the same array may see them.
 func (s *Site) Append(line int, expression string, slice any, count int) {
-	value := reflect.ValueOf(slice)
-	elementSize := value.Type().Elem().Size()
-	if count == 0 || elementSize == 0 || value.Len()+count > value.Cap() {
+	length := Len(slice)
+	s.noteElements(access{target: slice, isWrite: true, line: line, expression: expression}, length, length+count)
+}
+
+// noteElements records an access to slice[from:to], unless that range is empty or exceeds the slice's capacity.
+func (s *Site) noteElements(a access, from, to int) {
+	slice := reflect.ValueOf(a.target)
+	elementSize := slice.Type().Elem().Size()
+	if from < 0 || from >= to || to > slice.Cap() || elementSize == 0 {
 		return
 	}
-	start := value.Pointer() + uintptr(value.Len())*elementSize
-	end := start + uintptr(count)*elementSize
-	s.record(access{target: slice, start: start, end: end, isWrite: true, line: line, expression: expression})
+	a.start = slice.Pointer() + uintptr(from)*elementSize
+	a.end = slice.Pointer() + uintptr(to)*elementSize
+	s.record(a)
 }
 
 // Len returns the length of the slice or the string in `append(slice, operand...)`, which may also be nil.
@@ -110,7 +118,7 @@ func (s *Site) note(a access) {
 func (s *Site) record(a access) {
 	a.file = s.File
 	a.goroutine = s.visitor
-	if a.isWrite {
+	if a.isWrite && !a.isUnsampled {
 		rememberWrite(a)
 	}
 	if preempted == nil {

@@ -110,9 +110,10 @@ func (l *accessList) evaluateToFirstEvent(expr ast.Expr) {
 	}
 }
 
-// evaluateOperands lists the reads that precede a call.
+// evaluateOperands lists the reads that precede a call, and the call's own accesses if they are known.
 func (l *accessList) evaluateOperands(call *ast.CallExpr) {
 	l.evaluate(listOperands(call)...)
+	l.accessCollections(call)
 }
 
 // listOperands returns the expressions directly within an expression, from left to right.
@@ -219,19 +220,22 @@ func (l *accessList) readBuiltin(call *ast.CallExpr) {
 func (l *accessList) writeAppended(call *ast.CallExpr) {
 	f := l.file
 	slice := call.Args[0]
-	if !f.isSharedSlice(slice) || !f.canQuote(slice) {
-		return
+	if count := f.quoteValueCount(call, 1); count != "" && f.isSharedSlice(slice) {
+		l.add("Append", "", slice, count)
 	}
-	count := fmt.Sprint(len(call.Args) - 1)
-	if call.Ellipsis.IsValid() {
-		// The author's code may shadow `len`, so the hooks measure the operand.
-		if !f.canQuote(call.Args[1]) {
-			return
-		}
-		count = fmt.Sprintf("%s.Len(%s)", hooksName, f.quote(call.Args[1]))
+}
+
+// quoteValueCount returns an expression for the number of variadic arguments, which begin at the given index. It
+// returns "" if a hook cannot count them.
+func (f *sourceFile) quoteValueCount(call *ast.CallExpr, first int) string {
+	if !call.Ellipsis.IsValid() {
+		return fmt.Sprint(len(call.Args) - first)
 	}
-	text := f.quote(slice)
-	l.addCall(fmt.Sprintf("%s.Append(%d, %q, %s, %s)", siteName, f.line(slice.Pos()), text, text, count))
+	if !f.canQuote(call.Args[first]) {
+		return ""
+	}
+	// The author's code may shadow `len`, so the hooks measure the operand.
+	return fmt.Sprintf("%s.Len(%s)", hooksName, f.quote(call.Args[first]))
 }
 
 // isSharedSlice reports whether a slice, or the one that it is cut from, is stored in shared memory. Listing the
@@ -289,11 +293,12 @@ func (l *accessList) accessMap(method string, expr ast.Expr) {
 	}
 }
 
-func (l *accessList) add(method, operator string, expr ast.Expr) {
+func (l *accessList) add(method, operator string, expr ast.Expr, arguments ...string) {
 	f := l.file
 	if f.canQuote(expr) {
 		text := f.quote(expr)
-		l.addCall(fmt.Sprintf("%s.%s(%d, %q, %s%s)", siteName, method, f.line(expr.Pos()), text, operator, text))
+		operands := strings.Join(append([]string{operator + text}, arguments...), ", ")
+		l.addCall(fmt.Sprintf("%s.%s(%d, %q, %s)", siteName, method, f.line(expr.Pos()), text, operands))
 	}
 }
 

@@ -37,6 +37,8 @@ type sourceFile struct {
 	captured map[*types.Var]bool
 	// The first statement of each function, with the function's name.
 	entries map[ast.Stmt]string
+	// The iterators that are consumed where they are made, so that their statement lists their reads.
+	listedIterators map[ast.Expr]bool
 	// The loops that have been instrumented so far.
 	loops      []watchedLoop
 	insertions []insertion

@@ -13,6 +13,7 @@ import (
 func (f *sourceFile) instrument() {
 	f.findCapturedVariables()
 	f.findEntries()
+	f.listedIterators = map[ast.Expr]bool{}
 	ast.Inspect(f.tree, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncDecl:
@@ -29,6 +30,8 @@ func (f *sourceFile) instrument() {
 			f.instrumentFor(node)
 		case *ast.RangeStmt:
 			f.instrumentRange(node)
+		case *ast.CallExpr:
+			f.instrumentIterator(node)
 		}
 		return true
 	})
@@ -239,6 +242,7 @@ func (p *point) addAssignment(targets, values []ast.Expr) {
 func (p *point) addRange(loop *ast.RangeStmt) {
 	if p.noteEvents(loop.X) {
 		p.evaluate(loop.X)
+		p.startIterator(loop.X)
 		return
 	}
 	switch p.file.underlyingType(loop.X).(type) {

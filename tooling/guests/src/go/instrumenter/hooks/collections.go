@@ -1,0 +1,107 @@
+// Notes the accesses of the standard library's functions for maps and slices. instrument/collections.go decides
+// which hook stands for which function.
+
+package race
+
+import "reflect"
+
+// ChangeMap is WriteMap for a function of the library.
+func (s *Site) ChangeMap(line int, expression string, contents any) {
+	s.note(access{target: contents, line: line, expression: expression, isMap: true, isWrite: true, isUnsampled: true})
+}
+
+// ReadElements notes that the statement reads all elements of the slice.
+func (s *Site) ReadElements(line int, expression string, slice any) {
+	s.noteElements(access{target: slice, line: line, expression: expression}, 0, Len(slice))
+}
+
+// ReadFirstElement notes that the statement searches the slice, and may stop at any element.
+func (s *Site) ReadFirstElement(line int, expression string, slice any) {
+	if Len(slice) > 0 {
+		s.noteElements(access{target: slice, line: line, expression: expression}, 0, 1)
+	}
+}
+
+// Reverse notes that the statement reverses the slice, which leaves a middle element alone.
+func (s *Site) Reverse(line int, expression string, slice any) {
+	length := Len(slice)
+	s.writeElements(line, expression, slice, 0, length/2)
+	s.writeElements(line, expression, slice, length-length/2, length)
+}
+
+// Delete notes that the statement removes slice[from:to], and moves the later elements down.
+func (s *Site) Delete(line int, expression string, slice any, from, to int) {
+	if from < to {
+		s.writeElements(line, expression, slice, from, Len(slice)-(to-from))
+	}
+}
+
+// Insert notes that the statement inserts so many elements. If they fit, it moves the later elements up in place.
+func (s *Site) Insert(line int, expression string, slice any, index, count int) {
+	if count > 0 {
+		s.writeElements(line, expression, slice, index, Len(slice)+count)
+	}
+}
+
+// Sort notes that the statement sorts the slice, by a comparison function or, if that is nil, by value. Sorting a
+// sorted slice only reads it, so handlers may all sort the same list of node ids.
+func (s *Site) Sort(line int, expression string, slice, compare any) {
+	elements := reflect.ValueOf(slice)
+	if elements.Len() < 2 {
+		return
+	}
+	if index, ok := findFirstMisplaced(elements, reflect.ValueOf(compare)); ok {
+		s.writeElements(line, expression, slice, index, index+1)
+	}
+	s.ReadElements(line, expression, slice)
+}
+
+// findFirstMisplaced finds the first element that exceeds a later one. Any sort must overwrite it.
+func findFirstMisplaced(elements, compare reflect.Value) (misplaced int, ok bool) {
+	least := elements.Index(elements.Len() - 1)
+	for index := elements.Len() - 2; index >= 0; index-- {
+		if element := elements.Index(index); isLess(least, element, compare) {
+			misplaced, ok = index, true
+		} else {
+			least = element
+		}
+	}
+	return misplaced, ok
+}
+
+func isLess(a, b, compare reflect.Value) bool {
+	switch {
+	case compare.IsValid():
+		return compare.Call([]reflect.Value{a, b})[0].Int() < 0
+	case a.CanInt():
+		return a.Int() < b.Int()
+	case a.CanUint():
+		return a.Uint() < b.Uint()
+	case a.CanFloat():
+		return a.Float() < b.Float()
+	}
+	return a.String() < b.String()
+}
+
+func (s *Site) writeElements(line int, expression string, slice any, from, to int) {
+	s.noteElements(access{target: slice, line: line, expression: expression, isWrite: true, isUnsampled: true}, from, to)
+}
+
+// WatchIterator returns an iterator that checks its map against the preempted goroutine when it is consumed,
+// which may be long after it was made. It never pauses its own goroutine.
+func WatchIterator[Iterator ~func(Yield), Yield any](expression string, contents any, iterator Iterator) Iterator {
+	return func(yield Yield) {
+		if preempted != nil {
+			checkIteratedMap(expression, contents)
+		}
+		iterator(yield)
+	}
+}
+
+func checkIteratedMap(expression string, contents any) {
+	start := reflect.ValueOf(contents).Pointer()
+	reads := []access{{target: contents, start: start, end: start + 1, isMap: true, expression: expression}}
+	if p := preempted; p != nil && p.conflictsWithAny(reads) {
+		interleaveAtCaller(overtake, "", reads)
+	}
+}
