@@ -1,12 +1,13 @@
 /** Prints the report of a stored run, and writes its HTML page. */
 
-import { shellQuote } from "@gossip-glomers/engine";
+import { getStatus, hasFailed, shellQuote } from "@gossip-glomers/engine";
 import {
   renderBriefReport,
   renderCrash,
   renderRunLocation,
   renderRunReport,
   type ShrunkRun,
+  wrapText,
 } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import { getCommandColumns } from "../cli/command-layout.ts";
@@ -16,6 +17,7 @@ import { debugCommandFor } from "../store/blame.ts";
 import { readCodeFile } from "../store/code-file.ts";
 import { writePage } from "../store/write-page.ts";
 import { findLogs } from "./find-logs.ts";
+import { warnOfRealModules } from "./real-modules.ts";
 import type { CompletedRun } from "./run-test.ts";
 
 interface PrintOptions {
@@ -36,6 +38,8 @@ export function printRun(
   const code = readCodeFile(folder);
   const { colours, columns, rows } = output;
   const commandColumns = getCommandColumns(output);
+  const caveat = hasFailed(getStatus(outcome)) ? warnOfRealModules(run) : null;
+  if (caveat !== null) output.print(`${wrapText(caveat, columns).join("\n")}\n`);
   if (outcome.kind === "crashed") {
     const crash = renderCrash(outcome, { machineLoad, code, columns, isBrief });
     output.printError(`${crash}\n\n${renderRunLocation(store, again, "Again", commandColumns)}`);

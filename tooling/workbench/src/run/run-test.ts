@@ -36,6 +36,7 @@ import type { BaseRunConfig, Execution } from "./execution.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { runGuests } from "./run-guests.ts";
 import { enterScratchFolders } from "./scratch-folders.ts";
+import { Semaphore } from "./semaphore.ts";
 import { type Test, vary, withSubjectDefaults } from "./test.ts";
 
 /** The ways in which a caller observes, steers and ends a run. */
@@ -54,6 +55,9 @@ export interface CompletedRun extends Test, Execution {
   /** True if a rerun without faults produced the same kind of error as this run's first finding. */
   readonly failsWithoutFaults?: boolean;
 }
+
+/** Under a debugger, guests take turns in this thread. */
+const debuggedThread = new Semaphore(1);
 
 /** Runs and judges a test, and collects the source lines for its report. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
@@ -192,12 +196,21 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
     case "function":
       return runFunction(subject, config);
     case "guest": {
-      const { pool, runtime } = subject;
-      if (runtime.loadInThisThread === undefined || !isBeingDebugged()) return runGuests(subject, config);
-      const environment = await runtime.loadInThisThread(pool.program, config.omitsSourceLines === true);
-      return runInThisThread(environment, { ...config, limitsStorms: true });
+      // Only a worker can detect a node's real I/O.
+      const mayMove =
+        config.stopsAtRealIo !== true && subject.runtime.mayRunInThisThread?.(subject.pool.program);
+      return mayMove && isBeingDebugged() ? runUnderDebugger(subject, config) : runGuests(subject, config);
     }
   }
+}
+
+async function runUnderDebugger({ pool, runtime }: ResolvedGuest, config: BaseRunConfig): Promise<Execution> {
+  const { runInThisThread } = await import("@gossip-glomers/guests/server");
+  const release = await debuggedThread.acquire(1);
+  const { outcome, files, ioReach } = await useThisThread(config, (rest) =>
+    runInThisThread(pool.program, { ...rest, mayShareState: runtime.mayShareState }),
+  ).finally(release);
+  return { outcome, machineLoad: null, files: getStatus(outcome) === "valid" ? [] : files, ioReach };
 }
 
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
@@ -255,15 +268,19 @@ async function runFunction(
     locateError,
     onUncaughtError,
   });
-  return runInThisThread(environment, config).finally(leaveNodeContext).finally(watchRun(config.seed));
+  const outcome = await useThisThread(config, (rest) =>
+    runAndJudge({ ...rest, environment, mayShareState: true }),
+  )
+    .finally(leaveNodeContext)
+    .finally(watchRun(config.seed));
+  return { outcome, machineLoad: null, files: [] };
 }
 
 /** The observer is dropped, because it reads the real clock. */
-async function runInThisThread(
-  environment: CreateEnvironment,
+function useThisThread<Result>(
   { observer: _, mutesOutput, ...config }: BaseRunConfig,
-): Promise<Execution> {
+  run: (config: BaseRunConfig) => Promise<Result>,
+): Promise<Result> {
   const unmute = mutesOutput === true ? muteNodeConsole() : undefined;
-  const outcome = await runAndJudge({ ...config, environment, mayShareState: true }).finally(unmute);
-  return { outcome, machineLoad: null, files: [] };
+  return run(config).finally(unmute);
 }

@@ -11,6 +11,7 @@ import { serveWorkload } from "@gossip-glomers/engine";
 import { displayPath } from "../files.ts";
 import { resolveSubject } from "../program/resolve-subject.ts";
 import { withExperiments } from "../run/experiments.ts";
+import { warnOfRealModules } from "../run/real-modules.ts";
 import { type CompletedRun, runForVerdict, withSourceLines } from "../run/run-test.ts";
 import { Semaphore } from "../run/semaphore.ts";
 import { createSimulationError } from "./failure.ts";
@@ -57,9 +58,7 @@ export async function createModuleRunner(plan: Plan): Promise<Runner> {
 async function explainRun(run: CompletedRun): Promise<Error> {
   const located = await withSourceLines(run, {});
   const explained = await withExperiments(located, new AbortController().signal);
-  const need = run.subject.kind === "guest" ? run.subject.realTimeNeed : undefined;
-  const advice = "That may have caused this failure. To test in real time, run glomers test with --bin.";
-  return createSimulationError(explained, need && { lead: `${need.reason}\n${advice}` });
+  return createSimulationError(explained, { lead: warnOfRealModules(run) ?? "" });
 }
 
 async function withWorker<Result>(work: () => Promise<Result>): Promise<Result> {

@@ -8,6 +8,7 @@ import type { Program } from "../program/program.ts";
 import { offerVirtualTime } from "../program/virtual-time-advice.ts";
 import { failureCause, nameFailure } from "../run/cause.ts";
 import { throttleProgress } from "../run/progress.ts";
+import { warnOfRealModules } from "../run/real-modules.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { isDead, measureService } from "../run/service.ts";
@@ -80,6 +81,8 @@ export async function runSweep(
     const cause = failureCause(run.outcome, false);
     const name = cause === null ? null : nameFailure(cause, run.outcome);
     if (!examplesByCause.has(name)) examplesByCause.set(name, { ...run, folder });
+    const caveat = warnOfRealModules(run);
+    if (caveat !== null) output.print(caveat);
     output.print(failureText({ ...run, store: displayPath(folder, directory) }, output.colours));
   };
 

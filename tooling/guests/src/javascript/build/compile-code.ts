@@ -24,7 +24,8 @@ export interface CompiledCode {
 /** @throws {SyntaxError} if we cannot parse the file, or if the running Node cannot */
 export function compileCode(module: UncompiledModule, source: SourceFile): CompiledCode {
   const code = toCommonJs(source);
-  compileModule({ ...module, code });
+  // Errors are located by the script's usual name.
+  compileModule({ ...module, code, debugInfo: undefined });
   const required = [...source.code.matchAll(REQUIRE_CALL)].map(([, , specifier = ""]) => specifier);
   return { code, required, mayComputeSpecifier: mayComputeSpecifier(module, source) };
 }

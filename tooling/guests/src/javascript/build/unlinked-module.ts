@@ -3,9 +3,11 @@ import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import { ImportType } from "es-module-lexer";
+import { isBeingDebugged } from "../../debugger.ts";
 import { toUserPath } from "../../files.ts";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import type { BuildRoot, CompiledModule, Origin } from "../run/program.ts";
+import { createDebugInfo } from "./debug-info.ts";
 import type { PackageScopes } from "./package-scopes.ts";
 import type { SourceFile } from "./source-file.ts";
 
@@ -44,6 +46,7 @@ export function describeScript(
     format: scopes.isDeclaredEsModule(file) ? "module" : inferFormat(file, source, root.isForeign),
     script: location.isDependency ? undefined : source.code,
     origins: source.origins && toUserOrigins(source.origins, root.directory),
+    debugInfo: isBeingDebugged() ? createDebugInfo(file, source.origins) : undefined,
     staticImports: listStaticImports(source),
     imports: new Map(),
     requires: new Map(),

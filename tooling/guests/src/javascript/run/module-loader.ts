@@ -48,13 +48,17 @@ export function compileModule(module: CompiledModule, variables: readonly string
   if (module.format !== "module") parameters.push(...COMMONJS_PARAMETERS);
   const body =
     module.format === "json" ? `module.exports = JSON.parse(${JSON.stringify(module.code)});` : module.code;
+  const { file, comment } = module.debugInfo ?? { file: module.path, comment: "" };
   // The inner function lets a module declare its own `require` or `__dirname`. The parentheses make V8
   // compile both functions at once. Otherwise it would parse the whole module again for each of them.
   const compile = (keyword: string, code: string): Script =>
-    new Script(`${scope}(function (${parameters.join(", ")}) { return (${keyword} () {\n${code}\n}) })`, {
-      filename: module.path,
-      lineOffset: -1,
-    });
+    new Script(
+      `${scope}(function (${parameters.join(", ")}) { return (${keyword} () {\n${code}\n}) })${comment}`,
+      {
+        filename: file,
+        lineOffset: -1,
+      },
+    );
   try {
     // In an ordinary function, a top-level `await (x)` would parse as a function call. Detect it by compiling
     // the code in a static block, where `await` is a syntax error.

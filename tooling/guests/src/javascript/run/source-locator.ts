@@ -111,7 +111,7 @@ export class CallHistory {
 }
 
 export class SourceLocator {
-  readonly #modulesByPath: Map<string, CompiledModule>;
+  readonly #modulesByScriptName: Map<string, CompiledModule>;
   /** The lines of user modules, with `DISPATCHED_TYPE` matches removed. */
   readonly #lines: ReadonlyMap<CompiledModule, readonly string[]>;
   readonly #handlers: UniqueLocations;
@@ -119,7 +119,7 @@ export class SourceLocator {
 
   constructor(programModules: readonly CompiledModule[]) {
     const modules = markTemplateLibrary(programModules);
-    this.#modulesByPath = new Map(modules.map((module) => [module.path, module]));
+    this.#modulesByScriptName = new Map(modules.map((module) => [getScriptName(module), module]));
     const ownModules = modules.filter(({ isDependency, format }) => !isDependency && format !== "json");
     this.#lines = new Map(
       ownModules.map((module) => [
@@ -135,7 +135,7 @@ export class SourceLocator {
    * handlers, because later runs share the index.
    */
   addLateModule(module: CompiledModule): void {
-    this.#modulesByPath.set(module.path, module);
+    this.#modulesByScriptName.set(getScriptName(module), module);
   }
 
   /**
@@ -247,13 +247,17 @@ export class SourceLocator {
   #selectFrames(sites: readonly NodeJS.CallSite[]): Frame[] {
     const frames: Frame[] = [];
     for (const site of sites) {
-      const module = this.#modulesByPath.get(site.getFileName() ?? "");
+      const module = this.#modulesByScriptName.get(site.getFileName() ?? "");
       const origin = module && findOrigin(module, site.getLineNumber() ?? 1);
       if (module === undefined || origin === undefined) continue;
       frames.push({ module, site, file: origin.file, line: origin.line, isDependency: origin.isDependency });
     }
     return frames;
   }
+}
+
+function getScriptName({ debugInfo, path }: CompiledModule): string {
+  return debugInfo?.file ?? path;
 }
 
 /** Returns the innermost user frame after skipping libraries, forwarders and shared call sites. */

@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { runInThisContext } from "node:vm";
 import { InvalidValue, type Subject } from "@gossip-glomers/engine";
 import {
   BUDGETS,
@@ -86,6 +87,8 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   // the run time. The exception is a node that may block. It runs in its own thread, and that thread always
   // records source lines.
   chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
+  // Jest runs us in a context with its own `process` and `Error`, where we cannot handle the nodes' errors.
+  mayRunInThisThread: ({ mayBlock }) => !mayBlock && runInThisContext("globalThis") === globalThis,
 };
 
 /** Resolves a folder to its package's main module, its bin, or the node from `glomers new`, in that order. */

@@ -2,13 +2,7 @@
  * The interfaces for language-specific behaviour. Each kind of guest has one `Runtime` in this folder, which
  * `detect.ts` selects. All paths are absolute, and `directory` is the working directory.
  */
-import type {
-  CreateEnvironment,
-  ProcessRunNeed,
-  RealTimeNeed,
-  SimulationBudget,
-  Subject,
-} from "@gossip-glomers/engine";
+import type { ProcessRunNeed, RealTimeNeed, SimulationBudget, Subject } from "@gossip-glomers/engine";
 import type {
   GuestBuildOptions,
   GuestPool,
@@ -163,8 +157,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
   /** Replaces the default loading step, for example to rebuild the program for another runtime. */
   load?(program: Built, loader: Loader): Promise<ResolvedGuest>;
-  /** Loads the guest in this thread, because some debuggers ignore breakpoints in workers. */
-  loadInThisThread?(program: Built, omitsSourceLines: boolean): Promise<CreateEnvironment>;
+  /** Whether the guest can leave its worker under a debugger, because some debuggers ignore workers. */
+  mayRunInThisThread?(program: Built): boolean;
 }
 
 /**

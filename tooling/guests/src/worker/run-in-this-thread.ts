@@ -1,0 +1,51 @@
+/**
+ * Runs a JavaScript guest without a worker, because some debuggers ignore breakpoints in workers. The guest
+ * gets the same nodes as in a worker, so the run is the same.
+ */
+import { type RunConfig, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
+import type { GuestProgram } from "../guest-program.ts";
+import { loadProgram } from "./load-program.ts";
+import type { RunEnd } from "./worker-protocol.ts";
+
+/** The default, which a worker has. Test runners raise it. */
+const STACK_TRACE_LIMIT = 10;
+
+/** The listeners that are switched off: the thread's own during a run, and the guests' between runs. */
+const idleListeners = new Map<string, readonly ((...args: unknown[]) => void)[]>();
+
+/** Guests take over the thread's error handling, so only one call may be in progress at a time. */
+export async function runInThisThread(
+  program: GuestProgram,
+  config: Omit<RunConfig, "environment"> & { readonly omitsSourceLines?: boolean },
+): Promise<{ readonly outcome: RunOutcome } & Required<Pick<RunEnd, "files" | "ioReach">>> {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Error.stackTraceLimit = STACK_TRACE_LIMIT;
+  swapErrorListeners();
+  try {
+    const { prepareRun } = await loadProgram(program);
+    let stepCount = 0;
+    const nodes = prepareRun(config.options, config.omitsSourceLines)(() => (stepCount += 1));
+    const { environment } = nodes;
+    const outcome = await runAndJudge({
+      ...config,
+      environment,
+      limitsStorms: true,
+      countSteps: () => stepCount,
+    });
+    return { outcome, files: nodes.listFiles(), ioReach: nodes.getIoReach() };
+  } finally {
+    swapErrorListeners();
+    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  }
+}
+
+/** Keeps a node's uncaught errors from a test runner, and the test's errors from the nodes. */
+function swapErrorListeners(): void {
+  const events: NodeJS.EventEmitter = process;
+  for (const event of ["uncaughtException", "unhandledRejection"]) {
+    const active = events.rawListeners(event);
+    events.removeAllListeners(event);
+    for (const listener of idleListeners.get(event) ?? []) events.on(event, listener);
+    idleListeners.set(event, Object(active));
+  }
+}
