@@ -9,7 +9,7 @@ export {
 } from "./host/exception-log.ts";
 export { FaultReporter } from "./host/fault-reporter.ts";
 export type { DiskCall, Host, HostEvents, HostedNode } from "./host/host.ts";
-export { assertFunction } from "./host/in-process/argument-checks.ts";
+export { assertFunction, assertInteger, createTypeError } from "./host/in-process/argument-checks.ts";
 export {
   createDateFormatHandler,
   createDateHandler,

@@ -1,6 +1,7 @@
 /** Reads and validates the arguments of `node:fs` functions. Errors have Node's classes and codes. */
 import { constants } from "node:fs";
 import { inspect } from "node:util";
+import { assertInteger, createTypeError } from "@gossip-glomers/simulator/host";
 import type { OpenFlags } from "../../host/process-files.ts";
 
 export type Path = string | Buffer | URL;
@@ -26,8 +27,7 @@ const WHOLE_FILE_FUNCTIONS = /^(read|write|append)File$/;
 export function checkArguments(name: string, [target, second, ...rest]: readonly unknown[]): void {
   const isWholeFile = WHOLE_FILE_FUNCTIONS.test(name);
   if (DESCRIPTOR_FUNCTIONS.test(name) || (isWholeFile && typeof target === "number")) toCount("fd", target);
-  else if (name !== "exists" && toText(target).includes("\0"))
-    throw createArgumentError("VALUE", "path", "free of null bytes", target);
+  else if (name !== "exists" && toText(target).includes("\0")) throw createValueError("path", target);
   if (name === "rename" || name === "copyFile") toText(second);
   if (name === "open") parseFlags(second);
   if (isWholeFile) parseFlags(readOptions(name === "readFile" ? second : rest[0]).flag);
@@ -36,21 +36,14 @@ export function checkArguments(name: string, [target, second, ...rest]: readonly
     selectRange(second, isWholeFile ? [] : rest);
 }
 
-export function createArgumentError(
-  problem: "TYPE" | "VALUE",
-  name: string,
-  expected: string,
-  value: unknown,
-): Error {
-  const message = `The "${name}" argument must be ${expected}. Received ${inspect(value, { depth: -1 })}`;
-  return Object.assign(new TypeError(message), { code: `ERR_INVALID_ARG_${problem}` });
+function createValueError(name: string, value: unknown): TypeError {
+  const message = `The "${name}" argument is invalid. Received ${inspect(value, { depth: -1 })}`;
+  return Object.assign(new TypeError(message), { code: "ERR_INVALID_ARG_VALUE" });
 }
 
 function toCount(name: string, value: unknown, max = Number.MAX_SAFE_INTEGER): number {
-  if (typeof value !== "number") throw createArgumentError("TYPE", name, "a number", value);
-  if (Number.isInteger(value) && value >= 0 && value <= max) return value;
-  const message = `The value of "${name}" is out of range. Received ${value}`;
-  throw Object.assign(new RangeError(message), { code: "ERR_OUT_OF_RANGE" });
+  assertInteger(name, value, 0, max);
+  return Number(value);
 }
 
 export function isPath(value: unknown): value is Path {
@@ -58,18 +51,17 @@ export function isPath(value: unknown): value is Path {
 }
 
 export function toText(path: unknown): string {
-  if (!isPath(path)) throw createArgumentError("TYPE", "path", "a string, a Buffer or a URL", path);
+  if (!isPath(path)) throw createTypeError("path", "a string, a Buffer or a URL", path);
   return path instanceof URL ? decodeURIComponent(path.pathname) : path.toString();
 }
 
 export function readOptions(given: unknown): FileOptions {
   const options = typeof given === "string" ? { encoding: given } : (given ?? {});
   // Node also ignores a function, such as a callback that is passed to `writeFileSync`.
-  if (Object(options) !== options)
-    throw createArgumentError("TYPE", "options", "a string or an object", given);
+  if (Object(options) !== options) throw createTypeError("options", "a string or an object", given);
   const { encoding } = Object(options);
   if (encoding && encoding !== "buffer" && !Buffer.isEncoding(encoding))
-    throw createArgumentError("VALUE", "encoding", "an encoding", encoding);
+    throw createValueError("encoding", encoding);
   return options;
 }
 
@@ -88,7 +80,7 @@ export function parseFlags(given: unknown): OpenFlags {
     };
   }
   if (typeof flags !== "string" || !/^(r|rs|sr|[wa]x?|x[wa]|as|sa)\+?$/.test(flags))
-    throw createArgumentError("VALUE", "flags", 'a flag such as "r" or "a+"', flags);
+    throw createValueError("flags", flags);
   return {
     read: /[r+]/.test(flags),
     write: /[wa+]/.test(flags),
@@ -108,7 +100,7 @@ interface Transfer {
 
 /** @param args - offset, length and position, as separate arguments or in one object */
 export function selectRange(view: unknown, args: readonly unknown[]): Transfer {
-  if (!ArrayBuffer.isView(view)) throw createArgumentError("TYPE", "data", "a string or a buffer", view);
+  if (!ArrayBuffer.isView(view)) throw createTypeError("data", "a string or a buffer", view);
   const [first, length, position] = args;
   const range: Record<string, unknown> = Object(
     typeof first === "object" && first !== null ? first : { offset: first, length, position },

@@ -5,8 +5,9 @@
 import { createReadStream, createWriteStream, Dirent, Stats } from "node:fs";
 import { constants as osConstants } from "node:os";
 import { promisify } from "node:util";
+import { createTypeError } from "@gossip-glomers/simulator/host";
 import { DiskError } from "../../host/memory-disk.ts";
-import { checkArguments, createArgumentError, isPath, readOptions, toText } from "./file-arguments.ts";
+import { checkArguments, isPath, readOptions, toText } from "./file-arguments.ts";
 import { type AsyncCall, createFilePromises, FileHandle, type FileStream } from "./file-promises.ts";
 import { PackageFiles } from "./package-files.ts";
 import type { ProcessParts } from "./process.ts";
@@ -165,7 +166,7 @@ function toCallbackStyle(name: string, asyncCall: AsyncCall, { loop }: ProcessPa
   return (...args) => {
     const callback = typeof args.at(-1) === "function" ? args.pop() : undefined;
     if (typeof callback !== "function" && name !== "close")
-      throw createArgumentError("TYPE", "cb", "a function", args.at(-1));
+      throw createTypeError("cb", "a function", args.at(-1));
     const respond = (...results: unknown[]): void =>
       loop.guard(() => {
         if (typeof callback === "function") callback(...results);
