@@ -13,7 +13,14 @@
  * its list is. We report `received` only for a definite carrier, and `never-sent` only if the list is
  * complete. causes/lost-write.ts describes the result.
  */
-import { Journal, type Run, type SendEvent, senderOf, type TracePosition } from "@gossip-glomers/history";
+import {
+  isBetweenNodes,
+  Journal,
+  type Run,
+  type SendEvent,
+  senderOf,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import { listReactions } from "./handler-activity.ts";
 import { listServiceCalls } from "./service-calls.ts";
 
@@ -90,11 +97,25 @@ export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fa
     const carrier = carriers.isCertain ? lastAttempt : (attempts[0] ?? lastAttempt);
     return { kind: "lost", carrier, attempts, isFinal };
   }
-  if (firstDelivered !== undefined) return { kind: "late", carrier: firstDelivered };
+  if (firstDelivered !== undefined) {
+    const isLate = isTooLate(journal, firstDelivered, reader);
+    return isLate ? { kind: "late", carrier: firstDelivered } : undefined;
+  }
 
   // A service can pass a write on without any message between the nodes.
   const wasNeverSent = lastAttempt === undefined && carriers.isComplete && listServiceCalls(run).length === 0;
   return wasNeverSent ? { kind: "never-sent" } : undefined;
+}
+
+/**
+ * Whether a message that arrived after the read's request came too late for the read. A node may ask its peers
+ * while it handles a read, and whatever arrives before it replies is then in time. If it asked nobody, the
+ * message was merely queued behind the request, as often happens in real time.
+ */
+function isTooLate(journal: Journal, message: SendEvent, reader: Reader): boolean {
+  const arrival = journal.arrivalPosition(message);
+  const mayHaveAsked = journal.sentBetween(reader.node, reader.start, arrival).some(isBetweenNodes);
+  return arrival > reader.end || !mayHaveAsked;
 }
 
 /**

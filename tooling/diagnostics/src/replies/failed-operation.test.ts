@@ -21,7 +21,7 @@ function explainTimeout(addMessages: (script: Script) => void): string {
 
 test("reports a call to a peer that was lost", () => {
   const lost = (script: Script) => script.drop(13, script.lost(12, "n1", "n0", { type: "next", msg_id: 1 }));
-  expect(explainTimeout(lost)).toBe('n1 had sent "next" to n0, but the request was lost during a partition.');
+  expect(explainTimeout(lost)).toBe('n1 had sent "next" to n0, but the request was lost to a partition.');
 });
 
 test("reports a call whose reply was lost", () => {
@@ -30,7 +30,7 @@ test("reports a call whose reply was lost", () => {
     script.drop(15, script.lost(14, "n0", "n1", { type: "next_ok", in_reply_to: 1 }));
   };
   expect(explainTimeout(addMessages)).toBe(
-    'n1 had sent "next" to n0, but the reply was lost during a partition.',
+    'n1 had sent "next" to n0, but the reply was lost to a partition.',
   );
 });
 

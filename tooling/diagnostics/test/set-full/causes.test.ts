@@ -89,7 +89,7 @@ test("shows the lost message of a node that encodes its values, and does not say
   readSet(run.wait(5000), "n0", []);
   const story = diagnoseEvents(run.events)[0]?.story;
   expect(story?.because).toBe(
-    'n1 had value 5, but its "update" message to n0 was lost during a partition. ' +
+    'n1 had value 5, but its "update" message to n0 was lost to a partition. ' +
       "The values in these messages could not be decoded.",
   );
   expect(story?.steps.find(({ isGuilty }) => isGuilty)?.role).toBe("lost");
@@ -163,6 +163,16 @@ test("says that a value was late if it arrived after the last read", () => {
   expect(diagnoseEvents(run.events)[0]?.story.because).toBe(
     `n1 had value 5, but its "gossip" message reached n0 after the client's request did.`,
   );
+});
+
+test("does not say that a value was late if the reader asked for it, and got it before replying", () => {
+  const run = new RunBuilder();
+  run.reply(run.callBroadcast("n1", 5), { type: "broadcast_ok" });
+  const read = run.wait(5000).call("n0", { type: "read" });
+  run.send("n0", "n1", { type: "pull", msg_id: 1 });
+  run.send("n1", "n0", { type: "pull_ok", values: [5], in_reply_to: 1 });
+  run.reply(read, { type: "read_ok", messages: [] }, { type: "ok", value: [], final: true });
+  expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
 });
 
 test("tells a node that sends nothing who its neighbours are", () => {
@@ -265,7 +275,7 @@ test("counts the lost messages with a value, and shows where their sender sent i
     run.wait(500).send("n0", "n1", { type: "gossip", values: [5] });
   });
   expect(story?.because).toBe(
-    "n0 sent 2 messages containing value 5 to n2 during a partition. No message containing it ever reached n2.",
+    "n0 sent 2 messages containing value 5 to n2, but they were lost to a partition. n0 did not resend it after that, and no message containing it ever reached n2.",
   );
   expect(story?.steps.map(({ sentence }) => sentence)).toContain("n0 resends the value to n1");
 });
@@ -276,7 +286,7 @@ test("does not deny another node's later attempt, which was lost too", () => {
       run.drop(run.wait(10).sendInFlight(sender, "n2", { type: "gossip", values: [5] }));
   });
   expect(story?.because).toBe(
-    "n0 sent 2 messages containing value 5 to n2 during a partition. No message containing it ever reached n2.",
+    "n0 sent 2 messages containing value 5 to n2, but they were lost to a partition. n0 did not resend it after that, and no message containing it ever reached n2.",
   );
 });
 

@@ -60,18 +60,22 @@ describe("a retry that stops", () => {
 
   test.each([
     ["whose in_reply_to matched the lost message's msg_id", acknowledge(21)],
-    [
-      "which had the lost message's msg_id",
-      (run: RunBuilder) => run.send("n2", "n0", { type: "ok", msg_id: 21 }),
-    ],
     ["a reply to a message with that value", acknowledge(31)],
-    ["a reply to a message without that value", acknowledge(30)],
   ])("is marked at the message %s", (clause, meanwhile) => {
     const { because, handled, marked } = explainLoss(meanwhile);
     expect(because).toContain(
       `The nodes do resend messages. But n0 never resent value 71 to n1 after n2's "ok", ${clause}.`,
     );
     expect(marked).toBe(handled);
+  });
+
+  test.each([
+    ["another peer's reply about another value", acknowledge(30)],
+    ["an equal msg_id", (run: RunBuilder) => run.send("n2", "n0", { type: "ping", msg_id: 21 })],
+  ])("is not put down to %s, which may be a coincidence", (_, meanwhile) => {
+    const { because, marked } = explainLoss(meanwhile);
+    expect(because).not.toContain("n2");
+    expect(marked).toBeUndefined();
   });
 
   /** n0 resends an earlier value to a peer, which acknowledges it. */
@@ -81,7 +85,7 @@ describe("a retry that stops", () => {
   }
 
   test("is marked at the receiver's first acknowledgement, and not at another peer's or at an equal msg_id", () => {
-    const { handled, marked } = explainLoss(
+    const { because, handled, marked } = explainLoss(
       (run) => {
         const first = exchange(run, "n1", 40);
         exchange(run, "n1", 41);
@@ -91,6 +95,7 @@ describe("a retry that stops", () => {
       },
       { otherReceiver: "n3" },
     );
+    expect(because).toContain(`after n1's "ok", a reply to a message without that value.`);
     expect(marked).toBe(handled);
   });
 
@@ -102,12 +107,13 @@ describe("a retry that stops", () => {
       },
       { otherReceiver: "n3" },
     );
-    expect(because).toMatch(/No message containing it ever reached n1\.$/);
+    expect(because).toMatch(
+      /n0 did not resend it after that, and no message containing it ever reached n1\.$/,
+    );
   });
 
   test("is not put down to a kind of message after which the node did resend", () => {
-    const sendEqualId = (run: RunBuilder) => run.send("n2", "n0", { type: "ping", msg_id: 21 });
-    expect(explainLoss(sendEqualId, { afterFirstTry: sendEqualId }).marked).toBeUndefined();
+    expect(explainLoss(acknowledge(21), { afterFirstTry: acknowledge(21) }).marked).toBeUndefined();
   });
 
   test("is not put down to a message that has nothing to do with it", () => {
@@ -117,7 +123,7 @@ describe("a retry that stops", () => {
   test("is not put down to any message if no other was tried more often", () => {
     const { because, marked } = explainLoss(acknowledge(31), { triesOfOther: 2 });
     expect(because).toMatch(
-      /^n0 sent 2 messages containing value 71 to n1 .* No message containing it ever reached n1\.$/,
+      /^n0 sent 2 messages containing value 71 to n1, .* n0 did not resend it after that, and no message containing it ever reached n1\.$/,
     );
     expect(marked).toBeUndefined();
   });

@@ -2,8 +2,11 @@
  * Explains why a node stopped retrying too soon. Looks for an incoming message that may have cancelled the
  * next retry before it was due.
  *
- *     n1 → n0   gossip   msg_id 5   (lost, as its resend is)
- *     c1 → n1   read     msg_id 5   (marked: n1 never sends that gossip again)
+ *     n1 → n0   gossip      msg_id 5        (lost, as its resend is)
+ *     n2 → n1   gossip_ok   in_reply_to 5   (marked: n1 never sends that gossip again)
+ *
+ * Only a reply that could be mistaken for the missing acknowledgement counts: it names the lost message's id,
+ * confirms the same value, or comes from the same receiver. Anything else may have arrived then by chance.
  *
  * We first need evidence that another retry was due. So we look for a longer series of retries to an
  * unreachable receiver, anywhere in the run. Without this evidence, the program may never retry, may have
@@ -30,19 +33,10 @@ import type { Relation } from "../../wording/phrases/set-full.ts";
 import type { MissingValue } from "../missing-value.ts";
 
 /**
- * How a received message relates to the lost message. `same-receiver` means that the lost message's
- * destination replied about a different value. The same reply from any other node is weaker evidence.
+ * How a received message relates to the lost message. `other-value` means that the lost message's destination
+ * replied about a different value.
  */
-type InputKind = Relation | "same-receiver";
-
-/**
- * Ordered from strong to weak evidence. A matching `msg_id` may be chance, because all clients and nodes
- * number their messages from 1.
- */
-const KINDS_BY_STRENGTH: readonly (readonly InputKind[])[] = [
-  ["in_reply_to", "same-value", "same-receiver"],
-  ["msg_id", "other-value"],
-];
+type InputKind = Exclude<Relation, "msg_id">;
 
 interface Suspect {
   readonly input: SendEvent;
@@ -86,11 +80,11 @@ export function explainStoppedResending(
     value: missing.value,
     from: senderOf(input),
     type: typeOf(input),
-    relation: kind === "same-receiver" ? "other-value" : kind,
+    relation: kind,
   });
   return {
     facts: [phrase("nodes-resend", { resendsAnswered }), stop],
-    cited: [...(kind === "msg_id" ? [] : [journal.requestOf(input) ?? input]), input],
+    cited: [journal.requestOf(input) ?? input, input],
     endsInSilence: true,
   };
 }
@@ -111,11 +105,8 @@ function chooseSuspect(
     const kind = classifyInput(flow.journal, input, lost, (request) => spread.messages.includes(request));
     if (kind !== undefined && !harmless.has(kind)) suspects.push({ input, kind });
   }
-  for (const kinds of KINDS_BY_STRENGTH) {
-    const [first, ...others] = suspects.filter(({ kind }) => kinds.includes(kind));
-    if (first !== undefined) return others.every(({ kind }) => kind === first.kind) ? first : undefined;
-  }
-  return undefined;
+  const [first] = suspects;
+  return suspects.every(({ kind }) => kind === first?.kind) ? first : undefined;
 }
 
 /** Says how an input is related to a lost message, if at all. */
@@ -125,15 +116,12 @@ function classifyInput(
   lost: SendEvent,
   hasValue: (request: SendEvent) => boolean,
 ): InputKind | undefined {
-  const hasLostId = (field: string) =>
-    journal.isRequest(lost) && bodyField(input, field) === bodyField(lost, "msg_id");
-  if (hasLostId("in_reply_to")) return "in_reply_to";
+  const hasLostId = journal.isRequest(lost) && bodyField(input, "in_reply_to") === bodyField(lost, "msg_id");
+  if (hasLostId) return "in_reply_to";
   const request = journal.requestOf(input);
   if (request !== undefined && hasValue(request)) return "same-value";
   const answersSameType = request !== undefined && typeOf(request) === typeOf(lost);
-  if (answersSameType && senderOf(input) === lost.dest) return "same-receiver";
-  if (hasLostId("msg_id")) return "msg_id";
-  return answersSameType ? "other-value" : undefined;
+  return answersSameType && senderOf(input) === lost.dest ? "other-value" : undefined;
 }
 
 const getHarmlessKindsByNode = perRun(() => new Map<string, ReadonlySet<InputKind>>());

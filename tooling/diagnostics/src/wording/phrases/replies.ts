@@ -1,7 +1,7 @@
 /** The facts, advice and steps about failed operations and unusable replies. */
 
 import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
-import { DROP_CLAUSES } from "../drops.ts";
+import { formatLost } from "../drops.ts";
 import { capitalize, endSentence, pluralize, withArticle } from "../english.ts";
 import { firstWords, quoteExcerpt } from "../excerpts.ts";
 import type { BodyValue, NestedPhrase, Operand, Renderer } from "../params.ts";
@@ -169,6 +169,5 @@ function formatReplied({ node, type }: NodeRequest): string {
 
 function formatCallOutcome({ outcome, reason }: UnansweredCall): string {
   if (outcome === "no-reply") return "which did not reply in time";
-  const circumstance = reason === null || reason === "loss" ? "" : DROP_CLAUSES[reason];
-  return `but the ${outcome === "request-lost" ? "request" : "reply"} was lost${circumstance}`;
+  return `but the ${outcome === "request-lost" ? "request" : "reply"} was ${formatLost(reason)}`;
 }
