@@ -77,7 +77,7 @@ export {
 export { describeErrorsInLogs, describeOptionWarningsInLogs, quoteErrorInLogs } from "./stored/node-logs.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
-export { explainStorm } from "./triage/explain-storm.ts";
+export { explainStorm, hasResendingStorm } from "./triage/explain-storm.ts";
 export { HopCounter } from "./triage/hop-counter.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
 export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage.ts";

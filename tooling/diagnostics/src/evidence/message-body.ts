@@ -9,6 +9,7 @@
  *     fingerprintFields     a copy under another type        also type and in_reply_to
  */
 import {
+  bodyField,
   type ExactJson,
   isExactList,
   isExactRecord,
@@ -34,6 +35,17 @@ export function fingerprintMessage(message: SendEvent): string {
 /** Serializes a body without its msg_id. */
 export function fingerprintPayload({ body }: SendEvent): string {
   return printExactJson(sortFields(body, ["msg_id"]));
+}
+
+/** Returns a test for whether a message has the same `fingerprintPayload` as `sample`. */
+export function matchCopiesOf(sample: SendEvent): (message: SendEvent) => boolean {
+  const payload = fingerprintPayload(sample);
+  const fields = isExactRecord(sample.body) ? Object.entries(sample.body) : [];
+  // Compare the scalar fields first, because fingerprinting every message of a storm takes seconds.
+  const scalars = fields.filter(([name, value]) => name !== "msg_id" && typeof value !== "object");
+  return (message) =>
+    scalars.every(([name, value]) => bodyField(message, name) === value) &&
+    fingerprintPayload(message) === payload;
 }
 
 /**

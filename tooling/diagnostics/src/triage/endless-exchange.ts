@@ -13,6 +13,7 @@
 
 import {
   clientRequests,
+  type Delivery,
   getOrAdd,
   groupBy,
   isBetweenNodes,
@@ -24,7 +25,7 @@ import {
   type TraceEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { fingerprintFields, fingerprintPayload } from "../evidence/message-body.ts";
+import { fingerprintFields, fingerprintPayload, matchCopiesOf } from "../evidence/message-body.ts";
 import { maxBy } from "../performance/max-by.ts";
 import { type Hop, HopCounter } from "./hop-counter.ts";
 
@@ -169,10 +170,7 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
   const originCount = countRequestsWithSameFields(run, candidate);
   if (originCount === 0) return null;
 
-  const payload = fingerprintPayload(candidate);
-  // Compare the types first, because fingerprints are slow and even a passing run can get here.
-  const isCopy = (message: SendEvent) =>
-    typeOf(message) === typeOf(candidate) && fingerprintPayload(message) === payload;
+  const isCopy = matchCopiesOf(candidate);
   const links = new Map(finalCopies.map(({ src, dest }) => [`${src} ${dest}`, { src, dest }]));
   const copiesByLink = [...links.values()].map(({ src, dest }) =>
     Journal.of(run).sentOnLink(src, dest).filter(isCopy),
@@ -186,6 +184,20 @@ function confirmCirculation(run: Run, finalCopies: readonly SendEvent[]): SendEv
   const isDrivenByReceipts = copiesByLink.every((copies) => areReactions(run, copies, isCopy));
   if (!isDrivenByReceipts || waitsForTimer(run, measureMaxReactionDelay(busiest))) return null;
   return busiest[0] ?? null;
+}
+
+/**
+ * Whether receipts drive the sends of this message on every link. One link is not enough: a timer that a
+ * receipt started can stay in step with the sender's timer, but the first sender's timer follows no receipt.
+ */
+export function isSentOnReceipt(run: Run, traffic: readonly SendEvent[], sample: SendEvent): boolean {
+  const isCopy = matchCopiesOf(sample);
+  const copiesByLink = groupBy(traffic.filter(isCopy), ({ src, dest }) => `${src} ${dest}`);
+  const journal = Journal.of(run);
+  // In real time, a message may wait in a busy node's input. Its reply shows when the node handled it.
+  const getHandlingTime = ({ message, position }: Delivery) =>
+    journal.replyTo(message)?.at ?? journal.timeAt(position);
+  return [...copiesByLink.values()].every((copies) => areReactions(run, copies, isCopy, getHandlingTime));
 }
 
 /**
@@ -240,6 +252,7 @@ function areReactions(
   run: Run,
   copies: readonly SendEvent[],
   isCopy: (message: SendEvent) => boolean,
+  getReceiptTime = ({ position }: Delivery): Nanoseconds => Journal.of(run).timeAt(position),
 ): boolean {
   const journal = Journal.of(run);
   const first = copies[0];
@@ -249,12 +262,13 @@ function areReactions(
   // Both lists are in order, so one pass pairs each receipt with at most one copy.
   let reactionCount = 0;
   let nextCopy = 0;
-  for (const { message, position } of journal.deliveriesTo(first.src)) {
+  for (const receipt of journal.deliveriesTo(first.src)) {
+    const { message, position } = receipt;
     if (!isCopy(message)) continue;
     let copy = copies[nextCopy];
     while (copy !== undefined && journal.sendPosition(copy) < position) copy = copies[++nextCopy];
     if (copy === undefined) break;
-    if (copy.at - journal.timeAt(position) > maxDelay) continue;
+    if (copy.at - getReceiptTime(receipt) > maxDelay) continue;
     reactionCount++;
     nextCopy++;
   }
