@@ -111,14 +111,21 @@ function formatStart(at: Nanoseconds): string {
   return `${(at / 1e9).toFixed(3).replace(/0{1,2}$/, "")} s`;
 }
 
-/** Lists a line's messages, such as `→ lin-kv read {"key":0}`. */
-export function listMessageNotes(ids: readonly number[], node: string, run: Run | null): string[] {
-  const notes: string[] = [];
+export interface MessageNote {
+  /** For example `→ lin-kv read {"key":0}`. */
+  readonly text: string;
+  readonly direction: "sent" | "received";
+}
+
+/** Lists the messages that a line sent or received. */
+export function listMessageNotes(ids: readonly number[], node: string, run: Run | null): MessageNote[] {
+  const notes: MessageNote[] = [];
   for (const id of ids) {
     const message = run?.messages.get(id);
     if (message === undefined) continue;
-    const direction = senderOf(message) === node ? `→ ${message.dest}` : "←";
-    notes.push(`${direction} ${summarizeBody(message)}`);
+    const direction = senderOf(message) === node ? "sent" : "received";
+    const arrow = direction === "sent" ? `→ ${message.dest}` : "←";
+    notes.push({ text: `${arrow} ${summarizeBody(message)}`, direction });
   }
   return notes;
 }

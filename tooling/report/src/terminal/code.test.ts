@@ -371,6 +371,22 @@ it("counts the messages of a line for which there is no room", () => {
   expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toMatch(/→ .*→ .*, 3 more$/);
 });
 
+it("does not count the replies for which there is no room as more requests", () => {
+  const body = { type: "total", key: "a key that takes so much room that two fill the row" };
+  const requests = [10, 11].map((id) => ({ kind: "send", at: 0, id, src: "n0", dest: "n1", body }) as const);
+  const replies = [12, 13].map((id) => ({ kind: "send", at: 0, id, src: "n1", dest: "n0", body }) as const);
+  const line = createLine(4, { messages: [10, 11, 12, 13] });
+  const code = { sources: [], executions: [createExecution("n0", 1, [line])] };
+  const failure = { steps: [createStep({ message: 10 })], subject: {} };
+  const [listing] = renderExecutedLines(
+    failure,
+    code,
+    runOfEvents([...requests, ...replies]),
+    createStyle(false),
+  );
+  expect(listing).toMatch(/→ .*→ .*, 2 received$/);
+});
+
 describe("for a value that a read lacks", () => {
   const run = runOfEvents([
     { kind: "send", at: 0, id: 1, src: "n1", dest: "n0", body: { type: "share", values: [7] } },

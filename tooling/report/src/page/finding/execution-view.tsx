@@ -125,13 +125,18 @@ function RowView({ row, node, place, className, mark, code, run }: RowProps): JS
     return (
       <tr class="arrival" style={styleIndent(row.indent)}>
         {placeCell}
-        <td class="notes">{listMessageNotes(row.ids, node, run).join(", ")}</td>
+        <td class="notes">
+          {listMessageNotes(row.ids, node, run)
+            .map(({ text }) => text)
+            .join(", ")}
+        </td>
       </tr>
     );
   }
   const { line, part, heading } = row;
   const waits = listWaitNotes(part.order === line.order ? [line] : []);
-  const notes = [...listMessageNotes(part.messages, node, run), ...waits, ...listValueNotes(part, code)];
+  const messages = listMessageNotes(part.messages, node, run).map(({ text }) => text);
+  const notes = [...messages, ...waits, ...listValueNotes(part, code)];
   const facts = [...part.facts.map(describeFact), ...(mark ?? [])];
   return (
     <>
