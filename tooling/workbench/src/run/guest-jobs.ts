@@ -75,6 +75,8 @@ export interface ExploreResult<Run> extends ExploreProgress {
 export interface PassedRun {
   readonly metrics: ReportedMetrics;
   readonly duration: Nanoseconds;
+  /** The longest time between two operations. */
+  readonly longestPause: Nanoseconds;
   /** The headline of the first warning of each kind. */
   readonly warnings: ReadonlyMap<string, string>;
   readonly service: Service | null;

@@ -6,6 +6,7 @@ import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from ".
 import type { PassedRun } from "../run/guest-jobs.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { measureService } from "../run/service.ts";
+import { measureLongestPause } from "./short-endings.ts";
 import { type SweepWarning, Tally } from "./tally.ts";
 
 /** The sweep's treatment of a run. Every run that is printed is also stored. */
@@ -15,10 +16,11 @@ export type Disposition = "discard" | "store" | "print";
 export function summarizePassedRun(outcome: RunOutcome, workload: Workload): PassedRun | null {
   const hasPassed = getStatus(outcome) === "valid" && failureCause(outcome) === null;
   if (outcome.kind === "crashed" || !hasPassed) return null;
-  const { results, duration } = outcome.judged;
+  const { results, duration, run } = outcome.judged;
   return {
     metrics: readReportedMetrics(results),
     duration,
+    longestPause: measureLongestPause(run.history),
     warnings: notableWarnings(outcome),
     service: measureService(outcome, workload),
   };

@@ -6,8 +6,9 @@
  * A run with a short ending therefore counts only if it has no failure or warning. Any other run is repeated in
  * full, and the sweep reports the repeat.
  */
-import type { Workload } from "@gossip-glomers/engine";
-import { Random } from "@gossip-glomers/simulator";
+import type { TestOptions, Workload } from "@gossip-glomers/engine";
+import type { Nanoseconds, Operation } from "@gossip-glomers/history";
+import { Random, seconds } from "@gossip-glomers/simulator";
 import type { TestCase } from "../run/test.ts";
 
 /** This share of seeds always runs in full, because some bugs show only after a long idle period. */
@@ -18,6 +19,21 @@ const MAX_REPEATED_SHARE = 1 / 3;
 
 /** `repeated` means that a run with a short ending was discarded, and run again in full. */
 export type Ending = "full" | "short" | "repeated";
+
+export function measureLongestPause(history: readonly Operation[]): Nanoseconds {
+  let longest = 0;
+  for (const [index, { time }] of history.entries())
+    longest = Math.max(longest, time - (history[index - 1]?.time ?? time));
+  return longest;
+}
+
+/**
+ * Whether a short ending cut the recovery, which leaves the history without a pause that long. A quiet cluster
+ * gets its whole recovery even with a short ending.
+ */
+export function hasEndedEarly(options: TestOptions, longestPause: Nanoseconds): boolean {
+  return options.hasShortEnding === true && longestPause < seconds(options.recoverySeconds);
+}
 
 export class ShortEndings {
   readonly #workload: Workload;

@@ -23,8 +23,17 @@ import { NetworkSurvival } from "./network-survival.ts";
 import { reportSweep } from "./report-sweep.ts";
 import { SweepResults } from "./results.ts";
 import { runSeeds, type SeedCase } from "./run-seeds.ts";
+import { hasEndedEarly, measureLongestPause } from "./short-endings.ts";
 import { Swarm, type SweepRange } from "./swarm.ts";
-import { failureText, serviceText, stopText, sweepProgressLine, sweepSummary, warningText } from "./tally.ts";
+import {
+  failureText,
+  serviceText,
+  shortEndingsText,
+  stopText,
+  sweepProgressLine,
+  sweepSummary,
+  warningText,
+} from "./tally.ts";
 
 /** One of several equal parts of the seeds. `part` counts from 1. */
 export interface Shard {
@@ -121,6 +130,7 @@ export async function runSweep(
 
   const { jobs, allowsShortEndings } = options;
   const config = { code, signal: interruption.signal, jobs, allowsShortEndings, drawCase, shouldStop };
+  let shortEndingCount = 0;
   await runSeeds(seeds, config, ({ result, secondFailure }) => {
     if (interruption.cause !== null) return;
     const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;
@@ -131,6 +141,9 @@ export async function runSweep(
       if (!movingCut && !briefFaults) survival.add(result.options, isDead(service));
       tally.addService(service);
     }
+    const longestPause =
+      "outcome" in result ? measureLongestPause(getRun(result.outcome).history) : result.longestPause;
+    if (secondFailure === null && hasEndedEarly(result.options, longestPause)) shortEndingCount += 1;
     if (secondFailure !== null) record(secondFailure);
     else if ("outcome" in result) record(result);
     else results.addPassed(result, result.again);
@@ -153,6 +166,7 @@ export async function runSweep(
   const excusedCount = unavailable === null ? results.unavailableCount : 0;
   const service = serviceText(tally, survival.listDeadlySettings(), excusedCount);
   if (service !== "") output.print(`\n${service}`);
+  if (shortEndingCount > 0) output.print(`\n${shortEndingsText(shortEndingCount, options.recoverySeconds)}`);
   const seedsLeft = seeds.length - tally.runs;
   if (seedsLeft > 0 && interruption.cause === null) output.print(`\n${stopText(tally.failures, seedsLeft)}`);
   for (const warning of results.warnings.values()) output.print(`\n${warningText(warning)}`);

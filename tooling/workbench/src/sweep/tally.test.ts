@@ -1,7 +1,15 @@
 import type { Status } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { exitCode } from "../cli/exit-code.ts";
-import { serviceText, stopText, sweepProgressLine, sweepSummary, Tally, warningText } from "./tally.ts";
+import {
+  serviceText,
+  shortEndingsText,
+  stopText,
+  sweepProgressLine,
+  sweepSummary,
+  Tally,
+  warningText,
+} from "./tally.ts";
 
 const HOUR = 3.6e12;
 
@@ -54,6 +62,12 @@ test("the summary of an empty sweep has no NaN and no table", () => {
 test("a sweep that stops early says how to see more failures", () => {
   expect(stopText(2, 190)).toBe(
     "Stopped after 2 failures, with 190 seeds left. To see more, run it again with --max-failures 20.",
+  );
+});
+
+test("runs that ended early are counted, with the option that runs them in full", () => {
+  expect(shortEndingsText(26, 10)).toBe(
+    "26 runs ended early to save time. To run them in full, add --recovery 10.",
   );
 });
 

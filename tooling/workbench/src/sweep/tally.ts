@@ -187,6 +187,12 @@ export function warningText({ headline, again, count }: SweepWarning): string {
   return `WARNING  In ${pluralize(count, "valid run")}: ${escapeControls(headline)}\nAgain    ${again}`;
 }
 
+/** Discloses the runs with a short ending, which can miss a bug that shows only after a long idle period. */
+export function shortEndingsText(count: number, recoverySeconds: number): string {
+  const runs = count === 1 ? "it" : "them";
+  return `${pluralize(count, "run")} ended early to save time. To run ${runs} in full, add --recovery ${recoverySeconds}.`;
+}
+
 /** Explains why a sweep stopped before its last seed. */
 export function stopText(failures: number, left: number): string {
   return `Stopped after ${pluralize(failures, "failure")}, with ${pluralize(left, "seed")} left. To see more, run it again with --max-failures ${10 * failures}.`;

@@ -47,12 +47,13 @@ describe("a sweep", () => {
     }
   });
 
-  it("shortens the recovery, unless the nodes are quiet or --recovery is given", async () => {
+  it("shortens the recovery and says so, unless the nodes are quiet or --recovery is given", async () => {
     const { path } = createDirectory();
-    async function measureMinutes(program: string, ...extra: readonly string[]): Promise<number> {
+    async function measure(program: string, ...extra: readonly string[]) {
       const args = "-w echo --node-counts 1 --faults none --time-limit 1 --seeds 24".split(" ");
       const { out } = await glomers(path, "sweep", "--module", program, ...args, ...extra);
-      return Number(/([\d.]+) min simulated/.exec(out)?.[1]);
+      const minutes = Number(/([\d.]+) min simulated/.exec(out)?.[1]);
+      return { minutes, shortRuns: Number(/^(\d+) .*--recovery 10\b/m.exec(out)?.[1] ?? 0) };
     }
     const source = `import { createInterface } from "node:readline";
       createInterface({ input: process.stdin }).on("line", (line) => {
@@ -62,9 +63,15 @@ describe("a sweep", () => {
         console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
       });`;
     writeFileSync(join(path, "busy.mjs"), source);
-    const fullMinutes = await measureMinutes("busy.mjs", "--recovery", "10");
-    expect(await measureMinutes("busy.mjs")).toBeLessThan(0.7 * fullMinutes);
-    expect(await measureMinutes(variant("echo"))).toBeGreaterThan(0.95 * fullMinutes);
+    const full = await measure("busy.mjs", "--recovery", "10");
+    const busy = await measure("busy.mjs");
+    const quiet = await measure(variant("echo"));
+    expect(busy.minutes).toBeLessThan(0.7 * full.minutes);
+    expect(quiet.minutes).toBeGreaterThan(0.95 * full.minutes);
+    // The first twelve seeds run in full, and so does a small share of the others.
+    expect(busy.shortRuns).toBeGreaterThan(8);
+    expect(busy.shortRuns).toBeLessThanOrEqual(12);
+    expect([full.shortRuns, quiet.shortRuns]).toEqual([0, 0]);
   });
 
   it("passes a node that needs its whole recovery time", async () => {
