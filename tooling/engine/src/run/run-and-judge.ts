@@ -8,6 +8,7 @@
  */
 
 import type { SearchMonitor } from "@gossip-glomers/checkers";
+import { hasResendingStorm } from "@gossip-glomers/diagnostics";
 import { type DatumRecord, keyword, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { type FatalMistake, runSimulation, SetupError } from "@gossip-glomers/simulator";
 import { DEFAULT_START_DATE } from "@gossip-glomers/simulator/vocabulary";
@@ -73,7 +74,7 @@ export async function recordRun(config: RunConfig): Promise<Recording> {
 /**
  * Simulates a run, and streams its events to `config.trace` without keeping them.
  *
- * @param listEvents - returns the events so far. It is called only to explain a crash.
+ * @param listEvents - returns the events so far. It is called only to explain a crash or to look for a storm.
  */
 export async function streamRun(
   config: RunConfig,
@@ -98,6 +99,8 @@ export async function streamRun(
     limitsStorms || maxMessages !== undefined || maxEvents !== undefined || budget !== undefined;
   let eventCount = 0;
   const limited = hasLimit ? { ...config, signal: AbortSignal.any(signals) } : config;
+  const { runUntimed = (work) => work() } = config;
+  const isResending = (): boolean => runUntimed(() => hasResendingStorm(runOfEvents(listEvents())));
   const write = (event: TraceEvent): void => {
     if (limitsStorms) stormLimit.write(event);
     if (eventCount++ === maxEvents) stormLimit.stop(`stopped at ${maxEvents} events`);
@@ -106,6 +109,9 @@ export async function streamRun(
       if (counter.messages > maxMessages) stormLimit.stop(`stopped at ${maxMessages} messages`);
     }
     const excess = meter?.record(event) ?? null;
+    if (meter !== undefined && event.kind === "send") {
+      stormLimit.limitResending(() => meter.projectRealTimeMessages(event.at), isResending);
+    }
     // Stay in virtual time if a message storm exceeds the budget. A storm is a bug in the nodes, and virtual
     // time finds it sooner and explains it better.
     if (excess !== null && !stormLimit.isStormRising && limited.signal?.aborted !== true) {

@@ -101,3 +101,21 @@ describe("an extra test", () => {
     expect(findEnd(EXTRA_TEST, { perSecond: (second) => rates[second] ?? 1 })).toBeNull();
   });
 });
+
+describe("the messages that real time would see", () => {
+  /** Returns the projection at 2 s, after `count` messages in the second before. */
+  function project(count: number, maxMessages?: number): number | null {
+    const meter = new BudgetMeter(BUDGET, { ...EXTRA_TEST, maxMessages });
+    const message = { id: 0, src: "n0", dest: "n1", body: "" };
+    for (let index = 0; index < count; index += 1) meter.record(createSendEvent(1.5e9, message, undefined));
+    return meter.projectRealTimeMessages(2e9);
+  }
+
+  it("are projected over Maelstrom's recovery, and not over an extra test's longer one", () => {
+    expect(project(100)).toBe(900);
+  });
+
+  it("are not projected for a run that would never move", () => {
+    expect([project(10), project(100, 5_000)]).toEqual([null, null]);
+  });
+});

@@ -113,6 +113,19 @@ export class BudgetMeter {
     return excess;
   }
 
+  /**
+   * Projects how many more messages the run would send in real time, if the last full second's rate continued.
+   * Returns null if that rate would not exceed the budget, and so would never move the run.
+   */
+  projectRealTimeMessages(at: Nanoseconds): number | null {
+    const { timeLimitSeconds, recoverySeconds, maxMessages } = this.#length;
+    const now = at / seconds(1);
+    const rate = this.#countDelivered("messages", Math.floor(now) - 1);
+    const rest = rate * (timeLimitSeconds + recoverySeconds - now);
+    if (maxMessages !== undefined || rest <= this.#budget.messages) return null;
+    return rate * (timeLimitSeconds + Math.min(recoverySeconds, REAL_RECOVERY_SECONDS) - now);
+  }
+
   #count(event: SendEvent): void {
     const bytes = measureJson(event.body);
     for (const traffic of [this.#total, this.#getTrafficAt(event.at)]) {

@@ -77,6 +77,8 @@ export interface RunConfig {
   readonly countSteps?: () => number;
   /** Is called when a crash has ended the simulation, before the crash is explained. */
   readonly onCrash?: () => void;
+  /** Wraps slow work of ours in the middle of a run, so that no node's time limit is charged for it. */
+  readonly runUntimed?: <Result>(work: () => Result) => Result;
   /** Decides in which order messages arrive; in virtual time only. */
   readonly scheduler?: MessageScheduler;
   /**

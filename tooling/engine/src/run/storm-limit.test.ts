@@ -194,3 +194,33 @@ test("in real time, a small storm, a run with many operations and a long run go 
   expect(isStoppedInRealTime(2_000, 600_000, 30)).toBe(false);
   expect(isStoppedInRealTime(20, 600_000, 3_600)).toBe(false);
 });
+
+/** Sends paced messages after ten operations. Returns how many were sent before the stop, and how often it asked. */
+function resend({ projectedRest, isResending }: { projectedRest: number | null; isResending: boolean }) {
+  const limit = new StormLimit({ nodeCount: 2, latencyMs: 100, isRealTime: false });
+  for (let index = 0; index < 10; index++) {
+    const op = { index, time: 0, type: "invoke", process: index, f: "broadcast", value: index } as const;
+    limit.write({ kind: "op", at: 0, op });
+  }
+  let checks = 0;
+  const check = (): boolean => {
+    checks += 1;
+    return isResending;
+  };
+  let sent = 0;
+  while (sent < 12_000 && !limit.signal.aborted) {
+    limit.write({ kind: "send", at: sent * 1e6, id: sent, src: "n0", dest: "n1", body: { type: "gossip" } });
+    limit.limitResending(() => projectedRest, check);
+    sent += 1;
+  }
+  return { sent, checks };
+}
+
+test.each([
+  ["is stopped at the limit per operation", 600_000, true, { sent: 10_001, checks: 1 }],
+  ["goes on, and is examined only once, if it is gossip", 600_000, false, { sent: 12_000, checks: 1 }],
+  ["goes on if real time would not stop it", 400_000, true, { sent: 12_000, checks: 0 }],
+  ["goes on if it is within its budget", null, true, { sent: 12_000, checks: 0 }],
+])("heavy traffic on a timer %s", (_, projectedRest, isResending, expected) => {
+  expect(resend({ projectedRest, isResending })).toEqual(expected);
+});

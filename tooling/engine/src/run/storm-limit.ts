@@ -10,6 +10,9 @@
  * Real time always has pauses, so there we use circulation-experiment.ts instead. We also limit total traffic
  * in real time, because the trace would fill the memory.
  *
+ * Resending on a timer has pauses too, so it forms no burst. `limitResending` stops it before the run moves to
+ * real time, where it would only reach the limit on total traffic.
+ *
  * A correct node may also repeat messages while it waits for a lock. polls.ts recognises such polling.
  * crash-loops.ts handles nodes that wait for a handler that always throws.
  */
@@ -123,6 +126,7 @@ export class StormLimit implements TraceSink {
    * and excludes polls.
    */
   #circulating = 0;
+  #hasCheckedResending = false;
   #lastSentAt: Nanoseconds = 0;
   #burstStart: Nanoseconds = 0;
   #messagesInBurst = 0;
@@ -233,6 +237,21 @@ export class StormLimit implements TraceSink {
     if (!isReply(event)) this.#requests += 1;
     if (this.#isRealTime) this.#limitSize(event);
     else this.#limitRepeats(event);
+  }
+
+  /**
+   * Stops a virtual-time run that has passed the limit per operation, is about to pass the total limit, and
+   * resends acknowledged messages. Call it after each message.
+   *
+   * @param projectRest - returns how many more messages real time would see, or null if the run will not move
+   * @param isResending - examines the whole trace, which is slow, so it is called at most once
+   */
+  limitResending(projectRest: () => number | null, isResending: () => boolean): void {
+    if (this.#hasCheckedResending || this.#messages <= this.#operations * MAX_MESSAGES_PER_OPERATION) return;
+    const rest = projectRest();
+    if (rest === null || this.#messages + rest <= MAX_MESSAGES) return;
+    this.#hasCheckedResending = true;
+    if (isResending()) this.stop(`stopped by a storm of ${this.#messages} messages`);
   }
 
   /**

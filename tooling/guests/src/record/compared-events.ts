@@ -1,4 +1,5 @@
 import {
+  createSendEvent,
   isExactRecord,
   type Nanoseconds,
   type SendEvent,
@@ -16,9 +17,15 @@ const MEMORY_ADDRESS = /\b0x[0-9a-f]{5,16}\b/g;
 export function* printComparedEvents(events: readonly TraceEvent[], until: Nanoseconds): Generator<string> {
   for (const event of events) {
     if (event.at > until) break;
-    if (event.kind === "send") yield traceLine(withoutErrorText(event)).replace(MEMORY_ADDRESS, "0x");
+    if (event.kind === "send")
+      yield traceLine(withoutErrorText(withoutSource(event))).replace(MEMORY_ADDRESS, "0x");
     if (event.kind === "fault") yield `${event.at} ${event.node} ${event.fault.fault}`;
   }
+}
+
+/** Strips the source line, because the original run may have none, or only for its first messages. */
+function withoutSource(event: SendEvent): SendEvent {
+  return createSendEvent(event.at, event, undefined, event.writer);
 }
 
 /**

@@ -71,7 +71,7 @@ async function recordCode(
     trace: { write },
   });
   const print = (events: readonly TraceEvent[]): string =>
-    [...bundle.printComparedEvents(events.map(withoutSource), plan.until)].join("\n");
+    [...bundle.printComparedEvents(events, plan.until)].join("\n");
   if (recorder.lineCount > maxLines || print(replayed.events) !== print(run.events)) return null;
 
   const sources = [{ file: SOURCE_FILE, text: source }];
@@ -80,13 +80,6 @@ async function recordCode(
     ? listShownExecutions(failure, { sources, executions: recorded }, run)
     : recorded;
   return executions.length === 0 ? null : { sources, executions };
-}
-
-/** Only the replay's messages have source lines. */
-function withoutSource(event: TraceEvent): TraceEvent {
-  if (event.kind !== "send") return event;
-  const { source: _source, ...rest } = event;
-  return rest;
 }
 
 function createRecordedEnvironment(

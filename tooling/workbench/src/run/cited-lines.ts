@@ -4,7 +4,7 @@
  * much to replay.
  */
 import { addStepSource, type Finding, findLabelledMessage } from "@gossip-glomers/diagnostics";
-import { hasEndedInStorm, hasFailed, type RunOutcome, type RunResult } from "@gossip-glomers/engine";
+import { hasFailed, type RunOutcome, type RunResult } from "@gossip-glomers/engine";
 import type { Run, TraceEvent } from "@gossip-glomers/history";
 
 /**
@@ -20,7 +20,7 @@ const MAX_SMALL_RUN_EVENTS = 2_000;
 export function needsAllLines(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed" || outcome.events.length <= MAX_SMALL_RUN_EVENTS) return true;
   const { status, run } = outcome.judged;
-  if (hasFailed(status) || hasEndedInStorm(outcome) || run.nodeFaults.length > 0) return true;
+  if (hasFailed(status) || run.nodeFaults.length > 0) return true;
   return [...run.logs.values()].some((logs) => logs.some(({ thrown }) => thrown !== undefined));
 }
 
