@@ -77,6 +77,7 @@ export const CLOCKS: Subject = {
           Now.plainTimeISO() instanceof Temporal.PlainTime,
           Now.zonedDateTimeISO("Asia/Tokyo").offset,
           typeof Now.timeZoneId(),
+          Object.getOwnPropertyNames(Now).sort(),
         ];`,
       since: 26,
     },

@@ -130,8 +130,8 @@ export const TIMERS: Subject = {
       const timer = setTimeout(() => {}, 1);
       return [timer.hasRef(), timer.unref() === timer, timer.hasRef(), timer.ref() === timer, timer.hasRef()];`,
     "a handle has Node's public methods": `
-      const timer = setTimeout(() => {}, 1);
-      return ["close", "hasRef", "ref", "refresh", "unref", Symbol.toPrimitive].map((key) => typeof timer[key]);`,
+      const names = Object.getOwnPropertyNames(Object.getPrototypeOf(setTimeout(() => {}, 1)));
+      return names.filter((name) => !name.startsWith("_") && name !== "toJSON").sort();`,
     "an unreferenced timer still fires": `
       let hasFired = false;
       setTimeout(() => { hasFired = true; }, 1).unref();
