@@ -113,6 +113,13 @@ describe("Node's API", () => {
     expect(other.logs[1]).not.toBe(first.logs[1]);
   });
 
+  it("a function that one node adds to a built-in module is not refused to the next node", async () => {
+    const directory = writeFiles({
+      "main.cjs": echoNode('const stream = require("stream"); stream.added ??= () => {}; stream.added();'),
+    });
+    expect((await runEcho(directory, "main.cjs")).code).toBe(0);
+  });
+
   it("timers fire in Node's order, on the virtual clock", async () => {
     const directory = writeFiles({
       "main.mjs": echoNode(`import timers from "node:timers/promises"; import { promisify } from "node:util";

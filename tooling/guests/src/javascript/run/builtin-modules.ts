@@ -1,7 +1,7 @@
 /** Node's built-in modules as one process sees them: real, simulated, or unsupported. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { posix } from "node:path";
-import { NS_PER_MS } from "@gossip-glomers/history";
+import { getOrAdd, NS_PER_MS } from "@gossip-glomers/history";
 import {
   EXPORT_KINDS,
   listFunctions,
@@ -18,6 +18,9 @@ import { REASONS } from "./unsupported.ts";
 import { createZlib } from "./zlib.ts";
 
 const NETWORK_MODULES = /^(dgram|dns|http|http2|https|net|tls)(\/|$)/;
+
+/** Listed once, before any node has the module, so that a function which a package adds to it is not refused. */
+const impureFunctionsByModule = new Map<string, readonly string[]>();
 
 export class BuiltinModules {
   readonly timers: Timers;
@@ -126,7 +129,8 @@ export class BuiltinModules {
   /** Uses a proxy instead of a copy, because some modules, such as `events`, are functions themselves. */
   #refuseImpure(name: string, exports: object): object {
     const stubs = new Map<string | symbol, unknown>();
-    for (const key of listFunctions(name, exports, "unsupported", "unsimulated")) {
+    const listImpure = () => listFunctions(name, exports, "unsupported", "unsimulated");
+    for (const key of getOrAdd(impureFunctionsByModule, name, listImpure)) {
       stubs.set(key, this.#parts.unsupported.createFunction(`${name}.${key}`, REASONS.missing));
     }
     if (stubs.size === 0) return exports;
@@ -135,6 +139,11 @@ export class BuiltinModules {
         const value = stubs.get(key) ?? Reflect.get(exports, key);
         // Keep `events.EventEmitter === events`.
         return value === exports ? proxy : value;
+      },
+      set(_, key, value) {
+        if (!stubs.has(key)) return Reflect.set(exports, key, value);
+        stubs.set(key, value);
+        return true;
       },
     });
     return proxy;

@@ -46,10 +46,11 @@ export function server(node) {
   });
 }`;
 
-/** Every process preloads this, to imitate a Node release that adds a function which reads the real clock. */
+/** Every process preloads this, to imitate a Node release with new functions, one of which reads the real clock. */
 const FUTURE_NODE = `
 const { now } = Date;
-require("node:events").readFutureClock = () => now();`;
+require("node:events").readFutureClock = () => now();
+require("node:util").futureHelper = () => {};`;
 
 /** An import that makes \`glomers test\` choose the host. */
 const SELECTING_IMPORTS = { shared: "node:net", isolated: "node:os" } as const;

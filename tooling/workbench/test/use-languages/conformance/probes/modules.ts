@@ -9,6 +9,10 @@ export const PURE_MODULES: Subject = {
       const emitter = new (class extends events {})();
       setTimeout(() => emitter.emit("done", 1), 1);
       return [events === EventEmitter, await once(emitter, "done")];`,
+    "a package can replace an export of a future Node": `
+      import util from "node:util";
+      util.futureHelper = () => "polyfill";
+      return util.futureHelper();`,
     "assert can be called": `
       import assert from "node:assert/strict";
       assert(true);
