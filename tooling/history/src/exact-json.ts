@@ -180,3 +180,8 @@ function printWithExactNumbers(value: ExactJson): string {
   );
   return `{${entries.join(",")}}`;
 }
+
+/** A faster `JSON.stringify` for short names. */
+export function quote(text: string): string {
+  return /^[\w-]*$/.test(text) ? `"${text}"` : JSON.stringify(text);
+}

@@ -20,44 +20,60 @@ export function isReordered(keys: readonly string[]): boolean {
   return keys.length > MAX_INSERTION_ORDER_KEYS;
 }
 
-/**
- * Returns keys in Maelstrom's order. Keys with equal hashes keep their order, as they do in Clojure.
- *
- * Positions in the trie are uniformly distributed, so a counting sort on their leading bits leaves only
- * neighbours to swap. That takes linear time, and a node may send thousands of keys in every message.
- */
+interface KnownOrder {
+  readonly type: KeyType;
+  readonly keys: readonly string[];
+  readonly ordered: readonly string[];
+}
+
+const CACHE_SLOTS = 64;
+
+/** Recent results, by key count. A node typically sends the same keys to each peer, and again in each round. */
+const knownOrders = new Map<number, KnownOrder>();
+
+/** Returns keys in Maelstrom's order. Keys with equal hashes keep their order. */
 export function orderKeys(keys: readonly string[], type: KeyType): readonly string[] {
   if (!isReordered(keys)) return keys;
-  const hash = type === "keyword" ? hashKeyword : hashString;
+  const slot = keys.length % CACHE_SLOTS;
+  const known = knownOrders.get(slot);
+  if (known?.type === type && areSameKeys(known.keys, keys)) return known.ordered;
+  const ordered = sortByHash(keys, type === "keyword" ? hashKeyword : hashString);
+  knownOrders.set(slot, { type, keys, ordered });
+  return ordered;
+}
+
+function areSameKeys(a: readonly string[], b: readonly string[]): boolean {
+  return a.length === b.length && a.every((key, index) => key === b[index]);
+}
+
+const EMPTY = -1;
+
+/**
+ * Sorts keys by their position in the trie, in linear time. Positions are uniformly distributed, so each key
+ * lands near its final place in a sparse table, and displaces few others (Amble and Knuth, "Ordered hash
+ * tables", 1974).
+ */
+function sortByHash(keys: readonly string[], hash: (key: string) => number): readonly string[] {
   const positions = keys.map((key) => toTriePosition(hash(key)));
-  return sortUniformValues(positions).map((index) => keys[index] ?? "");
-}
-
-/** Returns the indices of uniformly distributed 32-bit integers, in ascending order of value. It is stable. */
-function sortUniformValues(values: readonly number[]): readonly number[] {
-  const shift = Math.clz32(values.length);
-  const bucketSizes = new Array<number>(2 ** (32 - shift)).fill(0);
-  for (const value of values) bucketSizes[value >>> shift] = (bucketSizes[value >>> shift] ?? 0) + 1;
-  let start = 0;
-  const nextSlots = bucketSizes.map((size) => {
-    start += size;
-    return start - size;
-  });
-  const sorted = new Array<number>(values.length).fill(NO_INDEX);
-  for (const [index, value] of values.entries()) {
-    let slot = nextSlots[value >>> shift] ?? 0;
-    nextSlots[value >>> shift] = slot + 1;
-    for (; slot > 0; slot--) {
-      const previous = sorted[slot - 1] ?? NO_INDEX;
-      if (previous === NO_INDEX || (values[previous] ?? 0) <= value) break;
-      sorted[slot] = previous;
+  const slotsPerPosition = (2 * keys.length) / 2 ** 32;
+  // The last third of the table takes the keys that overflow.
+  const table = new Array<number>(3 * keys.length).fill(EMPTY);
+  for (let index = 0; index < keys.length; index++) {
+    const position = positions[index] ?? 0;
+    let slot = Math.floor(position * slotsPerPosition);
+    while (table[slot] !== EMPTY && (positions[table[slot] ?? 0] ?? 0) <= position) slot += 1;
+    for (let moved = index; moved !== EMPTY; slot++) {
+      const displaced = table[slot] ?? EMPTY;
+      table[slot] = moved;
+      moved = displaced;
     }
-    sorted[slot] = index;
   }
-  return sorted;
+  const ordered: string[] = [];
+  for (const index of table) {
+    if (index !== EMPTY) ordered.push(keys[index] ?? "");
+  }
+  return ordered;
 }
-
-const NO_INDEX = -1;
 
 /** The trie branches on five bits of a hash at a time, lowest first. The last level has the remaining two. */
 function toTriePosition(hash: number): number {

@@ -70,6 +70,10 @@ test("reordering changes no value, and does not depend on the sender's order", (
   );
 });
 
+test("a number beyond the range of a double is still printed as JSON", () => {
+  expect(printReceivedLine(toMessage(readExactJson('{"v":1e999}')))).toBe(toLine('{"v":null}'));
+});
+
 test.each(["c1", "lin-kv"])("a message to %s is shown as the node sent it", (dest) => {
   expect(printExactJson(viewReceivedBody(toMessage(readExactJson(LOG_BODY), dest)))).toBe(LOG_BODY);
 });

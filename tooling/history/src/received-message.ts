@@ -1,5 +1,6 @@
 /** A message as a node receives it, with the keys of large objects in Maelstrom's order (key-order.ts). */
 import type { Json } from "@gossip-glomers/protocol";
+import { getOrAdd } from "./collections/get-or-add.ts";
 import { setOwn } from "./datum.ts";
 import {
   type ExactJson,
@@ -7,6 +8,7 @@ import {
   isExactList,
   isExactRecord,
   printExactJson,
+  quote,
   roundedJson,
 } from "./exact-json.ts";
 import { isReordered, type KeyType, orderKeys } from "./key-order.ts";
@@ -17,12 +19,9 @@ type Message = Pick<SendEvent, "id" | "src" | "dest" | "body" | "keepsKeyOrder">
 
 /** Returns the line that a node reads from stdin, without a newline. */
 export function printReceivedLine({ id, src, dest, body, keepsKeyOrder }: Message): string {
+  const bodyText = keepsKeyOrder ? printExactJson(body) : printInOrder(body, "keyword");
   // The envelope's keys are in Maelstrom's order too.
-  const message = { id, src, dest, body };
-  if (keepsKeyOrder) return printExactJson(message);
-  if (canStringify(body)) return JSON.stringify(message);
-  const bodyText = printInOrder(body, "keyword");
-  return `{"id":${id},"src":${JSON.stringify(src)},"dest":${JSON.stringify(dest)},"body":${bodyText}}`;
+  return `{"id":${id},"src":${quote(src)},"dest":${quote(dest)},"body":${bodyText}}`;
 }
 
 /** Whether `JSON.stringify`, which is much faster than `printInOrder`, prints the same text. */
@@ -45,18 +44,32 @@ function canStringify(value: ExactJson): boolean {
 }
 
 function printInOrder(value: ExactJson, keyType: KeyType): string {
-  if (typeof value === "boolean" || typeof value === "number") return `${value}`;
+  if (typeof value === "boolean" || Number.isFinite(value)) return `${value}`;
+  if (typeof value === "string") return quote(value);
   if (isExactList(value)) {
     if (canStringify(value)) return JSON.stringify(value);
     return `[${value.map((item) => printInOrder(item, "string")).join(",")}]`;
   }
   if (!isExactRecord(value)) return printExactJson(value);
+  const keys = orderKeys(Object.keys(value), keyType);
+  const prefixes = isReordered(keys)
+    ? getOrAdd(knownPrefixes, keys, () => keys.map(toPrefix))
+    : keys.map(toPrefix);
   let fields = "";
-  for (const key of orderKeys(Object.keys(value), keyType)) {
+  for (let index = 0; index < keys.length; index++) {
+    const field = value[keys[index] ?? ""];
+    if (field === undefined) continue;
     if (fields !== "") fields += ",";
-    fields += `${JSON.stringify(key)}:${printInOrder(value[key] ?? null, "string")}`;
+    fields += prefixes[index] + printInOrder(field, "string");
   }
   return `{${fields}}`;
+}
+
+/** The text before each value of a large object. `orderKeys` returns the same list while the keys repeat. */
+const knownPrefixes = new WeakMap<readonly string[], readonly string[]>();
+
+function toPrefix(key: string): string {
+  return `${quote(key)}:`;
 }
 
 /** Returns what `JSON.parse` makes of a received body. It is a deep copy, so the node may mutate it. */

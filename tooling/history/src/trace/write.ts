@@ -12,6 +12,7 @@ import {
   isExactList,
   isExactRecord,
   printExactJson,
+  quote,
 } from "../exact-json.ts";
 import type { Operation } from "../operation.ts";
 import { datumToJson } from "./datum-json.ts";
@@ -108,10 +109,6 @@ function printBody(body: ExactJson): string {
 function printValue(value: ExactJson): string {
   if (typeof value === "string") return quote(value);
   return Number.isFinite(value) ? `${value}` : printExactJson(sortKeys(value));
-}
-
-function quote(text: string): string {
-  return /^[\w-]*$/.test(text) ? `"${text}"` : JSON.stringify(text);
 }
 
 /** `JSON.stringify` omits the fields that are undefined. */
