@@ -1,6 +1,6 @@
-import type { LineFact } from "@gossip-glomers/history";
+import { type LineFact, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { describeExecution, describeFact } from "./describe-code.ts";
+import { describeExecution, describeFact, listMessageNotes } from "./describe-code.ts";
 
 test.each<[LineFact, string]>([
   [
@@ -25,4 +25,17 @@ test.each<[LineFact, string]>([
 
 test("an execution that handles no message is named by its time", () => {
   expect(describeExecution({ node: "n1", message: null, at: 2.1e9 }, null)).toBe("n1 runs at 2.1 s");
+});
+
+test("a large object is quoted in Maelstrom's order only where a node received it", () => {
+  const log = Object.fromEntries(Array.from({ length: 9 }, (_, offset) => [offset, 0]));
+  const run = runOfEvents([
+    { kind: "send", at: 0, id: 0, src: "n0", dest: "n1", body: { type: "sync", log } },
+  ]);
+  const listKeys = (node: string) =>
+    listMessageNotes([0], node, run)[0]
+      ?.text.match(/\d(?=")/g)
+      ?.join("");
+  expect(listKeys("n0")).toBe("012345678");
+  expect(listKeys("n1")).toBe("348756102");
 });

@@ -2,6 +2,7 @@
 import { formatDuration } from "@gossip-glomers/diagnostics";
 import {
   bodyField,
+  type ExactJson,
   type ExecutedLine,
   type Execution,
   hasPlace,
@@ -12,10 +13,10 @@ import {
   printExactJson,
   type Run,
   type RunCode,
-  type SendEvent,
   type SourceLocation,
   senderOf,
   typeOf,
+  viewReceivedBody,
 } from "@gossip-glomers/history";
 import { formatSeconds, formatSource } from "../format.ts";
 import { readStatement } from "./statement.ts";
@@ -70,7 +71,7 @@ export function describeExecution(
   if (handled === undefined) return title;
   const msgId = showsMessageId ? bodyField(handled, "msg_id") : undefined;
   const idNote = msgId === undefined ? "" : ` with msg_id ${printExactJson(msgId)}`;
-  return `${title} from ${senderOf(handled)}${idNote}: ${summarizeBody(handled)}`;
+  return `${title} from ${senderOf(handled)}${idNote}: ${summarizeBody(viewReceivedBody(handled))}`;
 }
 
 interface PassageStart {
@@ -125,7 +126,8 @@ export function listMessageNotes(ids: readonly number[], node: string, run: Run 
     if (message === undefined) continue;
     const direction = senderOf(message) === node ? "sent" : "received";
     const arrow = direction === "sent" ? `→ ${message.dest}` : "←";
-    notes.push({ text: `${arrow} ${summarizeBody(message)}`, direction });
+    const body = direction === "sent" ? message.body : viewReceivedBody(message);
+    notes.push({ text: `${arrow} ${summarizeBody(body)}`, direction });
   }
   return notes;
 }
@@ -161,7 +163,7 @@ export function listWaitNotes(visits: readonly ExecutedLine[]): string[] {
   return [waits.length === 1 ? note : `${note} in ${waits.length} passes`];
 }
 
-function summarizeBody({ body }: SendEvent): string {
+function summarizeBody(body: ExactJson): string {
   if (!isExactRecord(body)) return printExactJson(body);
   const { type, msg_id: _id, in_reply_to: _requestId, ...fields } = body;
   const name = typeof type === "string" ? type : "without a type";
