@@ -4,6 +4,9 @@ import type { DebugInfo, Origin } from "../run/program.ts";
 
 const BASE64_DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
+/** Kept apart from its comment, or tools such as Vite would take that comment for this file's own source map. */
+const MAP_DIRECTIVE = "sourceMappingURL";
+
 /** @param origins - with absolute paths. Absent if the compiled lines match the file's. */
 export function createDebugInfo(file: string, origins?: readonly (Origin | undefined)[]): DebugInfo {
   if (origins === undefined) return { file, comment: "" };
@@ -19,7 +22,7 @@ export function createDebugInfo(file: string, origins?: readonly (Origin | undef
   });
   const sources = files.map((path) => pathToFileURL(path).href);
   const map = Buffer.from(JSON.stringify({ version: 3, sources, names: [], mappings: lines.join(";") }));
-  return { file, comment: `\n//# sourceMappingURL=data:application/json;base64,${map.toString("base64")}` };
+  return { file, comment: `\n//# ${MAP_DIRECTIVE}=data:application/json;base64,${map.toString("base64")}` };
 }
 
 /** Encodes a number for a source map (ECMA-426): the sign in the lowest bit, and five bits per digit. */
