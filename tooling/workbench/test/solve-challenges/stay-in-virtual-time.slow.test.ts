@@ -101,20 +101,20 @@ describe("the budget", () => {
 
   it("does not move a node that resends acknowledged values for ever, which fails with its listing", async () => {
     const node = `import { createInterface } from "node:readline";
-      const values = [];
+      const values = new Set();
       const send = (src, dest, body) => console.log(JSON.stringify({ src, dest, body }));
       createInterface({ input: process.stdin }).on("line", (line) => {
         const { src, dest, body } = JSON.parse(line);
         if (body.in_reply_to !== undefined) return;
-        if (body.message !== undefined) values.push(body.message);
+        if (body.message !== undefined) values.add(body.message);
         if (body.type === "broadcast") {
           const gossip = { type: "gossip", message: body.message, msg_id: body.message + 1 };
-          setInterval(() => send(dest, dest === "n0" ? "n1" : "n0", gossip), 2);
+          for (let timer = 0; timer < 12; timer++) setInterval(send, 2, dest, dest === "n0" ? "n1" : "n0", gossip);
         }
-        const messages = body.type === "read" ? values : undefined;
+        const messages = body.type === "read" ? [...values] : undefined;
         send(dest, src, { type: body.type + "_ok", in_reply_to: body.msg_id, messages });
       });`;
-    const part = { ...SHORT_ECHO, args: "-w broadcast --node-count 2 --time-limit 1 --rate 110 --latency 5" };
+    const part = { ...SHORT_ECHO, args: "-w broadcast --node-count 2 --time-limit 1 --rate 20 --latency 5" };
     const result = await runEcho(createProject({ "node.mjs": node }), "node.mjs", {
       part,
       isOfficialOnly: true,
@@ -122,7 +122,10 @@ describe("the budget", () => {
     expect(result).toMatchObject({
       outcome: "failed",
       moves: [],
-      report: { findings: [{ kind: "flood" }], text: expect.stringMatching(/node\.mjs:10 +setInterval/) },
+      report: {
+        findings: expect.arrayContaining([expect.objectContaining({ kind: "flood" })]),
+        text: expect.stringMatching(/node\.mjs:3 {2}const send/),
+      },
     });
   });
 
