@@ -141,6 +141,22 @@ describeOnPythons("a program", (createProgram) => {
     expect((await run(flags)).events.map(traceLine)).toEqual(first.events.map(traceLine));
   });
 
+  test("receives the keys of a large object in Maelstrom's order", async () => {
+    const text = `
+      import json, sys
+      from serving import reply, report
+      reply(sys.stdin.readline())
+      body = {"type": "log", "log": {offset: 0 for offset in range(9)}}
+      print(json.dumps({"src": "n0", "dest": "n0", "body": body}), flush=True)
+      for line in sys.stdin:
+          body = json.loads(line)["body"]
+          if "log" in body:
+              report("keys", "".join(body["log"]))
+          else:
+              reply(line)`;
+    expect(readReports(await load(createProgram(text))()).keys).toBe("348756102");
+  });
+
   test("repeats its chance in other processes, and changes it with the seed", async () => {
     const program = createProgram(CHANCE);
     const run = load(program);
