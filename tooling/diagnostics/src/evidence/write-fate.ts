@@ -6,21 +6,14 @@
  *
  *     never-sent    no message with it was addressed to the reader
  *     lost          the network dropped every such message
- *     late          the first one arrived after the read
+ *     late          the first one arrived after the reader had replied
  *     received      it arrived before the read, so the reader ignored it
  *
  * A *carrier* is a message that contains the write. Each workload lists the carriers, and says how reliable
  * its list is. We report `received` only for a definite carrier, and `never-sent` only if the list is
  * complete. causes/lost-write.ts describes the result.
  */
-import {
-  isBetweenNodes,
-  Journal,
-  type Run,
-  type SendEvent,
-  senderOf,
-  type TracePosition,
-} from "@gossip-glomers/history";
+import { Journal, type Run, type SendEvent, senderOf, type TracePosition } from "@gossip-glomers/history";
 import { listReactions } from "./handler-activity.ts";
 import { listServiceCalls } from "./service-calls.ts";
 
@@ -98,24 +91,15 @@ export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fa
     return { kind: "lost", carrier, attempts, isFinal };
   }
   if (firstDelivered !== undefined) {
-    const isLate = isTooLate(journal, firstDelivered, reader);
+    // A node may wait for a peer, a service or a timer during a read. So a message that arrives between the
+    // request and the reply may have been in time, and the trace cannot tell.
+    const isLate = journal.arrivalPosition(firstDelivered) > reader.end;
     return isLate ? { kind: "late", carrier: firstDelivered } : undefined;
   }
 
   // A service can pass a write on without any message between the nodes.
   const wasNeverSent = lastAttempt === undefined && carriers.isComplete && listServiceCalls(run).length === 0;
   return wasNeverSent ? { kind: "never-sent" } : undefined;
-}
-
-/**
- * Whether a message that arrived after the read's request came too late for the read. A node may ask its peers
- * while it handles a read, and whatever arrives before it replies is then in time. If it asked nobody, the
- * message was merely queued behind the request, as often happens in real time.
- */
-function isTooLate(journal: Journal, message: SendEvent, reader: Reader): boolean {
-  const arrival = journal.arrivalPosition(message);
-  const mayHaveAsked = journal.sentBetween(reader.node, reader.start, arrival).some(isBetweenNodes);
-  return arrival > reader.end || !mayHaveAsked;
 }
 
 /**

@@ -16,7 +16,8 @@ test("a poll that passes a record on its way from a peer has that message as its
     run.builder.send("lin-kv", "n0", { type: "cas_ok", in_reply_to: 1 });
   });
   const copy = sendCopy(skipped);
-  run.send("n1", last).poll("n1", [...earlier, last], () => run.builder.deliver(copy));
+  run.send("n1", last).poll("n1", [...earlier, last]);
+  run.builder.deliver(copy);
   run.poll("n1", [...earlier, skipped, last]);
 
   const steps = run.diagnose()[0]?.story.steps ?? [];

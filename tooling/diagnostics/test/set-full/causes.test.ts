@@ -175,6 +175,15 @@ test("does not say that a value was late if the reader asked for it, and got it 
   expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
 });
 
+test("does not say that a value was late if it arrived unasked while the reader waited to reply", () => {
+  const run = new RunBuilder();
+  run.reply(run.callBroadcast("n1", 5), { type: "broadcast_ok" });
+  const read = run.wait(5000).call("n0", { type: "read" });
+  run.wait(50).send("n1", "n0", { type: "gossip", values: [5] });
+  run.wait(50).reply(read, { type: "read_ok", messages: [] }, { type: "ok", value: [], final: true });
+  expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
+});
+
 test("tells a node that sends nothing who its neighbours are", () => {
   const run = new RunBuilder();
   run.send("c9", "n0", { type: "topology", topology: { n0: ["n1"], n1: ["n0"] } });
