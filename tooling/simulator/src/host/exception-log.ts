@@ -47,7 +47,7 @@ function readFirstLine(error: unknown): string {
     const text = String(error);
     if (text === "[object Object]") return String(JSON.stringify(error));
     const line = text.split("\n", 1).join("");
-    // Jest's assertion errors inherit the name "Error", so only their class identifies them.
+    // Some assertion errors inherit the name "Error", so only their class identifies them.
     const className = String(Object(error).constructor?.name);
     return isFailedAssertion(className) ? line.replace(/^Error\b/, className) : line;
   } catch {

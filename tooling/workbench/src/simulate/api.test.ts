@@ -15,9 +15,12 @@ test("a wrapper that takes only server functions has the type of simulate", () =
   expectTypeOf<Wrapper>().toExtend<typeof api.simulate>();
 });
 
-test("simulate has one signature, so that a compiler blames a wrong option and not the module", () => {
-  // `Parameters` reads only the last overload, as TypeScript 7 does for its error message.
-  expectTypeOf<URL>().toExtend<Parameters<typeof api.simulate>[0]>();
+test("a wrapper can call the server that it takes from the parameters of simulate", () => {
+  expectTypeOf<Parameters<typeof api.simulate>[0]>().toEqualTypeOf<api.Server>();
+});
+
+test("a hand-written run needs no warnings", () => {
+  expectTypeOf<Omit<api.SimulatedRun, "warnings">>().toExtend<api.SimulatedRun>();
 });
 
 test("the engine accepts the published invariants", () => {

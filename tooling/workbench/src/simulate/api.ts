@@ -98,8 +98,11 @@ export interface SimulatedRun {
   readonly latency: { readonly median: number; readonly max: number };
   /** Kafka: the longest time by which a poll was behind. NaN for other workloads. */
   readonly worstLag: number;
-  /** The warnings about this run, such as an uncaught exception or a scripted fault that never fired. */
-  readonly warnings: readonly string[];
+  /**
+   * The warnings about this run, such as an uncaught exception or a scripted fault that never fired. `simulate`
+   * always sets this. It is optional so that a hand-written run may omit it.
+   */
+  readonly warnings?: readonly string[];
   /** Maelstrom's `results.edn`, as JSON. */
   readonly results: Json;
   /** Operations of clients and the nemesis, in the order of their start. */
@@ -129,15 +132,14 @@ export interface SimulatedMessage {
   readonly receivedAt: number | null;
 }
 
-// This is a method, so that a wrapper that takes only functions is assignable to `typeof simulate`.
-interface Simulator {
+// The overloads are methods, so that a wrapper that takes only functions is assignable to `typeof simulate`.
+interface Overloads {
   /**
    * Runs a module in virtual time as `--module` does, once per seed. Fails at the first invalid run, or if an
    * assertion fails inside a node. Prints warnings to stderr.
    *
    * @param module - a `URL`, such as `new URL("./server.ts", import.meta.url)`, or a path relative to the
-   * working directory. A server function runs in the test's thread instead. Its nodes share their modules, and
-   * only their time and randomness are simulated.
+   * working directory. The type includes `Server` so that a wrapper can forward either form.
    * @param also - further checks of each valid run; if it throws, the error is reported with the seed
    * @throws {Error} with the failure, its cause, the code that ran, and a command that shows the run
    */
@@ -148,5 +150,24 @@ interface Simulator {
   ): Promise<void>;
 }
 
+// This overload must be declared last, because wrappers read it with `Parameters<typeof simulate>`. It must also
+// be tried first, because TypeScript 7 reports only the last failed overload, and would blame a URL for a
+// misspelt option. A second declaration of the interface has both effects.
+interface Overloads {
+  /**
+   * Runs a server function in the test's thread, once per seed. Fails at the first invalid run, or if an
+   * assertion fails inside a node. The nodes share their modules, and only their time and randomness are
+   * simulated.
+   *
+   * @param also - further checks of each valid run; if it throws, the error is reported with the seed
+   * @throws {Error} with the failure, its cause, and a command that shows the run
+   */
+  simulate(
+    server: Server,
+    options: SimulateOptions<AnyWorkload>,
+    also?: (run: SimulatedRun) => void | Promise<void>,
+  ): Promise<void>;
+}
+
 /** Runs a module or a server function in virtual time, once per seed, and fails at the first invalid run. */
-export declare const simulate: Simulator["simulate"];
+export declare const simulate: Overloads["simulate"];

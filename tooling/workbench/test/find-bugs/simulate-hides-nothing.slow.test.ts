@@ -1,5 +1,6 @@
 /** `simulate` fails for a node's assertion, and warns about whatever else makes a pass doubtful. */
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
@@ -9,6 +10,14 @@ import { simulate } from "../../src/simulate/simulate.ts";
 import { server as gossip } from "../fixtures/gossip.mjs";
 import { glomers } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
+
+declare module "vitest" {
+  interface Matchers<R, T> {
+    toBeBalanced(): R;
+  }
+}
+
+expect.extend({ toBeBalanced: (count) => ({ pass: count !== 3, message: () => "out of balance" }) });
 
 const ECHO = { workload: "echo", nodes: 1, seeds: 1, timeLimit: 1 } as const;
 
@@ -56,6 +65,7 @@ describe("a failed assertion fails the test, and shows its line", () => {
   test.each<[string, (node: Node, count: number) => unknown]>([
     ["a handler", (_, count) => assert.ok(count !== 3, "out of balance")],
     ["a handler, from Vitest", (_, count) => expect(count, "out of balance").not.toBe(3)],
+    ["a handler, from a custom matcher", (_, count) => expect(count).toBeBalanced()],
     ["node.every", (node) => node.every(100, () => assert.fail("out of balance"))],
     ["a timer", () => setTimeout(() => assert.fail("out of balance"), 1)],
     ["a promise", (node) => node.sleep(1).then(() => assert.fail("out of balance"))],
@@ -71,6 +81,13 @@ describe("a failed assertion fails the test, and shows its line", () => {
     await expect(simulate(createEcho(statements, `${CHECK} let requests = 0;`), ECHO)).rejects.toThrow(
       /^[^\n]*out of balance/,
     );
+  });
+
+  test("unless it is the node's own kind of error", async () => {
+    const readStderr = captureStderr();
+    const preamble = "class SamlAssertionError extends Error {} let count = 0;";
+    await simulate(createEcho('if (++count === 2) throw new SamlAssertionError("expired");', preamble), ECHO);
+    expect(readStderr()).toContain("expired");
   });
 
   test("unless the node catches it", async () => {
@@ -153,4 +170,14 @@ test("a module's failure offers a command that shrinks it to a test", async () =
   expect(command).toBe("shrink");
   onTestFinished(() => rmSync(join(folder, "../.."), { recursive: true }));
   expect((await glomers(dirname(path), command, folder)).out).toContain("test.txt");
+});
+
+test("TypeScript blames a misspelt option, and not the module's URL", () => {
+  const folder = createLibraryProject({
+    "typo.ts": `import { simulate } from "@gossip-glomers/workbench/simulate";
+      simulate(new URL("file:///server.js"), { workload: "echo", seed: 1 });`,
+  });
+  const tsc = join(import.meta.dirname, "../../../../node_modules/typescript/bin/tsc");
+  const args = [tsc, "--noEmit", "--module", "nodenext", "--skipLibCheck", "typo.ts"];
+  expect(spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" }).stdout).toContain("'seeds'");
 });
