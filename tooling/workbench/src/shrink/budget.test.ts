@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { TestSubject } from "../program/resolved-subject.ts";
-import { chooseBudget } from "./budget.ts";
+import { chooseBudget, chooseHardeningBudget } from "./budget.ts";
 
 const subject: TestSubject = { kind: "function", server: () => {} };
 
@@ -12,4 +12,8 @@ test("in virtual time, the default budget counts events, and failures share it",
 
 test("an explicit budget is only a time limit", () => {
   expect(chooseBudget(subject, 8, 2)).toEqual({ ms: 4000 });
+});
+
+test("hardening gets only the time that the search has left", () => {
+  expect(chooseHardeningBudget(chooseBudget(subject, 8), 0)).toEqual({ ms: 0 });
 });

@@ -18,6 +18,9 @@ const MAX_EVENTS = 600_000;
 /** Stops a search whose work the events do not reflect. A machine that is merely busy should not reach it. */
 const BACKSTOP_SECONDS = 300;
 
+/** A hardening step gets this fraction of the events in addition, because the search may use them all. */
+const HARDENING_FRACTION = 0.1;
+
 /**
  * @param seconds - the value of `--budget`, or null for the default
  * @param failureCount - the number of failures that share the budget equally
@@ -30,4 +33,10 @@ export function chooseBudget(subject: TestSubject, seconds: number | null, failu
   const events =
     subject.kind === "guest" ? Math.min(MAX_EVENTS, subject.runtime.budget.messages) : MAX_EVENTS;
   return { ms: (BACKSTOP_SECONDS * 1000) / failureCount, events: events / failureCount };
+}
+
+/** Returns the budget for a step after the search. It gets no extra time, because `--budget` is a limit. */
+export function chooseHardeningBudget({ events }: Budget, remainingMs: number): Budget {
+  if (events === undefined) return { ms: remainingMs };
+  return { ms: remainingMs, events: events * HARDENING_FRACTION };
 }

@@ -12,7 +12,7 @@ import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { isPreemptible } from "../run/test.ts";
-import type { Budget } from "./budget.ts";
+import { type Budget, chooseHardeningBudget } from "./budget.ts";
 import { describeProgress } from "./describe-progress.ts";
 import { describeFailure, writeFailureRecord } from "./failure-record.ts";
 import { harden } from "./harden.ts";
@@ -34,9 +34,6 @@ import { Trials } from "./trials.ts";
  * to find one that fails reliably.
  */
 const REAL_TIME_SEARCH_FRACTION = 0.6;
-
-/** Hardening gets an extra budget of this fraction, because the search may use up the whole budget. */
-const HARDENING_FRACTION = 0.1;
 
 /** If the budget runs out, the report suggests multiplying it by this factor. */
 const BUDGET_GROWTH = 10;
@@ -60,7 +57,7 @@ export async function shrinkAndReport(
   const trials = new Trials(showsFailure, found, searchBudget, { signal });
   const { run: smallest, failures } = await shrink(found, trials);
   const isLimitedByTime = budget.events === undefined || trials.isPastTimeLimit;
-  const hardeningBudget = scaleBudget(budget, HARDENING_FRACTION);
+  const hardeningBudget = chooseHardeningBudget(budget, trials.remainingMs);
   const hardeningTrials = new Trials(showsFailure, found, hardeningBudget, { signal });
   const hardened = trials.isDeterministic ? await harden(smallest, hardeningTrials) : smallest;
   const shrunk = await withExperiments(await withSourceLines(hardened, { signal }), signal);
@@ -95,17 +92,14 @@ export async function shrinkAndReport(
   if (failures !== null) lines.push(`It fails in ${failures} of ${FINAL_REPEATS} runs.`);
   if (found.subject.kind === "bin") lines.push(...noteUnofficialFaults(shrunk));
   lines.push(describeRegressionTest(displayPath(testFile, directory), isPreempted));
-  lines.push(...(await offerSnippet({ ...shrunk, folder }, found, headline, hardeningBudget, context)));
+  const snippetBudget = chooseHardeningBudget(budget, trials.remainingMs);
+  lines.push(...(await offerSnippet({ ...shrunk, folder }, found, headline, snippetBudget, context)));
   const replayCommand = shortenReplayCommand(shrunk, folder, directory);
   if (replayCommand !== again) lines.push(...quoteScript(shrunk.options));
   output.print(`${lines.join("\n")}\n`);
   await saveCode(shrunk, folder, signal);
   printRun(withCommand(withWholeStory(shrunk, found), replayCommand), folder, context, { isBrief: true });
   return { ...shrunk, folder };
-}
-
-function scaleBudget({ ms, events }: Budget, fraction: number): Budget {
-  return { ms: ms * fraction, ...(events !== undefined && { events: events * fraction }) };
 }
 
 /**

@@ -80,8 +80,13 @@ export class Trials {
     return this.#controls.signal?.aborted === true;
   }
 
+  /** Negative once the time limit has passed. */
+  get remainingMs(): number {
+    return this.#budget.ms - (readClock() - this.#start);
+  }
+
   get isPastTimeLimit(): boolean {
-    return readClock() - this.#start > this.#budget.ms;
+    return this.remainingMs < 0;
   }
 
   /** Whether the search must stop. Ask only if there is more to try, because this sets `hasRunOutOfBudget`. */
