@@ -49,6 +49,8 @@ export function renderSnippet(
 ): string {
   const { subject, workloadFile, invariantsFile } = shrunk.options;
   const lines = [`import { simulate } from "${cli}/simulate";`, `import { test } from "${runner}";`];
+  // Node reads an import's specifier as a URL, whereas Vitest and Jest read it as a path.
+  const toSpecifier = runner === "node:test" ? toUrl : toExplicitPath;
   if (workloadFile !== null) lines.push(`import workload from ${quote(toSpecifier(workloadFile))};`);
   if (invariantsFile !== null) lines.push(`import invariants from ${quote(toSpecifier(invariantsFile))};`);
   if (subject.build !== undefined)
@@ -56,15 +58,17 @@ export function renderSnippet(
 
   // Jest gives its tests no signal.
   const hasSignal = runner !== "@jest/globals";
-  const specifier = quote(toSpecifier(file));
   const body = [
     "// Paths are relative to the folder in which glomers ran. Adjust them if this file is elsewhere.",
-    `const server = new URL(${specifier}, import.meta.url);`,
+    `const server = new URL(${quote(toUrl(file))}, import.meta.url);`,
   ];
   if (runner === "vitest") {
+    // TypeScript accepts a `.ts` specifier only with `allowImportingTsExtensions`. Vitest resolves both.
+    const compiled = file.replace(/\.([cm]?)ts$/, ".$1js");
     body.push(
-      "// This import makes Vitest rerun the test after an edit. It may fail outside a simulated node.",
-      `await import(${specifier}).catch(() => {});`,
+      "// This import makes Vitest rerun the test after an edit. It runs the module's top-level code outside",
+      "// the simulation, so remove it if that code has side effects, such as writing files.",
+      `await import(${quote(toSpecifier(compiled))}).catch(() => {});`,
     );
   }
   body.push("", "// The shrunk run.", ...renderCall(shrunk, hasSignal));
@@ -119,10 +123,14 @@ function listOtherArguments(options: TestOptions): readonly string[] {
   return words;
 }
 
+/** Adds `./` to a relative path, so that it is not taken for a package's name. */
+function toExplicitPath(file: string): string {
+  return isAbsolute(file) || /^\.\.?\//.test(file) ? file : `./${file}`;
+}
+
 /** Converts a path to a URL, relative if the path is. */
-function toSpecifier(file: string): string {
-  const escaped = file.replace(/[%#?]/g, encodeURIComponent);
-  return isAbsolute(file) || /^\.\.?\//.test(file) ? escaped : `./${escaped}`;
+function toUrl(file: string): string {
+  return toExplicitPath(file).replace(/[%#?]/g, encodeURIComponent);
 }
 
 function indent(line: string): string {

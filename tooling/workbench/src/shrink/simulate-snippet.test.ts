@@ -1,0 +1,25 @@
+import { parseTestArguments } from "@gossip-glomers/engine";
+import { expect, test } from "vitest";
+import { renderSnippet, type SnippetImports } from "./simulate-snippet.ts";
+
+function render(file: string, runner: SnippetImports["runner"]): string {
+  const options = parseTestArguments(["-w", "echo", "--module", file, "--invariants", "100% rules.js"]);
+  const shrunk = { options, seeds: [1] };
+  return renderSnippet({ title: "bug", file, shrunk, random: null }, { cli: "glomers", runner });
+}
+
+test.each([
+  ["node:test", "./100%25 rules.js"],
+  ["vitest", "./100% rules.js"],
+  ["@jest/globals", "./100% rules.js"],
+] as const)("%s gets specifiers that it can resolve", (runner, specifier) => {
+  expect(render("server.js", runner)).toContain(`from "${specifier}"`);
+});
+
+test.each([
+  ["100%.js", "./100%.js"],
+  ["server.ts", "./server.js"],
+  ["server.mts", "./server.mjs"],
+])("the import of %s suits both Vitest and TypeScript's default settings", (file, specifier) => {
+  expect(render(file, "vitest")).toContain(`import("${specifier}")`);
+});
