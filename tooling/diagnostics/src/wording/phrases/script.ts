@@ -17,7 +17,7 @@ export const SCRIPT_WORDING = {
   "advice-kill-needs-event":
     "A kill at an event fires only if the event occurs between the line's start and the end of the main phase, and --max-down allows it.",
   "advice-fault-needs-running-node":
-    "A fault is skipped if its nodes are already down or paused, or if it would exceed --max-down.",
+    "A fault is skipped if its nodes are already down, or if it would exceed --max-down. A pause also skips paused nodes.",
   "advice-fault-needs-message":
     "A link fault affects only the messages that are sent on its links between its start and its end.",
   "advice-cut-needs-link": "A cut must separate a node from another node, or from a service that is in use.",
