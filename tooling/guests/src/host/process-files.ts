@@ -35,6 +35,8 @@ export interface OpenFlags {
   /** With `create`: fail if the file exists. */
   readonly exclusive?: boolean;
   readonly truncate?: boolean;
+  /** Fail unless the path is a directory. */
+  readonly directory?: boolean;
   /** `O_SYNC`: every write is followed by an `fsync`. */
   readonly sync?: boolean;
 }
@@ -106,6 +108,7 @@ export class ProcessFiles {
 
   open(path: string, flags: OpenFlags): number {
     if (this.#openFiles.size >= MAX_OPEN_FILES) throw new DiskError("EMFILE", path);
+    if (flags.directory) this.#findDirectory(path);
     const entry = this.#findEntry(path);
     if (entry.inode === undefined && !flags.create) throw new DiskError("ENOENT", path);
     if (entry.inode !== undefined && flags.create && flags.exclusive) throw new DiskError("EEXIST", path);

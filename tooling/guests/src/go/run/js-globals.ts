@@ -100,9 +100,6 @@ function createFileSystem(system: GuestSystem, queueCallback: QueueCallback): ob
     open: withCallback((path: string, flags: number, permissions: number) => {
       const stream = STANDARD_STREAMS.get(path);
       if (stream !== undefined) return stream;
-      if (flags & OPEN_FLAGS.O_DIRECTORY && files.stat(path).kind !== "directory") {
-        throw new DiskError("ENOTDIR", path);
-      }
       return files.open(path, { ...decodeOpenFlags(flags), sync: (permissions & SYNC_PERMISSION_BIT) !== 0 });
     }),
     close: withCallback((descriptor: number) => {
@@ -168,6 +165,7 @@ function decodeOpenFlags(flags: number): OpenFlags {
     create: has(OPEN_FLAGS.O_CREAT),
     exclusive: has(OPEN_FLAGS.O_EXCL),
     truncate: has(OPEN_FLAGS.O_TRUNC),
+    directory: has(OPEN_FLAGS.O_DIRECTORY),
   };
 }
 

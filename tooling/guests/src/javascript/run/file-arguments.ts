@@ -76,6 +76,7 @@ export function parseFlags(given: unknown): OpenFlags {
       create: has(constants.O_CREAT),
       exclusive: has(constants.O_EXCL),
       truncate: has(constants.O_TRUNC),
+      directory: has(constants.O_DIRECTORY),
       sync: has(constants.O_SYNC | constants.O_DSYNC),
     };
   }
