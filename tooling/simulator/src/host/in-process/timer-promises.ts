@@ -1,4 +1,5 @@
 /** `node:timers/promises`, on any implementation of `node:timers`. It also runs in a browser. */
+import { createTypeError } from "./argument-checks.ts";
 import type { SimulatedTimer, Timers } from "./timers.ts";
 
 export type TimerPromises = Readonly<
@@ -18,6 +19,7 @@ export function createTimerPromises(timers: Timers): TimerPromises {
 
   /** Ticks that pass while the consumer is busy are yielded later, as in Node. */
   async function* setInterval(delayMs?: number, value?: unknown, { signal, ref = true }: TimerOptions = {}) {
+    checkSignal(signal);
     let dueTicks = 0;
     let wake = (): void => {};
     const onAbort = (): void => wake();
@@ -56,7 +58,7 @@ function waitForTimer(
   { signal, ref = true }: TimerOptions = {},
 ): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    if (signal?.aborted === true) throw createAbortError(signal);
+    checkSignal(signal);
     const onAbort = (): void => {
       timer.close();
       reject(createAbortError(signal));
@@ -68,6 +70,13 @@ function waitForTimer(
     if (!ref) timer.unref();
     signal?.addEventListener("abort", onAbort, { once: true });
   });
+}
+
+/** Throws if the signal has aborted, or is something else, such as its controller. */
+function checkSignal(signal: AbortSignal | undefined): void {
+  if (signal === undefined) return;
+  if (!("aborted" in Object(signal))) throw createTypeError("options.signal", "an AbortSignal", signal);
+  if (signal.aborted) throw createAbortError(signal);
 }
 
 function createAbortError(signal: AbortSignal | undefined): Error {
