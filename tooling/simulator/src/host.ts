@@ -13,6 +13,7 @@ export { assertFunction, assertInteger, createTypeError } from "./host/in-proces
 export {
   createDateFormatHandler,
   createDateHandler,
+  createEventHandler,
   createHrtime,
   createTemporalNow,
 } from "./host/in-process/clocks.ts";

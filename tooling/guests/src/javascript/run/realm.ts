@@ -9,12 +9,13 @@ import {
   moveMessagePortToContext,
   receiveMessageOnPort,
 } from "node:worker_threads";
-import { getOrAdd } from "@gossip-glomers/history";
+import { getOrAdd, NS_PER_MS } from "@gossip-glomers/history";
 import {
   assertFunction,
   createAbortSignal,
   createDateFormatHandler,
   createDateHandler,
+  createEventHandler,
   createTemporalNow,
   GLOBAL_KINDS,
   type Random,
@@ -183,6 +184,12 @@ export class Realm {
     global.Date = new Proxy(global.Date, createDateHandler(now));
     global.Date.prototype.constructor = global.Date;
     global.Intl.DateTimeFormat = new Proxy(global.Intl.DateTimeFormat, createDateFormatHandler(now));
+    // Avoid `readClock`, so that creating an event does not change the run.
+    const peekUptime = (): number =>
+      Math.max(0, this.#parts.system.now() - this.#parts.startedAt) / NS_PER_MS;
+    for (const name of ["Event", "CustomEvent"] as const) {
+      defineLazily(global, name, () => new Proxy(globalThis[name], createEventHandler(peekUptime)));
+    }
     const temporal: { Now: object } | undefined = Reflect.get(global, "Temporal");
     if (temporal === undefined) return;
     const simulatedNow = createTemporalNow(temporal, now);

@@ -32,6 +32,25 @@ export function createDateFormatHandler(now: ReadWallClock): ProxyHandler<typeof
   };
 }
 
+/**
+ * Makes a proxy of `Event` or `CustomEvent` take `timeStamp` from the given clock.
+ * @param now - replaces `performance.now`. Returns undefined if the caller should see the real time.
+ */
+export function createEventHandler<Class extends typeof Event>(
+  now: () => number | undefined,
+): ProxyHandler<Class> {
+  return {
+    construct(target, args, newTarget) {
+      const event: Event = Reflect.construct(target, args, newTarget);
+      return Object.defineProperties(event, {
+        timeStamp: { value: now() ?? event.timeStamp, writable: true, configurable: true },
+        // The prototype refers to the real class, which is not equal to its proxy.
+        constructor: { value: newTarget, writable: true, configurable: true },
+      });
+    },
+  };
+}
+
 /** Returns a replacement for `Temporal.Now`. */
 export function createTemporalNow(temporal: unknown, now: () => number): object {
   const { Instant, Now } = Object(temporal);

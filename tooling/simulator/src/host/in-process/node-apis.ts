@@ -25,15 +25,16 @@ const WEB_STREAMS = "ReadableStream TextDecoderStream TextEncoderStream Transfor
 const GLOBALS: Names = {
   // Importing `undici` requires `Blob`, `File` and `MessagePort`.
   pure: `AbortController AggregateError Array ArrayBuffer AsyncDisposableStack Atomics BigInt BigInt64Array
-    BigUint64Array Blob Boolean Buffer CustomEvent DOMException DataView DisposableStack Error EvalError Event
+    BigUint64Array Blob Boolean Buffer DOMException DataView DisposableStack Error EvalError
     EventTarget File FinalizationRegistry Float16Array Float32Array Float64Array Function Infinity Int16Array
     Int32Array Int8Array Iterator JSON Map MessagePort NaN Number Object Promise Proxy RangeError ReferenceError
     Reflect RegExp Set SharedArrayBuffer String SuppressedError Symbol SyntaxError TextDecoder TextEncoder TypeError
     URIError URL URLSearchParams Uint16Array Uint32Array Uint8Array Uint8ClampedArray WeakMap WeakRef WeakSet atob
     btoa decodeURI decodeURIComponent encodeURI encodeURIComponent escape eval gc isFinite isNaN parseFloat parseInt
     undefined unescape ${WEB_STREAMS}`,
-  simulated: `AbortSignal Date Intl Math Temporal WebAssembly clearImmediate clearInterval clearTimeout console crypto
-    global globalThis performance process queueMicrotask setImmediate setInterval setTimeout structuredClone`,
+  simulated: `AbortSignal CustomEvent Date Event Intl Math Temporal WebAssembly clearImmediate clearInterval
+    clearTimeout console crypto global globalThis performance process queueMicrotask setImmediate setInterval
+    setTimeout structuredClone`,
   unsupported: "BroadcastChannel MessageChannel WebSocket fetch",
   unsimulated: `CloseEvent CompressionStream Crypto CryptoKey DecompressionStream ErrorEvent FormData Headers
     MessageEvent Navigator Performance PerformanceEntry PerformanceMark PerformanceMeasure PerformanceObserver

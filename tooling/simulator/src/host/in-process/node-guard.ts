@@ -10,7 +10,7 @@ import { createRequire, syncBuiltinESMExports } from "node:module";
 import { isAbsolute, relative } from "node:path";
 import { runInThisContext } from "node:vm";
 import { parseStack } from "@gossip-glomers/history";
-import { createDateFormatHandler, createDateHandler } from "./clocks.ts";
+import { createDateFormatHandler, createDateHandler, createEventHandler } from "./clocks.ts";
 import type { NodeGuard } from "./in-process-host.ts";
 import { EXPORT_KINDS, listFunctions } from "./node-apis.ts";
 import { bindToNode, currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
@@ -67,6 +67,8 @@ function replaceGlobals(): readonly Undo[] {
   return [
     ...redirectGlobals(),
     wrap(globalThis, "Date", createDateHandler(readNodeTime)),
+    wrap(globalThis, "Event", createEventHandler(readNodeUptime)),
+    wrap(globalThis, "CustomEvent", createEventHandler(readNodeUptime)),
     redirectTimeOrigin(),
     keepTicksInNode(realProcess),
     forbidExit("exit"),
@@ -93,6 +95,7 @@ function redirectGlobals(): readonly Undo[] {
     wrap(Intl, "DateTimeFormat", createDateFormatHandler(readNodeTime)),
     redirect(Math, "random", (globals) => globals.Math.random),
     redirect(performance, "now", (globals) => globals.performance.now),
+    ...redirectUserTiming(),
     redirect(crypto, "randomUUID", (globals) => globals.crypto.randomUUID),
     redirect(crypto, "getRandomValues", (globals) => globals.crypto.getRandomValues),
   ];
@@ -204,11 +207,7 @@ function redirect(
  * Replaces a function with a proxy, unless it already is one of ours. A run may still find a plain function
  * after `redirectBuiltins`, because a test runner's fake timers replace the same globals.
  */
-function wrap<Target extends CallableFunction>(
-  owner: object,
-  key: string,
-  handler: ProxyHandler<Target>,
-): Undo {
+function wrap<Target extends object>(owner: object, key: string, handler: ProxyHandler<Target>): Undo {
   const original: Target | undefined = Reflect.get(owner, key);
   if (typeof original !== "function" || proxies.has(original)) return () => {};
   const proxy = new Proxy(original, handler);
@@ -223,6 +222,30 @@ function isRealTimer(timer: unknown): boolean {
 
 function readNodeTime(): number | undefined {
   return currentNode()?.globals.Date.now();
+}
+
+function readNodeUptime(): number | undefined {
+  return currentNode()?.globals.performance.now();
+}
+
+/** Passes the node's time to `performance.mark` and `measure` wherever they would default to the real clock. */
+function redirectUserTiming(): readonly Undo[] {
+  const mark: Trap = (target, self, args) => {
+    const now = readNodeUptime();
+    if (now === undefined || args.length === 0) return Reflect.apply(target, self, args);
+    const options = Object(args[1]);
+    return Reflect.apply(target, self, [args[0], { ...options, startTime: options.startTime ?? now }]);
+  };
+  const measure: Trap = (target, self, args) => {
+    const now = readNodeUptime();
+    const [name, startOrOptions, endMark] = args;
+    const { start, end, duration, detail } = Object(startOrOptions);
+    const hasEnd = (endMark ?? end) !== undefined || (start !== undefined && duration !== undefined);
+    if (now === undefined || args.length === 0 || hasEnd) return Reflect.apply(target, self, args);
+    const startMark = typeof startOrOptions === "string" ? startOrOptions : start;
+    return Reflect.apply(target, self, [name, { start: startMark, end: now, detail }]);
+  };
+  return [wrap(performance, "mark", { apply: mark }), wrap(performance, "measure", { apply: measure })];
 }
 
 function redirectTimeOrigin(): Undo {

@@ -11,6 +11,7 @@ import { assertFunction } from "./argument-checks.ts";
 import {
   createDateFormatHandler,
   createDateHandler,
+  createEventHandler,
   createHrtime,
   createTemporalNow,
   type Hrtime,
@@ -25,6 +26,8 @@ export interface SimulatedGlobals extends Timers {
   /** Absent if the JavaScript engine lacks it. */
   readonly Temporal?: { readonly Now: object };
   readonly AbortSignal: typeof AbortSignal;
+  readonly Event: typeof Event;
+  readonly CustomEvent: typeof CustomEvent;
   readonly performance: { now(): number; readonly timeOrigin: number };
   readonly process: { readonly hrtime: Hrtime; uptime(): number };
   readonly crypto: WebCrypto;
@@ -78,6 +81,14 @@ export function simulatedGlobals(runtime: NodeRuntime): SimulatedGlobals {
       Temporal: Object.create(temporal, { Now: { value: createTemporalNow(temporal, now) } }),
     }),
     AbortSignal: createAbortSignal(timers),
+    Event: new Proxy(
+      Event,
+      createEventHandler(() => runtime.now()),
+    ),
+    CustomEvent: new Proxy(
+      CustomEvent,
+      createEventHandler(() => runtime.now()),
+    ),
     performance: {
       now: () => runtime.now(),
       get timeOrigin() {
