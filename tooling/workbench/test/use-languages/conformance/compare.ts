@@ -7,7 +7,7 @@ import type { Host, Probe } from "./probe.ts";
 import { type Observation, type Observations, runOnNode } from "./run-probes.ts";
 import { SUBJECTS } from "./subjects.ts";
 
-interface TitledProbe extends Probe {
+interface TitledProbe extends Omit<Probe, "hosts"> {
   readonly title: string;
   readonly hosts: readonly Host[] | undefined;
 }

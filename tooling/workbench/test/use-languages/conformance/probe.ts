@@ -11,6 +11,8 @@ export interface Probe {
   readonly code: string;
   /** The first major version of Node that can run the code. */
   readonly since?: number;
+  /** The hosts that run this probe, if they differ from the subject's. */
+  readonly hosts?: readonly Host[];
   /** The hosts that may refuse a call by name, instead of matching Node. */
   readonly refusedBy?: readonly Host[];
   /** The hosts that are known to differ from Node. The test fails once one of them matches. */

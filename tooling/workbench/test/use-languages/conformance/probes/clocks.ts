@@ -88,5 +88,28 @@ export const CLOCKS: Subject = {
       const texts = [formatter.format(), parts.join("")];
       const digits = (text) => text.replace(/\\D/g, "");
       return texts.map((text) => [before, formatter.format(new Date())].map(digits).includes(digits(text)));`,
+    "performance.mark and performance.measure follow the timers": {
+      code: `
+        const mark = performance.mark("start");
+        const isNow = Math.abs(mark.startTime - performance.now()) < 1000;
+        await sleep(100);
+        const open = [performance.measure("wait", "start"), performance.measure("wait", { start: "start" })];
+        performance.mark("given", { startTime: 5 });
+        const closed = [performance.measure("a", undefined, "given"), performance.measure("b", { start: 1, duration: 2 })];
+        performance.clearMarks();
+        return [isNow, open.map(({ duration }) => duration >= 90), closed.map(({ duration }) => duration)];`,
+      // A module that mentions these functions gets a shared realm instead of isolated nodes.
+      hosts: ["function", "shared", "playground"],
+      refusedBy: ["playground"],
+    },
+    "an event's timeStamp follows the timers": followsTimers('new Event("tick").timeStamp'),
+    "a subclass of CustomEvent reads the clock, and can be dispatched": `
+      class Tick extends CustomEvent {}
+      const target = new EventTarget();
+      const received = new Promise((resolve) => target.addEventListener("tick", resolve));
+      target.dispatchEvent(new Tick("tick", { detail: 1 }));
+      const event = await received;
+      const isNow = Math.abs(event.timeStamp - performance.now()) < 1000;
+      return [isNow, event.detail, event instanceof Event, event.constructor === Tick, new Event("a").constructor === Event];`,
   },
 };

@@ -269,6 +269,70 @@ const PROBES: Readonly<Record<string, string | Probe>> = {
     const chunks = await fs.createReadStream("", { fd: reader, encoding: "utf8" }).toArray();
     await reader.close();
     return [chunks, writer.fd];`,
+
+  "an open file survives its renaming and its removal": `
+    const fd = fs.openSync(file, "a+");
+    fs.writeSync(fd, "a");
+    fs.renameSync(file, dir + "/old");
+    fs.writeFileSync(file, "new");
+    fs.writeSync(fd, "b", 0);
+    const renamed = read(dir + "/old");
+    fs.unlinkSync(dir + "/old");
+    fs.writeSync(fd, "c");
+    const { size, nlink } = fs.fstatSync(fd);
+    return [renamed, read(), size, nlink, fs.readdirSync(dir)];`,
+  "a file is replaced durably through a temporary file": `
+    const { O_CREAT, O_DIRECTORY, O_EXCL, O_RDONLY, O_WRONLY } = fs.constants;
+    const handle = await fsp.open(file + ".tmp", O_WRONLY | O_CREAT | O_EXCL, 0o600);
+    await handle.writeFile("state", { flush: true });
+    await handle.close();
+    await fsp.rename(file + ".tmp", file);
+    const folder = await fsp.open(dir, O_RDONLY | O_DIRECTORY);
+    await folder.sync();
+    const isDirectory = (await folder.stat()).isDirectory();
+    await folder.close();
+    return [read(), isDirectory, await attempt(() => void fs.openSync(file, O_RDONLY | O_DIRECTORY))];`,
+  "a write updates the modification time": `
+    fs.writeFileSync(file, "a");
+    const before = fs.statSync(file);
+    await sleep(100);
+    fs.appendFileSync(file, "b");
+    const after = fs.statSync(file);
+    return [after.mtimeMs - before.mtimeMs >= 50, Math.abs(after.mtime - Date.now()) < 60000, after.ino === before.ino];`,
+  "a directory can be renamed, but not into itself": `
+    fs.mkdirSync(dir + "/a/b", { recursive: true });
+    fs.writeFileSync(dir + "/a/b/log", "x");
+    await fsp.rename(dir + "/a", dir + "/c");
+    return [await fsp.readdir(dir), read(dir + "/c/b/log"), await attempt(() => fs.renameSync(dir + "/c", dir + "/c/b/d"), () => fs.rmdirSync(dir + "/c"))];`,
+  "a recursive readdir works, or is refused": {
+    refusedBy: ["isolated"],
+    code: `
+      fs.mkdirSync(dir + "/a/b", { recursive: true });
+      return (await fsp.readdir(dir, { recursive: true })).sort();`,
+  },
+  "writevSync works, or is refused": {
+    refusedBy: ["isolated"],
+    code: 'return [fs.writevSync(fs.openSync(file, "w"), [Buffer.from("a"), Buffer.from("b")]), read()];',
+  },
+  "truncating a torn record leaves the descriptor's position": `
+    const fd = fs.openSync(file, "w+");
+    fs.writeSync(fd, "ab\\ncd");
+    fs.ftruncateSync(fd, 3);
+    fs.fdatasyncSync(fd);
+    fs.writeSync(fd, "e");
+    const appender = fs.openSync(file, "a");
+    fs.ftruncateSync(fd, 4);
+    fs.writeSync(appender, "f");
+    return [read(), fs.readFileSync(fd, "utf8")];`,
+  "a write stream reports its progress": `
+    fs.writeFileSync(file, "abcdef");
+    const stream = fs.createWriteStream(file, { flags: "r+", start: 2 });
+    const events = [stream.pending];
+    for (const name of ["open", "ready", "finish", "close"]) stream.on(name, () => events.push(name));
+    await new Promise((resolve) => stream.write("XY", resolve));
+    fs.fsyncSync(stream.fd);
+    await new Promise((resolve) => stream.close(resolve));
+    return [events, stream.bytesWritten, stream.path === file, stream.pending, read()];`,
 };
 
 function addPreamble(entry: string | Probe): Probe {

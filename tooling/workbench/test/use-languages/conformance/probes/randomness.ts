@@ -60,5 +60,19 @@ export const RANDOMNESS: Subject = {
         return [createHash("sha256"), createHmac("md5", "key")].map((hash) => hash.update("a").digest("hex"));`,
       refusedBy: ["playground"],
     },
+    "randomInt and randomFill call their callbacks later": `
+      import { randomFill, randomInt } from "node:crypto";
+      const order = [];
+      const call = (name, run) => new Promise((resolve) => run((error, value) => resolve([order.push(name) > 1, !error, value])));
+      const calls = [call("int", (done) => randomInt(7, 8, done)), call("fill", (done) => randomFill(new Uint8Array(20), 4, done))];
+      order.push("returned");
+      const [int, [isLater, isOk, bytes]] = await Promise.all(calls);
+      return [int, isLater, isOk, bytes[3], bytes.some(Boolean)];`,
+    "randomInt and getRandomValues cover wide ranges": `
+      import { randomInt, webcrypto } from "node:crypto";
+      const values = Array.from({ length: 50 }, () => randomInt(2 ** 48 - 1));
+      const words = webcrypto.getRandomValues(new BigUint64Array(8));
+      return [values.every(Number.isInteger), values.some((value) => value > 2 ** 40), new Set(values.map((value) => value % 256)).size > 10,
+        words.some((word) => word > 2n ** 56n)];`,
   },
 };

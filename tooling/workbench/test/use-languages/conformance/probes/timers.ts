@@ -201,5 +201,64 @@ export const TIMERS: Subject = {
       const signal = AbortSignal.any([new AbortController().signal, AbortSignal.timeout(2)]);
       await sleep(10);
       return signal.aborted;`,
+    "refresh postpones a pending timeout, and repeats one from its own callback": `
+      const fired = [];
+      const first = setTimeout(() => fired.push("first"), 5);
+      setTimeout(() => fired.push("second"), 5);
+      const isSame = first.refresh() === first;
+      await new Promise((resolve) => {
+        const timer = setTimeout(() => (fired.push("again") < 5 ? timer.refresh() : resolve()), 5);
+      });
+      return [isSame, fired];`,
+    "a promised interval keeps the ticks that a slow consumer misses, until its signal aborts": `
+      import { setInterval } from "node:timers/promises";
+      const controller = new AbortController();
+      let count = 0;
+      try {
+        for await (const _ of setInterval(2, null, { signal: controller.signal })) {
+          if (++count > 1) continue;
+          for (let round = 0; round < 5; round += 1) await sleep(5);
+          controller.abort("stop");
+        }
+      } catch (error) {
+        return [count > 2, error.name, error.code, error.cause];
+      }`,
+    "promised timers reject a signal that has aborted, and bad options": `
+      import { scheduler, setImmediate, setTimeout as wait } from "node:timers/promises";
+      const signal = AbortSignal.abort();
+      const controller = new AbortController();
+      const calls = [wait(1, "a", { signal }), setImmediate("b", { signal }), scheduler.wait(1, { signal }),
+        wait(1, "c", { signal: controller }), wait(1, "d", { ref: false }), sleep(5)];
+      const results = await Promise.allSettled(calls);
+      return results.map(({ value, reason }) => (reason ? [reason.name, reason.code] : value));`,
+    "events.once and util.aborted follow a timeout signal": {
+      code: `
+        import { EventEmitter, getEventListeners, once } from "node:events";
+        import { setTimeout as wait } from "node:timers/promises";
+        import { aborted } from "node:util";
+        const emitter = new EventEmitter();
+        const signal = AbortSignal.timeout(20);
+        await wait(1, null, { signal: AbortSignal.any([]) });
+        const waiting = once(emitter, "reply", { signal }).catch((error) => [error.name, error.code, error.cause.name]);
+        const [result] = await Promise.all([waiting, aborted(signal, emitter), sleep(30)]);
+        return [result, emitter.listenerCount("reply"), getEventListeners(signal, "abort").length, signal.reason instanceof DOMException];`,
+      refusedBy: ["playground"],
+    },
+    "a DisposableStack clears its timers in reverse order": {
+      code: `
+        const events = [];
+        try {
+          using stack = new DisposableStack();
+          stack.use(setInterval(() => events.push("interval"), 1));
+          stack.adopt(setTimeout(() => events.push("timeout"), 1), (timer) => (clearTimeout(timer), events.push("adopted")));
+          stack.defer(() => events.push("deferred"));
+          throw new RangeError("stop");
+        } catch (error) {
+          events.push(error.name);
+        }
+        await sleep(5);
+        return events;`,
+      since: 24,
+    },
   },
 };
