@@ -4,6 +4,7 @@ import {
   buildRepeatCommand,
   OptionError,
   parseTestArguments,
+  type RunOutcome,
   type TestOptions,
   type Workload,
 } from "@gossip-glomers/engine";
@@ -86,7 +87,10 @@ export async function exploreAndReport(
   const result = await exploreGuests(guest, config, limits, showProgress);
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));
-  if (result.failure === null) return interruption.cause?.code ?? exitCode.valid;
+  if (result.failure === null) {
+    for (const warning of warnOfUnfiredFaults(baseline.outcome)) output.print(warning);
+    return interruption.cause?.code ?? exitCode.valid;
+  }
   const failure = { ...scenario, subject: guest, again, ...result.failure };
 
   const isWorthShrinking = failure.outcome.kind !== "crashed";
@@ -100,6 +104,13 @@ export async function exploreAndReport(
   const budget = chooseBudget(scriptedFailure.subject, null);
   const shrunk = await shrinkAndReport(scriptedFailure, budget, storage.root, context);
   return interruption.cause?.code ?? exitCodeForOutcome(shrunk.outcome);
+}
+
+/** Names the order, because a kill that waits for an event may still fire in another one. */
+function warnOfUnfiredFaults(baseline: RunOutcome): readonly string[] {
+  if (baseline.kind === "crashed") return [];
+  const unfired = baseline.judged.findings.filter(({ kind }) => kind === "unfired-fault");
+  return unfired.map(({ summary }) => `WARNING  In the usual order: ${summary}`);
 }
 
 function assertNoMessageFaults(options: TestOptions): void {

@@ -123,3 +123,12 @@ test("a stored run keeps its warning about an unfired fault, and its exit code",
   expect(await readFindings(folder)).toMatchObject([{ kind: "unfired-fault", severity: "warning" }]);
   expect(readFileSync(join(folder, "store/latest/page.html"), "utf8")).toContain(line);
 });
+
+test("explore warns of an unfired fault, and keeps its exit code", async () => {
+  const folder = createLibraryProject({ "server.js": SERVER, "schedule.js": saveAfter(5) });
+  const line = "0-0.1s kill n0 after send ad_ok";
+  const script = toArguments(["0s n0 add 4", line, "1s n0 read"]);
+  const command = "explore -w g-counter --module server.js --node-count 1".split(" ");
+  const explored = await glomers(folder, ...command, ...script);
+  expect(explored).toMatchObject({ code: 0, out: expect.stringContaining(`"${line}" never fired`) });
+});
