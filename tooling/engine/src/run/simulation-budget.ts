@@ -119,11 +119,15 @@ export class BudgetMeter {
    */
   projectRealTimeMessages(at: Nanoseconds): number | null {
     const { timeLimitSeconds, recoverySeconds, maxMessages } = this.#length;
+    // A run with its own message limit never moves because of its message count.
+    if (maxMessages !== undefined) return null;
     const now = at / seconds(1);
     const rate = this.#countDelivered("messages", Math.floor(now) - 1);
-    const rest = rate * (timeLimitSeconds + recoverySeconds - now);
-    if (maxMessages !== undefined || rest <= this.#budget.messages) return null;
-    return rate * (timeLimitSeconds + Math.min(recoverySeconds, REAL_RECOVERY_SECONDS) - now);
+    const restInVirtualTime = rate * (timeLimitSeconds + recoverySeconds - now);
+    if (restInVirtualTime <= this.#budget.messages) return null;
+    // An extra test may recover for much longer in virtual time than any run does in real time.
+    const realRecoverySeconds = Math.min(recoverySeconds, REAL_RECOVERY_SECONDS);
+    return rate * (timeLimitSeconds + realRecoverySeconds - now);
   }
 
   #count(event: SendEvent): void {

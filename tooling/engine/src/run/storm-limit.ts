@@ -213,7 +213,7 @@ export class StormLimit implements TraceSink {
       getMaxRepeats: () => this.#getMaxRepeats(),
       isFaultInForce: () => this.#polls.isFaultInForce,
       hasBacklog: () => nodes.some((node) => network.hasDueMessage(node)),
-      onStorm: () => this.stop(`stopped by a storm of ${this.#messages} messages`),
+      onStorm: () => this.#stopStorm(),
     });
     this.#gate = gate;
     network.gateDeliveries((message, deliver) => gate.pass(message, deliver));
@@ -240,18 +240,20 @@ export class StormLimit implements TraceSink {
   }
 
   /**
-   * Stops a virtual-time run that has passed the limit per operation, is about to pass the total limit, and
-   * resends acknowledged messages. Call it after each message.
+   * Stops a virtual-time run in which a node resends acknowledged messages, if real time would stop it too. So
+   * the run must have exceeded `MAX_MESSAGES_PER_OPERATION`, and be heading for `MAX_MESSAGES`. Call this after
+   * each message.
    *
    * @param projectRest - returns how many more messages real time would see, or null if the run will not move
    * @param isResending - examines the whole trace, which is slow, so it is called at most once
    */
   limitResending(projectRest: () => number | null, isResending: () => boolean): void {
-    if (this.#hasCheckedResending || this.#messages <= this.#operations * MAX_MESSAGES_PER_OPERATION) return;
+    if (this.#hasCheckedResending) return;
+    if (this.#messages <= this.#operations * MAX_MESSAGES_PER_OPERATION) return;
     const rest = projectRest();
     if (rest === null || this.#messages + rest <= MAX_MESSAGES) return;
     this.#hasCheckedResending = true;
-    if (isResending()) this.stop(`stopped by a storm of ${this.#messages} messages`);
+    if (isResending()) this.#stopStorm();
   }
 
   /**
@@ -269,7 +271,7 @@ export class StormLimit implements TraceSink {
       this.#operations * MAX_MESSAGES_PER_OPERATION,
       (at / 1e9) * MAX_MESSAGES_PER_SECOND,
     );
-    if (this.#messages + savedMessages > limit) this.stop(`stopped by a storm of ${this.#messages} messages`);
+    if (this.#messages + savedMessages > limit) this.#stopStorm();
   }
 
   #limitRepeats(event: SendEvent): void {
@@ -305,6 +307,10 @@ export class StormLimit implements TraceSink {
       this.#messagesInBurst <= MAX_CHANGING_BURST.messages &&
       this.#charactersInBurst <= MAX_CHANGING_BURST.characters
     );
+  }
+
+  #stopStorm(): void {
+    this.stop(`stopped by a storm of ${this.#messages} messages`);
   }
 
   #stopBurst(): void {
