@@ -28,7 +28,10 @@ interface KnownOrder {
 
 const CACHE_SLOTS = 64;
 
-/** Recent results, by key count. A node typically sends the same keys to each peer, and again in each round. */
+/**
+ * Recent results, by key count modulo `CACHE_SLOTS`. A node typically sends the same keys to each peer, and
+ * again in each round.
+ */
 const knownOrders = new Map<number, KnownOrder>();
 
 /** Returns keys in Maelstrom's order. Keys with equal hashes keep their order. */
@@ -46,6 +49,7 @@ function areSameKeys(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((key, index) => key === b[index]);
 }
 
+/** Marks a slot of the table that holds no key's index. */
 const EMPTY = -1;
 
 /**
@@ -61,7 +65,9 @@ function sortByHash(keys: readonly string[], hash: (key: string) => number): rea
   for (let index = 0; index < keys.length; index++) {
     const position = positions[index] ?? 0;
     let slot = Math.floor(position * slotsPerPosition);
+    // Skip the keys that sort first.
     while (table[slot] !== EMPTY && (positions[table[slot] ?? 0] ?? 0) <= position) slot += 1;
+    // Insert the key, and shift the following keys right, up to the next empty slot.
     for (let moved = index; moved !== EMPTY; slot++) {
       const displaced = table[slot] ?? EMPTY;
       table[slot] = moved;

@@ -43,6 +43,7 @@ function canStringify(value: ExactJson): boolean {
   return true;
 }
 
+/** @param keyType - the type of this object's own keys. The keys of nested objects are always strings. */
 function printInOrder(value: ExactJson, keyType: KeyType): string {
   if (typeof value === "boolean" || Number.isFinite(value)) return `${value}`;
   if (typeof value === "string") return quote(value);
@@ -96,7 +97,7 @@ function copyInOrder(value: ExactJson, keyType: KeyType): Json {
 
 /**
  * Whether all keys are array indices, which the copy would list in ascending order anyway. An object lists
- * those first, so the last key decides.
+ * those first, so the last key decides. Nine digits are always below the largest index, 2^32 − 2.
  */
 function hasOnlyIndices(keys: readonly string[]): boolean {
   return /^(0|[1-9]\d{0,8})$/.test(keys.at(-1) ?? "");
