@@ -20,8 +20,8 @@ func (f *sourceFile) findLibraryName(call *ast.CallExpr) string {
 	return ""
 }
 
-// findIterated returns the m of an iterator such as `maps.Keys(m)`, and otherwise nil. Making an iterator neither
-// reads the collection nor synchronizes.
+// findIterated returns the collection behind an iterator, such as `m` for `maps.Keys(m)`, and otherwise nil. Making
+// an iterator neither reads the collection nor synchronizes.
 func (f *sourceFile) findIterated(expr ast.Expr) ast.Expr {
 	call, ok := unparen(expr).(*ast.CallExpr)
 	if !ok {
@@ -36,7 +36,8 @@ func (f *sourceFile) findIterated(expr ast.Expr) ast.Expr {
 	return nil
 }
 
-// accessCollections lists the accesses of a call that is a statement's first event, apart from making iterators.
+// accessCollections lists what a library call does to the maps and slices that it is given. It lists nothing if an
+// argument contains another call, which may take a lock first. A call that only makes an iterator is harmless.
 func (l *accessList) accessCollections(call *ast.CallExpr) {
 	f := l.file
 	args := call.Args
@@ -153,4 +154,5 @@ func (f *sourceFile) quotePureCallback(callback ast.Expr) string {
 	return text
 }
 
+// comparisonFunctions are the calls that a pure callback may contain.
 var comparisonFunctions = map[string]bool{"cmp.Compare": true, "cmp.Or": true, "strings.Compare": true}
