@@ -20,16 +20,20 @@ const MAX_REPEATED_SHARE = 1 / 3;
 /** `repeated` means that a run with a short ending was discarded, and run again in full. */
 export type Ending = "full" | "short" | "repeated";
 
+/** Returns the longest time between two consecutive entries of a history. */
 export function measureLongestPause(history: readonly Operation[]): Nanoseconds {
   let longest = 0;
-  for (const [index, { time }] of history.entries())
-    longest = Math.max(longest, time - (history[index - 1]?.time ?? time));
+  let previousTime = history[0]?.time ?? 0;
+  for (const { time } of history) {
+    longest = Math.max(longest, time - previousTime);
+    previousTime = time;
+  }
   return longest;
 }
 
 /**
- * Whether a short ending cut the recovery, which leaves the history without a pause that long. A quiet cluster
- * gets its whole recovery even with a short ending.
+ * Whether a short ending cut the recovery. The option alone does not tell, because a quiet cluster still gets
+ * its whole recovery. A whole recovery shows in the history as a pause of that length.
  */
 export function hasEndedEarly(options: TestOptions, longestPause: Nanoseconds): boolean {
   return options.hasShortEnding === true && longestPause < seconds(options.recoverySeconds);
