@@ -73,5 +73,6 @@ function printSearchText(message: SendEvent, run: Run): string {
   const { id, dest, source } = message;
   const fate = isLost(message, run) ? "lost" : "";
   const sourceLine = source === undefined ? "" : formatSource(source);
-  return `id:${id} from:${senderOf(message)} to:${dest} ${fate} ${sourceLine} ${printExactJson(viewReceivedBody(message))}`;
+  const body = printExactJson(viewReceivedBody(message));
+  return `id:${id} from:${senderOf(message)} to:${dest} ${fate} ${sourceLine} ${body}`;
 }
