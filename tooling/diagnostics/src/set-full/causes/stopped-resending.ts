@@ -12,8 +12,8 @@
  * unreachable receiver, anywhere in the run. Without this evidence, the program may never retry, may have
  * reached its retry limit, or may retry only after hearing from the receiver.
  *
- * A busy node receives related messages all the time. So a kind of message is ruled out if the sender ever resent after
- * receiving one. If two kinds remain that fit equally well, there is no explanation.
+ * A busy node receives related messages all the time. So a kind of message is ruled out if the sender ever
+ * resent after receiving one. If two kinds remain, there is no explanation.
  */
 import {
   bodyField,
