@@ -21,6 +21,7 @@ export async function runInThisThread(
   const { prepareStackTrace, stackTraceLimit } = Error;
   Error.stackTraceLimit = STACK_TRACE_LIMIT;
   swapErrorListeners();
+  const restoreSignalListeners = suspendSignalListeners();
   try {
     const { prepareRun } = await loadProgram(program);
     let stepCount = 0;
@@ -34,6 +35,7 @@ export async function runInThisThread(
     });
     return { outcome, files: nodes.listFiles(), ioReach: nodes.getIoReach() };
   } finally {
+    restoreSignalListeners();
     swapErrorListeners();
     Object.assign(Error, { prepareStackTrace, stackTraceLimit });
   }
@@ -48,4 +50,19 @@ function swapErrorListeners(): void {
     for (const listener of idleListeners.get(event) ?? []) events.on(event, listener);
     idleListeners.set(event, Object(active));
   }
+}
+
+/**
+ * Lets Ctrl-C end the process at once. A listener could not run while a node loops forever or waits at a
+ * breakpoint, because the node occupies this thread.
+ */
+function suspendSignalListeners(): () => void {
+  const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+  const suspended = new Map(signals.map((signal) => [signal, process.listeners(signal)]));
+  for (const signal of signals) process.removeAllListeners(signal);
+  return () => {
+    for (const [signal, listeners] of suspended) {
+      for (const listener of listeners) process.on(signal, listener);
+    }
+  };
 }

@@ -128,3 +128,19 @@ test("a source map leads to the user's line if the compiler has moved it", async
   const { stops } = await debug(folder, [bin, ...TEST], line);
   expect(stops).toContain(`generate:${line}`);
 });
+
+test("Ctrl-C ends a node's endless loop, which no watchdog stops under a debugger", async () => {
+  const folder = createLibraryProject({
+    "loop.js": 'process.stdin.on("data", () => { console.error("looping"); for (;;); });',
+  });
+  const command = "test -w echo --module loop.js --log-stderr".split(" ");
+  const child = spawn(process.execPath, ["--inspect=127.0.0.1:0", bin, ...command], {
+    cwd: folder,
+    env: environment,
+  });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  for (const output of [child.stdout, child.stderr]) {
+    output.on("data", (text) => String(text).includes("looping") && child.kill("SIGINT"));
+  }
+  expect(await once(child, "exit")).toEqual([null, "SIGINT"]);
+});
