@@ -14,6 +14,8 @@ export type PageData = {
   readonly valid: Validity;
   /** Set if a part of a challenge did not pass because of this run. */
   readonly part?: PartVerdict;
+  /** Set if the way in which we ran the nodes may have caused the failure. */
+  readonly caveat?: string;
   /** The headline to show if the run is valid. */
   readonly success: Headline;
   /** Set if the history has no times, so that the page shows none. */

@@ -1,6 +1,6 @@
 /** Prints the report of a stored run, and writes its HTML page. */
 
-import { getStatus, hasFailed, shellQuote } from "@gossip-glomers/engine";
+import { shellQuote } from "@gossip-glomers/engine";
 import {
   renderBriefReport,
   renderCrash,
@@ -38,7 +38,7 @@ export function printRun(
   const code = readCodeFile(folder);
   const { colours, columns, rows } = output;
   const commandColumns = getCommandColumns(output);
-  const caveat = hasFailed(getStatus(outcome)) ? warnOfRealModules(run) : null;
+  const caveat = warnOfRealModules(run);
   if (caveat !== null) output.print(`${wrapText(caveat, columns).join("\n")}\n`);
   if (outcome.kind === "crashed") {
     const crash = renderCrash(outcome, { machineLoad, code, columns, isBrief });

@@ -10,7 +10,9 @@ import { toFindingsFile, toRecordedOptions, toRecordedStartDate } from "@gossip-
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
 import { prepareStore } from "../files.ts";
+import { toCaveatFile } from "../store/caveat-file.ts";
 import { withExperiments } from "./experiments.ts";
+import { warnOfRealModules } from "./real-modules.ts";
 import {
   type CompletedRun,
   defersSourceLines,
@@ -155,9 +157,14 @@ export function storeRun(run: CompletedRun, storeConfig: StoreConfig): string {
   }
 }
 
-function listFiles({ files, options, outcome }: CompletedRun): readonly SavedFile[] {
-  if (options.workloadFile === null || outcome.kind === "crashed") return files;
-  return [...files, toFindingsFile(outcome.judged.findings)];
+function listFiles(run: CompletedRun): readonly SavedFile[] {
+  const { options, outcome } = run;
+  const files = [...run.files];
+  if (options.workloadFile !== null && outcome.kind !== "crashed")
+    files.push(toFindingsFile(outcome.judged.findings));
+  const caveat = warnOfRealModules(run);
+  if (caveat !== null) files.push(toCaveatFile(caveat));
+  return files;
 }
 
 function openStore({ options, seed }: TestCase, command: string, config: StoreConfig): RunStore {

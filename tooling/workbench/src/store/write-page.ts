@@ -17,6 +17,7 @@ import { renderPage } from "@gossip-glomers/report/html";
 import { startWithThisCopy } from "../cli/cli-name.ts";
 import { debugCommandFor } from "./blame.ts";
 import { toBrowserUrl } from "./browser.ts";
+import { readCaveatFile } from "./caveat-file.ts";
 import { readCodeFile } from "./code-file.ts";
 
 export const PAGE_FILE = "page.html";
@@ -37,12 +38,14 @@ export function isPageOutdated(directory: string): boolean {
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
   const code = readCodeFile(runPath);
+  const caveat = readCaveatFile(runPath);
   const runPage = buildPageData(withCurrentCommand(runPath, judged), debugCommand);
   const page = leadWithPart(runPage, readStoredPart(runPath, disk));
   const data = {
     ...page,
     findings: withExecutedLines(page.findings, code, judged.run),
     ...(code !== null && { code }),
+    ...(caveat !== null && { caveat }),
     ...loadShrunkRun(runPath),
   };
   return renderPage(data, loadGzippedTrace(runPath, judged));
