@@ -1,4 +1,5 @@
 /** Implements `node:zlib` without its streams. A call with a callback does its work in a later turn. */
+import { assertFunction } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "./process.ts";
 import { pickPure } from "./real-modules.ts";
 import { REASONS } from "./unsupported.ts";
@@ -7,8 +8,7 @@ export function createZlib({ loop, unsupported }: ProcessParts): object {
   function withCallback(transform: CallableFunction): CallableFunction {
     return (...args: unknown[]): void => {
       const callback = args.pop();
-      if (typeof callback !== "function")
-        throw new TypeError('The "callback" argument must be of type function');
+      assertFunction("callback", callback);
       loop.defer(() => callback(...toCallbackArguments(() => transform(...args))));
     };
   }

@@ -1,6 +1,6 @@
 /** Rejects bad arguments with the same error classes and codes as Node. */
 
-export function assertFunction(name: string, value: unknown): void {
+export function assertFunction(name: string, value: unknown): asserts value is CallableFunction {
   if (typeof value !== "function") throw createTypeError(name, "a function", value);
 }
 

@@ -36,8 +36,8 @@ import { type Print, type SimulatedGlobals, simulatedGlobals } from "./simulated
 import type { TimerLoop } from "./timers.ts";
 
 /**
- * A node's first readings of the clock in a turn take no time, because saved seeds depend on that. A node that reads
- * it more often is waiting for it to advance.
+ * How often a node may read `Date.now` or `performance.now` in one turn without advancing the clock. These readings
+ * take no time, so that saved seeds keep their runs. Beyond the limit, we assume that the node is waiting in a loop.
  */
 const FREE_READINGS_PER_TURN = 100_000;
 
