@@ -23,6 +23,14 @@ it.each(NODES)("a node passes with %s", async (_, code) => {
   expect(await runEcho(code)).toMatchObject({ code: exitCode.valid });
 });
 
+it.each([
+  ["Deno", denoNode, "AbortSignal.timeout(10.5);"],
+  ["Deno", denoNode, "JSON.stringify({ timer: setTimeout(() => {}, 5) });"],
+  ["Bun", bunNode, 'import { exists } from "node:fs/promises"; await exists("state");'],
+])("a node for %s may make a call that only Node rejects (%#)", async (_, createNode, call) => {
+  expect(await runEcho(createNode(call))).toMatchObject({ code: exitCode.valid });
+});
+
 it("a node has its arguments and variables", async () => {
   const node = denoNode('if (Deno.args[0] !== "-x" || Deno.env.get("A") !== "1") Deno.exit(3);');
   expect(await runEcho(node, "--env", "A=1", "--", "-x")).toMatchObject({ code: exitCode.valid });

@@ -42,7 +42,7 @@ export class BuiltinModules {
   constructor(parts: ProcessParts, argv: readonly string[], createRequire: (from: string | URL) => unknown) {
     this.#parts = parts;
     this.#createRequire = createRequire;
-    const { timers, promises } = createTimerModules(parts.loop);
+    const { timers, promises } = createTimerModules(parts);
     this.timers = timers;
     this.#timerPromises = promises;
     this.globals = {

@@ -4,7 +4,9 @@ import realPromises from "node:fs/promises";
 import { devNull } from "node:os";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
-import { readOptions, toText } from "./file-arguments.ts";
+import { createTypeError } from "@gossip-glomers/simulator/host";
+import { readOptions } from "./file-arguments.ts";
+import type { ProcessParts } from "./process.ts";
 import { REASONS, type Unsupported } from "./unsupported.ts";
 
 export type AsyncCall = (...args: unknown[]) => Promise<unknown>;
@@ -16,6 +18,7 @@ export interface FileStream {
 interface Parts {
   readonly calls: Readonly<Record<string, AsyncCall>>;
   readonly unsupported: Unsupported;
+  readonly runtime: ProcessParts["runtime"];
   createReadStream(path: string, options: object): Readable;
   createWriteStream(path: string, options: object): unknown;
 }
@@ -41,11 +44,12 @@ export function createFilePromises(parts: Parts): object {
   const open = async (...args: unknown[]) => new FileHandle(Number(await parts.calls.open?.(...args)), parts);
   const functions: Record<string, AsyncCall> = {};
   for (const [name, call] of Object.entries(parts.calls)) {
-    if (!(name in realPromises)) continue;
+    const isExported = name in realPromises || (name === "exists" && parts.runtime === "Bun");
+    if (!isExported) continue;
     functions[name] = async (file, ...rest) => {
       if (file instanceof FileHandle && name.endsWith("File")) return Reflect.get(file, name)(...rest);
       // Unlike their synchronous versions, these functions reject a descriptor.
-      if (typeof file === "number") toText(file);
+      if (typeof file === "number") throw createTypeError("path", "a string, a Buffer or a URL", file);
       if (!writesChunks(name, rest[0])) return call(file, ...rest);
       const handle = await open(file, readOptions(rest[1]).flag ?? (name === "writeFile" ? "w" : "a"));
       return Reflect.get(handle, name)(...rest).finally(() => handle.close());
@@ -99,14 +103,14 @@ export class FileHandle extends EventEmitter {
     return stream;
   }
 
-  /** Waits for the pending calls and streams. Closing again does nothing. */
-  async close(): Promise<void> {
+  /** Waits for the pending calls and streams. Closing again does nothing. As in Node, it needs no `this`. */
+  close = async (): Promise<void> => {
     if (this.#closing === undefined) {
       this.#closing = this.#closeDescriptor();
       this.emit("close");
     }
     await this.#closing;
-  }
+  };
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();

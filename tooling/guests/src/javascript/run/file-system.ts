@@ -101,7 +101,12 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
     createWriteStream: (path: string, options?: unknown) => openStream(createWriteStream, path, options),
   };
 
-  const promises = createFilePromises({ calls: asyncCalls, ...fileStreams, unsupported });
+  const promises = createFilePromises({
+    calls: asyncCalls,
+    ...fileStreams,
+    unsupported,
+    runtime: parts.runtime,
+  });
   const fs = unsupported.completeModule("fs", REASONS.missing, {
     ...functions,
     ...fileStreams,

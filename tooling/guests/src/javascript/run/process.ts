@@ -10,13 +10,15 @@ import type { EventLoop } from "./event-loop.ts";
 import type { MachineFiles } from "./machine-files.ts";
 import { PackageFiles } from "./package-files.ts";
 import type { ProcessSystem } from "./process-system.ts";
-import type { JavaScriptProgram } from "./program.ts";
+import type { JavaScriptProgram, OtherRuntime } from "./program.ts";
 import type { StandardStreams } from "./standard-streams.ts";
 import { SyncFileSystem } from "./sync-file-system.ts";
 import { REASONS, type Unsupported } from "./unsupported.ts";
 
 /** The components needed to create a simulated process's globals and built-in modules. */
 export interface ProcessParts {
+  /** The runtime that the program is written for. */
+  readonly runtime: "Node" | OtherRuntime["name"];
   readonly system: ProcessSystem;
   readonly loop: EventLoop;
   readonly streams: StandardStreams;

@@ -2,14 +2,18 @@
 import { promisify } from "node:util";
 import { createTimerPromises, createTimers, milliseconds, type Timers } from "@gossip-glomers/simulator/host";
 import { bindContext } from "@gossip-glomers/simulator/node";
-import type { EventLoop } from "./event-loop.ts";
+import type { ProcessParts } from "./process.ts";
 
 /** @returns the exports of `node:timers`, and those of `node:timers/promises` */
-export function createTimerModules(loop: EventLoop): { readonly timers: Timers; readonly promises: object } {
+export function createTimerModules({ loop, runtime }: ProcessParts): {
+  readonly timers: Timers;
+  readonly promises: object;
+} {
   const timers = createTimers({
     prepareTimer: (delayMs) => loop.prepareTimer(milliseconds(Math.trunc(delayMs))),
     scheduleImmediate: (fire) => loop.setImmediate(fire),
     bindContext,
+    hasSerializableTimers: runtime !== "Node",
     ref: () => loop.ref(),
     unref: () => loop.unref(),
   });

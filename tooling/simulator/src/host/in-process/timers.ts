@@ -14,6 +14,8 @@ export interface TimerLoop {
   readonly scheduleImmediate: Schedule;
   /** Carries the stores of `AsyncLocalStorage` from a timer's creator to its callback. */
   readonly bindContext?: ((task: () => void) => () => void) | undefined;
+  /** Whether `JSON.stringify` accepts a pending timer, as it does in Deno and Bun. */
+  readonly hasSerializableTimers?: boolean;
   /** These count the pending timers that keep the process alive. */
   ref?(): void;
   unref?(): void;
@@ -103,9 +105,9 @@ export class SimulatedTimer {
     return this.#id;
   }
 
-  /** Node links a pending timer into a circular list. */
+  /** Throws where Node would, because Node links a pending timeout or interval into a circular list. */
   toJSON(): object {
-    if (this.#pending === null || this.#kind === "immediate") return {};
+    if (this.#pending === null || this.#kind === "immediate" || this.#loop.hasSerializableTimers) return {};
     throw new TypeError("Converting circular structure to JSON: it contains a pending timer");
   }
 
@@ -154,9 +156,16 @@ export function createTimers(loop: TimerLoop): Timers {
   };
 }
 
-/** Returns an `AbortSignal` class whose `timeout` uses the given timers. */
-export function createAbortSignal(timers: Timers): typeof AbortSignal {
-  function timeout(delayMs: number): AbortSignal {
+/**
+ * Returns an `AbortSignal` class whose `timeout` uses the given timers.
+ * @param convertDelay - runs before Node's check, which accepts only an integer
+ */
+export function createAbortSignal(
+  timers: Timers,
+  convertDelay = (delayMs: number): number => delayMs,
+): typeof AbortSignal {
+  function timeout(requestedMs: number): AbortSignal {
+    const delayMs = convertDelay(requestedMs);
     assertInteger("delay", delayMs, 0, 2 ** 32 - 1);
     const controller = new AbortController();
     const abort = (): void =>

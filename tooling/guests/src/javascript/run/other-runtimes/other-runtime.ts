@@ -3,6 +3,7 @@
  * unsupported, so that the program is tested as a real process instead of against incomplete shims.
  */
 import { posix } from "node:path";
+import { createAbortSignal } from "@gossip-glomers/simulator/host";
 import type { AbsentApis } from "../absent-apis.ts";
 import type { BuiltinModules } from "../builtin-modules.ts";
 import type { ProcessParts } from "../process.ts";
@@ -81,6 +82,8 @@ export function prepareOtherRuntime(
     // then uses its Node fallback.
     if (usesApi) Reflect.set(global, name, api);
     if (name === "Bun") extendConsole(globals.console, parts);
+    // Deno and Bun follow the web standard, which drops a delay's fraction instead of rejecting it.
+    global.AbortSignal = createAbortSignal(timers, Math.trunc);
     absentApis.watch(global, OTHER_SCOPE, "", unsupported);
     addPromiseWithResolvers(global);
     guardNewerMethods(global, calledMethods, unsupported);
