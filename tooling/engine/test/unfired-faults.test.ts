@@ -73,7 +73,7 @@ test.each([
 test("the warning points out a message type that the node never sent", async () => {
   const { findings } = await run(["0-0.1s kill n0 after send eko_ok"]);
   expect(findings.map(({ summary }) => summary)).toEqual([
-    `The scripted fault "0-0.1s kill n0 after send eko_ok" never fired. n0 sent no message of type eko_ok. Check the type's spelling in the script.`,
+    `The scripted fault "0-0.1s kill n0 after send eko_ok" never fired. n0 sent no message of type eko_ok. Check the type's spelling in the script. If the script is a regression test, it may now miss its bug. Run a new sweep to check.`,
   ]);
 });
 

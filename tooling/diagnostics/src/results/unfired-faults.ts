@@ -17,7 +17,8 @@ export function explainUnfiredFaults(run: Run, faults: readonly UnfiredFault[]):
   if (first === undefined) return [];
   const lines = faults.map(({ line }) => line);
   const headline = phrase("scripted-faults-unfired", { lines });
-  const finding = plainFinding("unfired-fault", "warning", { headline, because: explainLine(run, first) });
+  const because = [...explainLine(run, first), phrase("advice-script-may-miss-bug")];
+  const finding = plainFinding("unfired-fault", "warning", { headline, because });
   return [{ ...finding, signature: lines.join("\n") }];
 }
 

@@ -13,9 +13,11 @@ export const SCRIPT_WORDING = {
   },
   "type-never-sent": ({ nodes, type }: { nodes: readonly string[]; type: string }): string =>
     `${listNodes(nodes)} sent no message of type ${truncateLine(type)}.`,
+  "advice-script-may-miss-bug":
+    "If the script is a regression test, it may now miss its bug. Run a new sweep to check.",
   "advice-check-script-type": "Check the type's spelling in the script.",
   "advice-kill-needs-event":
-    "A kill at an event fires only if the event occurs between the line's start and the end of the main phase, and --max-down allows it.",
+    "A kill waits for its event from the line's start until the time limit, or, if the script has operations, until the script ends. It is skipped if it would exceed --max-down.",
   "advice-fault-needs-running-node":
     "A fault is skipped if its nodes are already down, or if it would exceed --max-down. A pause also skips paused nodes.",
   "advice-fault-needs-message":
