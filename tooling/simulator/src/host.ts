@@ -25,7 +25,7 @@ export {
   simulatedCrypto,
   type WebCrypto,
 } from "./host/in-process/seeded-crypto.ts";
-export { createTimerPromises } from "./host/in-process/timer-promises.ts";
+export { createAbortError, createTimerPromises } from "./host/in-process/timer-promises.ts";
 export { createAbortSignal, createTimers, type Timers } from "./host/in-process/timers.ts";
 export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
 export { LineSplitter } from "./host/process/line-splitter.ts";

@@ -5,7 +5,7 @@
 import { createReadStream, createWriteStream, Dirent, Stats } from "node:fs";
 import { constants as osConstants } from "node:os";
 import { promisify } from "node:util";
-import { createTypeError } from "@gossip-glomers/simulator/host";
+import { createAbortError, createTypeError } from "@gossip-glomers/simulator/host";
 import { DiskError } from "../../host/memory-disk.ts";
 import { checkArguments, isPath, readOptions, toText } from "./file-arguments.ts";
 import { type AsyncCall, createFilePromises, FileHandle, type FileStream } from "./file-promises.ts";
@@ -147,7 +147,8 @@ function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): Asy
           return;
         }
         try {
-          if (name.endsWith("File")) throwIfAborted(Object(args.at(-1)).signal);
+          const { signal } = Object(args.at(-1));
+          if (name.endsWith("File") && signal?.aborted) throw createAbortError(signal);
           resolve(call(...args));
         } catch (error) {
           reject(error);
@@ -158,12 +159,6 @@ function toAsync(name: string, call: Call, { loop, streams }: ProcessParts): Asy
       else if (args[0] === 0 || args[0] === 1 || args[0] === 2) loop.defer(complete);
       else loop.awaitDisk(complete);
     });
-}
-
-function throwIfAborted(signal: AbortSignal | undefined): void {
-  if (!signal?.aborted) return;
-  const error = new Error("The operation was aborted", { cause: signal.reason });
-  throw Object.assign(error, { name: "AbortError", code: "ABORT_ERR" });
 }
 
 function toCallbackStyle(name: string, asyncCall: AsyncCall, { loop }: ProcessParts): Call {

@@ -138,8 +138,8 @@ export class Realm {
   }
 
   /**
-   * Connects the built-ins to whichever process is current. Replacing them for each
-   * process would invalidate optimized code.
+   * Connects the built-ins to whichever process is current. Replacing them for each process would invalidate
+   * optimized code.
    */
   #adaptBuiltins(): void {
     const { global } = this;

@@ -79,7 +79,7 @@ function checkSignal(signal: AbortSignal | undefined): void {
   if (signal.aborted) throw createAbortError(signal);
 }
 
-function createAbortError(signal: AbortSignal | undefined): Error {
+export function createAbortError(signal: AbortSignal | undefined): Error {
   const error = new Error("The operation was aborted", { cause: signal?.reason });
   return Object.assign(error, { name: "AbortError", code: "ABORT_ERR" });
 }
