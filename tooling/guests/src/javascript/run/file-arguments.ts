@@ -33,7 +33,7 @@ export function checkArguments(name: string, [target, second, ...rest]: readonly
   if (isWholeFile) parseFlags(readOptions(name === "readFile" ? second : rest[0]).flag);
   const takesData = name === "write" || (isWholeFile && name !== "readFile");
   if (name === "read" || (takesData && typeof second !== "string"))
-    selectRange(second, isWholeFile ? [] : rest);
+    selectRange(name, second, isWholeFile ? [] : rest);
 }
 
 function createValueError(name: string, value: unknown): TypeError {
@@ -100,7 +100,7 @@ interface Transfer {
 }
 
 /** @param args - offset, length and position, as separate arguments or in one object */
-export function selectRange(view: unknown, args: readonly unknown[]): Transfer {
+export function selectRange(name: string, view: unknown, args: readonly unknown[]): Transfer {
   if (!ArrayBuffer.isView(view)) throw createTypeError("data", "a string or a buffer", view);
   const [first, length, position] = args;
   const range: Record<string, unknown> = Object(
@@ -108,8 +108,10 @@ export function selectRange(view: unknown, args: readonly unknown[]): Transfer {
   );
   const offset = toCount("offset", range.offset ?? 0, view.byteLength);
   const available = view.byteLength - offset;
+  // Node converts a read's length to an integer, but ignores a write's length unless it is a number.
+  const requested = name === "read" ? Number(range.length ?? available) | 0 : range.length;
   const count =
-    typeof range.length === "number" ? toCount("length", Math.trunc(range.length), available) : available;
+    typeof requested === "number" ? toCount("length", Math.trunc(requested), available) : available;
   return {
     bytes: new Uint8Array(view.buffer, view.byteOffset + offset, count),
     position: toPosition(range.position),

@@ -63,7 +63,7 @@ export class SyncFileSystem {
   }
 
   read(descriptor: number, buffer: ArrayBufferView, ...rest: unknown[]): number {
-    const { bytes, position } = selectRange(buffer, rest);
+    const { bytes, position } = selectRange("read", buffer, rest);
     if (descriptor !== 0) return this.#files.read(descriptor, bytes, position);
     const count = this.#parts.streams.read(bytes);
     if (count > 0 || bytes.length === 0) return count;
@@ -76,7 +76,8 @@ export class SyncFileSystem {
   }
 
   write(descriptor: number, data: Data, ...rest: unknown[]): number {
-    const { bytes, position } = typeof data === "string" ? encodeText(data, rest) : selectRange(data, rest);
+    const { bytes, position } =
+      typeof data === "string" ? encodeText(data, rest) : selectRange("write", data, rest);
     if (descriptor === 1 || descriptor === 2) this.#parts.streams.write(descriptor, bytes);
     else this.#files.write(descriptor, bytes, position);
     return bytes.length;

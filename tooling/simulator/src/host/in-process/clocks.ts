@@ -21,14 +21,15 @@ export function createDateFormatHandler(now: ReadWallClock): ProxyHandler<typeof
   function adapt(formatter: object): object {
     for (const key of ["format", "formatToParts"]) {
       const method = Reflect.get(formatter, key);
-      const value = (date: unknown = now()) => method.call(formatter, date);
+      const value = (date: unknown = now(), ...rest: unknown[]) => method.call(formatter, date, ...rest);
       Object.defineProperty(formatter, key, { value, writable: true, configurable: true });
     }
     return formatter;
   }
   return {
     apply: (target, _, args) => adapt(Reflect.construct(target, args)),
-    construct: (target, args, newTarget) => adapt(Reflect.construct(target, args, newTarget)),
+    construct: (target, args, newTarget) =>
+      setConstructor(adapt(Reflect.construct(target, args, newTarget)), newTarget),
   };
 }
 
@@ -42,13 +43,16 @@ export function createEventHandler<Class extends typeof Event>(
   return {
     construct(target, args, newTarget) {
       const event: Event = Reflect.construct(target, args, newTarget);
-      return Object.defineProperties(event, {
-        timeStamp: { value: now() ?? event.timeStamp, writable: true, configurable: true },
-        // The prototype refers to the real class, which is not equal to its proxy.
-        constructor: { value: newTarget, writable: true, configurable: true },
-      });
+      const value = now() ?? event.timeStamp;
+      Object.defineProperty(event, "timeStamp", { value, writable: true, configurable: true });
+      return setConstructor(event, newTarget);
     },
   };
+}
+
+/** An instance would otherwise inherit the real class as its `constructor`, which is not equal to the proxy. */
+function setConstructor(instance: object, value: object): object {
+  return Object.defineProperty(instance, "constructor", { value, writable: true, configurable: true });
 }
 
 /** Returns a replacement for `Temporal.Now`. */

@@ -81,6 +81,12 @@ export const CLOCKS: Subject = {
         ];`,
       since: 26,
     },
+    "Intl.DateTimeFormat is its instances' constructor, and can be extended": `
+      class Labelled extends Intl.DateTimeFormat {
+        format(date, label) { return label + super.format(date); }
+      }
+      const text = new Labelled("en", { timeZone: "UTC" }).format(0, "since ");
+      return [text, new Intl.DateTimeFormat().constructor === Intl.DateTimeFormat];`,
     "Intl.DateTimeFormat formats the current time by default": `
       const formatter = new Intl.DateTimeFormat("en", { dateStyle: "short", timeStyle: "short" });
       const before = formatter.format(new Date());

@@ -201,6 +201,13 @@ const PROBES: Readonly<Record<string, string | Probe>> = {
     await Promise.all([handle.close(), handle.close()]);
     const calls = ["close", "sync", "stat", "readFile"].map((name) => () => handle[name]());
     return [await attempt(...calls, () => handle.write("a")), handle.fd, closeCount];`,
+  "a handle's close works as a callback": `
+    const handle = await fsp.open(file, "w");
+    await handle.sync().finally(handle.close);
+    return handle.fd;`,
+  "a read's length may be a numeric string": `
+    fs.writeFileSync(file, "abcd");
+    return fs.readSync(fs.openSync(file, "r"), Buffer.alloc(4), 0, "2", 0);`,
   "close waits for pending calls": `
     const counts = [];
     for (let round = 0; round < 20; round += 1) {
