@@ -56,14 +56,19 @@ test.skipIf(!hasGo)(
 );
 
 /** Runs a variant of an echo node under so much load that its handlers overtake each other. */
-async function listFindings(program: GuestProgram, variant: string): Promise<string[]> {
+async function runVariant(program: GuestProgram, variant: string) {
   const flags = "-w echo --node-count 1 --concurrency 4 --rate 300 --time-limit 4 --preempt 10";
   const options = parseTestArguments(["--module", FIXTURES, ...flags.split(" ")]);
   const loaded = await loadProgram({ ...program, args: [variant] });
   const { environment } = loaded.prepareRun(options)(() => {});
   const outcome = await runAndJudge({ options, seed: 1, environment });
   if (outcome.kind === "crashed") throw new Error(outcome.reason);
-  return outcome.judged.findings.map(({ kind }) => kind);
+  return outcome;
+}
+
+async function listFindings(program: GuestProgram, variant: string): Promise<string[]> {
+  const { judged } = await runVariant(program, variant);
+  return judged.findings.map(({ kind }) => kind);
 }
 
 const toolchain = hasGo ? await findToolchain({ directory: FIXTURES, env: process.env }) : null;
@@ -133,5 +138,15 @@ describe.skipIf(!hasIterators)("with the packages maps and slices", () => {
     "search-that-stops-early",
   ])("a correct program has no finding (%s)", async (variant) => {
     expect(await listFindings(program, variant)).toEqual([]);
+  });
+
+  test("checking a sort draws no random numbers, so a seed keeps its run", async () => {
+    async function listLogLines(variant: string): Promise<string[]> {
+      const { events } = await runVariant(program, variant);
+      return events.filter((event) => event.kind === "log").map(({ line }) => line);
+    }
+    const expected = await listLogLines("unwatched-sort");
+    expect(expected).not.toEqual([]);
+    expect(await listLogLines("watched-sort")).toEqual(expected);
   });
 });

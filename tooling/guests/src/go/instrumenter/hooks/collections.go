@@ -43,36 +43,48 @@ func (s *Site) Insert(line int, expression string, slice any, index, count int) 
 	}
 }
 
-// Sort notes that the statement sorts the slice, by a comparison function or, if that is nil, by value. Sorting a
-// sorted slice only reads it, so handlers may all sort the same list of node ids.
-func (s *Site) Sort(line int, expression string, slice, compare any) {
+// Sort notes that the statement sorts the slice by value.
+func (s *Site) Sort(line int, expression string, slice any) {
 	elements := reflect.ValueOf(slice)
-	if elements.Len() < 2 {
+	s.SortFunc(line, expression, slice, func(i, j int) bool {
+		return isLessByValue(elements.Index(i), elements.Index(j))
+	})
+}
+
+// SortFunc notes that the statement sorts the slice in the given order. Sorting a sorted slice only reads it, so
+// handlers may all sort the same list of node ids.
+func (s *Site) SortFunc(line int, expression string, slice any, isLess func(i, j int) bool) {
+	length := Len(slice)
+	if length < 2 {
 		return
 	}
-	if index, ok := findFirstMisplaced(elements, reflect.ValueOf(compare)); ok {
+	if index, ok := findFirstMisplaced(length, isLess); ok {
 		s.writeElements(line, expression, slice, index, index+1)
 	}
 	s.ReadElements(line, expression, slice)
 }
 
+// OrderBy adapts a comparison function for SortFunc. We must not call it through reflection, because that draws
+// random numbers from the runtime, and so changes the order of the node's maps in the run of a saved seed.
+func OrderBy[Slice ~[]Element, Element any](slice Slice, compare func(a, b Element) int) func(i, j int) bool {
+	return func(i, j int) bool { return compare(slice[i], slice[j]) < 0 }
+}
+
 // findFirstMisplaced finds the first element that exceeds a later one. Any sort must overwrite it.
-func findFirstMisplaced(elements, compare reflect.Value) (misplaced int, ok bool) {
-	least := elements.Index(elements.Len() - 1)
-	for index := elements.Len() - 2; index >= 0; index-- {
-		if element := elements.Index(index); isLess(least, element, compare) {
+func findFirstMisplaced(length int, isLess func(i, j int) bool) (misplaced int, ok bool) {
+	least := length - 1
+	for index := length - 2; index >= 0; index-- {
+		if isLess(least, index) {
 			misplaced, ok = index, true
 		} else {
-			least = element
+			least = index
 		}
 	}
 	return misplaced, ok
 }
 
-func isLess(a, b, compare reflect.Value) bool {
+func isLessByValue(a, b reflect.Value) bool {
 	switch {
-	case compare.IsValid():
-		return compare.Call([]reflect.Value{a, b})[0].Int() < 0
 	case a.CanInt():
 		return a.Int() < b.Int()
 	case a.CanUint():

@@ -73,10 +73,11 @@ func (l *accessList) accessCollections(call *ast.CallExpr) {
 		}
 		l.readCollection(args[0])
 	case "slices.Sort", "sort.Float64s", "sort.Ints", "sort.Strings":
-		l.addSliceHook("Sort", args[0], "nil")
+		l.addSliceHook("Sort", args[0])
 	case "slices.SortFunc", "slices.SortStableFunc":
 		if compare := f.quotePureCallback(args[1]); compare != "" {
-			l.addSliceHook("Sort", args[0], compare)
+			order := fmt.Sprintf("%s.OrderBy(%s, %s)", hooksName, f.quote(args[0]), compare)
+			l.addSliceHook("SortFunc", args[0], order)
 		}
 	case "slices.Reverse":
 		l.addSliceHook("Reverse", args[0])
