@@ -1,9 +1,10 @@
 /** Under `simulate`, Node's modules are simulated for the nodes and real for the test. */
 import { randomBytes, randomInt, randomUUID, webcrypto } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { types } from "node:util";
+import util, { types } from "node:util";
 import { echo, type Node } from "@gossip-glomers/protocol";
-import { expect, test } from "vitest";
+import { redirectBuiltins } from "@gossip-glomers/simulator/node";
+import { expect, onTestFinished, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
 
 const OPTIONS = { workload: "echo", nodes: [1], seeds: [1], timeLimit: 1 } as const;
@@ -42,6 +43,13 @@ test.each<[string, () => unknown]>([
   const first = await runInInit(draw);
   expect(await runInInit(draw)).toEqual(first);
   expect(await runInInit(draw, 2)).not.toEqual(first);
+});
+
+test("a node can call a function that a package added to a module before simulate loaded", async () => {
+  const extended = Object.assign(util, { addedByPackage: () => "added" });
+  onTestFinished(() => void Reflect.deleteProperty(util, "addedByPackage"));
+  redirectBuiltins();
+  expect(await runInInit(() => extended.addedByPackage())).toBe("added");
 });
 
 test("the test keeps real timers and randomness after a server throws", async () => {

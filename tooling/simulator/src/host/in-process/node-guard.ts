@@ -11,6 +11,7 @@ import { isAbsolute, relative } from "node:path";
 import { runInThisContext } from "node:vm";
 import { parseStack } from "@gossip-glomers/history";
 import { createDateFormatHandler, createDateHandler, createEventHandler } from "./clocks.ts";
+import { listFreshExports } from "./fresh-exports.ts";
 import type { NodeGuard } from "./in-process-host.ts";
 import { EXPORT_KINDS, listFunctions } from "./node-apis.ts";
 import { bindToNode, currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
@@ -145,6 +146,7 @@ export function redirectBuiltins(): void {
 function refuseUnsupported(module: string, exports: object): void {
   for (const key of listFunctions(module, exports, "unsupported")) {
     redirect(exports, key, () => {
+      if (!listFreshExports(module).includes(key)) return undefined;
       throw new Error(`${module}.${key} cannot work in virtual time: it is not simulated`);
     });
   }
