@@ -1,21 +1,51 @@
 /** Tracks a call of a user function while it runs, and decides where one tick of a background loop ends. */
-import { type Draft, type DraftCall, type DraftLine, listCallers, type Statement } from "./drafts.ts";
+import {
+  type Draft,
+  type DraftCall,
+  type DraftLine,
+  listCallers,
+  MAX_CALLERS,
+  type Statement,
+} from "./drafts.ts";
+
+/** The current iteration of a call's outermost open-ended loop, which may be a ticker or an event loop. */
+interface Turn {
+  readonly header: DraftLine;
+  draft: Draft;
+  /** The segment in which the turn began, or was woken with work. */
+  segment: number;
+  /** Whether the turn has been woken, or has sent a message. */
+  hasWork: boolean;
+}
+
+/** The calls that have an open-ended loop, and those that descend from one. */
+const callsInLoops = new WeakMap<DraftCall, RunningCall>();
 
 export class RunningCall {
   /** The latest line that ran in the function's own body. */
   latest: DraftLine | undefined;
+  turn: Turn | undefined;
+  /** Whether a message has woken the call's loop. See `turns.ts`. */
+  isWorker = false;
+  /** The execution in which the call began. */
+  origin: Draft | undefined;
+  /** For each loop, the headers of its latest passes, and the number of its passes that waited. */
+  passes: Map<Statement, { readonly headers: DraftLine[]; waitCount: number }> | undefined;
   #record: DraftCall;
   /** Whether the call works for the whole node: it began during setup, or it repeats by calling itself. */
   #servesNode = false;
-  /** The current iteration of the outermost open-ended loop, which may be a ticker or an event loop. */
-  #iteration: DraftLine | undefined;
-  /** Whether a caller on the same thread is in such a loop. A loop in this call is then part of one tick. */
+  /** Whether a caller on the same thread is in a turn. A loop in this call is then part of one tick. */
   #isInTick = false;
   /** The first line that used the node's state during setup. */
   #firstUse: DraftLine | undefined;
+  /** The calling function, if it is in a turn or was itself called from one. */
+  readonly #parent: RunningCall | undefined;
+  readonly #hasWorkerAbove: boolean;
 
   constructor(name: string, caller: DraftLine | undefined) {
     this.#record = { name, caller };
+    this.#parent = caller?.call && callsInLoops.get(caller.call);
+    this.#hasWorkerAbove = this.#parent?.isInWorker === true;
   }
 
   get caller(): DraftLine | undefined {
@@ -38,11 +68,33 @@ export class RunningCall {
   advance(line: DraftLine): void {
     if (this.latest === undefined) this.#begin(line);
     if (this.latest?.accesses !== undefined && this.latest.draft.isSetup) this.#firstUse ??= this.latest;
+    if (this.turn !== undefined && this.latest?.hasSent) this.turn.hasWork = true;
     this.latest = line;
-    const { statement } = line;
-    if (!this.#isInLoop(statement) || statement === this.#iteration?.statement)
-      this.#iteration = statement.openLoopEnd === undefined || this.#isInTick ? undefined : line;
-    if (this.#isInTick || this.#iteration !== undefined) line.isInTick = true;
+    const { statement, draft, segment } = line;
+    if (!this.#isInLoop(statement) || statement === this.turn?.header.statement) {
+      const beginsTurn = statement.openLoopEnd !== undefined && !this.#isInTick;
+      this.turn = beginsTurn ? { header: line, draft, segment, hasWork: false } : undefined;
+    }
+    if (this.turn !== undefined) this.turn.draft = draft;
+    if (this.#isInTick || this.turn !== undefined) line.isInTick = true;
+    if (this.turn !== undefined || this.#parent !== undefined) callsInLoops.set(this.#record, this);
+  }
+
+  /** Returns this call, and the callers that stand at the lines that led to it, up to the outermost loop. */
+  listStackFromLoop(): RunningCall[] {
+    const stack: RunningCall[] = [];
+    let call: RunningCall | undefined = this;
+    while (call !== undefined && stack.length < MAX_CALLERS) {
+      stack.unshift(call);
+      call = call.#parent?.latest === call.caller ? call.#parent : undefined;
+    }
+    const start = stack.findIndex(({ turn }) => turn !== undefined);
+    return start === -1 ? [] : stack.slice(start);
+  }
+
+  /** Whether this call is a worker, or descends from one. */
+  get isInWorker(): boolean {
+    return this.isWorker || this.#hasWorkerAbove;
   }
 
   /**
@@ -53,7 +105,7 @@ export class RunningCall {
    */
   continuesWork(next: Statement | undefined, isWokenByTimer: boolean): boolean {
     const { latest } = this;
-    const iteration = this.#iteration;
+    const iteration = this.turn?.header;
     if (latest === undefined || (iteration !== undefined && next === iteration.statement)) return false;
     if (latest.hasSent || latest.statement.action === "lock") return true;
     // Setup code may run a first tick directly. If the call has used state, its first wait is part of that work.
@@ -70,13 +122,14 @@ export class RunningCall {
   #begin(line: DraftLine): void {
     const { caller } = this;
     this.#record.entry = line.statement;
+    this.origin = line.draft;
     this.#isInTick = caller?.isInTick === true && caller.thread === line.thread;
     const callsItself = (): boolean => listCallers(line).some(({ call }) => call?.entry === line.statement);
     this.#servesNode = line.draft.isSetup || (line.draft.message === null && callsItself());
   }
 
   #isInLoop({ line }: Statement): boolean {
-    const loop = this.#iteration?.statement;
+    const loop = this.turn?.header.statement;
     return loop !== undefined && loop.line <= line && line <= (loop.openLoopEnd ?? 0);
   }
 }

@@ -15,11 +15,13 @@ import {
   type Stall,
   type Statement,
 } from "./drafts.ts";
+import { dropPass, placeInTurn } from "./turns.ts";
 import { Waits } from "./waits.ts";
 
 /**
  * The limit on recorded visits to one line in one execution. Past the limit, we keep only the latest visit
- * and visits that send a message.
+ * and visits that send a message. In a loop that waits, the limit applies to the number of passes, and then
+ * within each pass.
  */
 const MAX_VISITS_PER_LINE = 30;
 
@@ -79,6 +81,55 @@ export class ProcessLog {
   }
 
   /**
+   * If `call` works for a worker's turn, returns the execution in which it runs `statement`.
+   *
+   * @param cause - the execution of the message that is being handled, unless a timer woke the call
+   */
+  findTurn(call: RunningCall, statement: Statement, cause: Draft | undefined): Draft | undefined {
+    const { latest } = call;
+    if (latest === undefined) return undefined;
+    if (latest.segment === this.#segment && statement.openLoopEnd === undefined) return undefined;
+    const stack = call.listStackFromLoop();
+    const [loop] = stack;
+    // A handler's own loop, such as one that waits for a commit, belongs to its request.
+    if (loop?.turn === undefined || loop.origin?.owesReply) return undefined;
+    const { turn } = loop;
+    const place = placeInTurn(call, loop, statement, {
+      hasWaited: latest.segment < this.#firstSegmentOfTurn,
+      hasTurnWaited: turn.segment < this.#firstSegmentOfTurn,
+      cause,
+      isReply: this.#request !== undefined,
+    });
+    if (place === undefined) return undefined;
+    if (place === "same") return turn.draft;
+    const draft = (place === "cause" ? cause : undefined) ?? this.createDraft();
+    loop.isWorker = true;
+    if (statement === turn.header.statement) return draft;
+    turn.draft = draft;
+    turn.segment = this.#segment;
+    turn.hasWork = true;
+    // The statement that waited has received the turn's work, as in `job = await queue.get()`.
+    const waiting = stack.flatMap((each) => each.latest ?? []);
+    const hasReceived = call !== loop || (latest.resumption?.values.length ?? 0) > 0;
+    if (hasReceived && !waiting.some((line) => line.hasSent || this.run.plumbing.has(line.statement))) {
+      for (const line of new Set([turn.header, ...waiting])) this.#moveLine(line, draft);
+    }
+    return draft;
+  }
+
+  #moveLine(line: DraftLine, draft: Draft): void {
+    const index = line.draft.lines.lastIndexOf(line);
+    if (index !== -1) line.draft.lines.splice(index, 1);
+    line.draft = draft;
+    line.order = ++this.run.lineCount;
+    delete line.resumption;
+    delete line.waited;
+    this.waits.discard(line.thread);
+    draft.lines.push(line);
+    draft.counts.set(line.statement, 1);
+  }
+
+  /**
    * Returns the execution in which a background call runs `statement`. Returns undefined if the call takes up
    * new work.
    */
@@ -125,6 +176,8 @@ export class ProcessLog {
     line.sentAtOrder = sentOrder;
     const id = bodyField(message, "msg_id") ?? null;
     const isReply = (bodyField(message, "in_reply_to") ?? null) !== null;
+    const handler = isReply ? this.findHandlerOfRequest(message) : undefined;
+    if (handler !== undefined) handler.owesReply = false;
     if (id !== null && !isReply) this.#requests.set(id, { caller: line, sentOrder });
   }
 
@@ -181,6 +234,7 @@ export class ProcessLog {
 
   createDraft(message?: SendEvent): Draft {
     const type = message === undefined ? null : typeOf(message);
+    const id = message && bodyField(message, "msg_id");
     const draft: Draft = {
       node: this.node,
       at: this.run.now(),
@@ -192,10 +246,10 @@ export class ProcessLog {
       counts: new Map(),
       latestSurplus: new Map(),
       omittedLineCount: 0,
+      owesReply: typeof id === "number" && !SETUP_TYPES.includes(type ?? ""),
       crashedAt: null,
       running: new Set(),
     };
-    const id = message && bodyField(message, "msg_id");
     if (typeof id === "number") this.#handlers.set(`${message?.src} ${id}`, draft);
     this.#drafts.push(draft);
     this.run.drafts.push(draft);
@@ -232,8 +286,24 @@ export class ProcessLog {
     draft.lines.push(line);
     call?.advance(line);
     if (draft.type === "init") this.waits.noteInit(line);
+    if (call !== undefined && statement.action === "pass") this.#beginPass(line, call);
     if (line.isSurplus) replaceSurplusVisit(line, this.run);
     return line;
+  }
+
+  /** Limits a loop that waits by whole passes, so that the lines that remain ran together. */
+  #beginPass(header: DraftLine, call: RunningCall): void {
+    call.passes ??= new Map();
+    const passes = getOrAdd(call.passes, header.statement, () => ({ headers: [], waitCount: 0 }));
+    const { draft } = header;
+    const previous = passes.headers.at(-1);
+    if (previous?.draft === draft && previous.segment < this.#firstSegmentOfTurn) {
+      for (const statement of draft.counts.keys()) draft.counts.set(statement, 1);
+      draft.latestSurplus.clear();
+      if (++passes.waitCount > MAX_VISITS_PER_LINE) dropPass(passes.headers, this.run);
+    }
+    if (previous?.draft !== draft) passes.waitCount = 0;
+    if (passes.headers.push(header) > 2) passes.headers.shift();
   }
 }
 
@@ -246,7 +316,7 @@ function replaceSurplusVisit(line: DraftLine, run: RunRecords): void {
   const latestByThread = getOrAdd(draft.latestSurplus, statement, () => new Map<number, DraftLine>());
   const previous = latestByThread.get(thread);
   latestByThread.set(thread, line);
-  if (previous === undefined || previous.messages.length > 0 || hasSubject(previous, run)) return;
+  if (previous?.draft !== draft || previous.messages.length > 0 || hasSubject(previous, run)) return;
   draft.lines.splice(draft.lines.lastIndexOf(previous), 1);
   draft.omittedLineCount += 1;
 }

@@ -1,10 +1,10 @@
 /**
  * Checks a printed listing against its recording. Within one node, statements must appear in the order in
- * which they ran, and statements that are shown as one call must belong to one call.
+ * which they ran. Statements that are shown as one call, or as one turn of a loop, must belong to one.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ExecutedLine, Execution, RunCode } from "@gossip-glomers/history";
+import type { ExecutedLine, RunCode } from "@gossip-glomers/history";
 
 const TITLE =
   /^ {2}(n\d+) (?:(?:handles|resumes its work on|resumes background work that) message (\d+)|runs at|resumes its work from)/;
@@ -67,35 +67,60 @@ export function parseListing(out: string): ListedRow[] {
 /** Returns the nodes whose rows are no true excerpt of the latest run in `folder`. */
 export function findFalseListings(out: string, folder: string): string[] {
   const path = join(folder, "store/latest", /^Shrunk run/m.test(out) ? "shrunk" : "", "code.json");
-  const { executions }: RunCode = JSON.parse(readFileSync(path, "utf8"));
+  const { executions, sources }: RunCode = JSON.parse(readFileSync(path, "utf8"));
   const rows = parseListing(out);
   const nodes = [...new Set(rows.map(({ node }) => node))];
   return nodes.filter((name) => {
     const isOnNode = ({ node }: { readonly node: string }): boolean => node === name;
-    return !canMatch(rows.filter(isOnNode), executions.filter(isOnNode), 0, []);
+    return !canMatch(rows.filter(isOnNode), { executions: executions.filter(isOnNode), sources }, 0, []);
   });
 }
 
-/** @param stack - the call that is shown at each depth */
+/** @param stack - the latest line that is shown at each depth */
 function canMatch(
   [row, ...rest]: readonly ListedRow[],
-  executions: readonly Execution[],
+  code: RunCode,
   after: number,
-  stack: readonly unknown[],
+  stack: readonly (ExecutedLine | undefined)[],
 ): boolean {
   if (row === undefined) return true;
-  const handlers = executions.filter(({ message }) => message === row.message);
-  return handlers.some(({ lines, calls }) =>
+  const handlers = code.executions.filter(({ message }) => message === row.message);
+  return handlers.some(({ lines }) =>
     lines.some((line) => {
       const order = (/\bresumed\b/.test(row.text) ? line.resumption?.order : line.order) ?? 0;
-      const call = calls?.[line.call ?? -1];
-      const shownCall = row.changesCall ? undefined : stack[row.depth];
-      if (order <= after || !agrees(row, line) || (call && shownCall && call !== shownCall)) return false;
+      if (order <= after || !agrees(row, line)) return false;
+      const above = row.changesCall ? undefined : stack[row.depth];
+      if (above?.call !== undefined && line.call !== undefined && !continuesTurn(above, line, lines, code))
+        return false;
       const outer = Array.from({ length: row.depth }, (_, depth) => stack[depth]);
       const isLast = rest[0]?.passage !== row.passage;
-      return canMatch(rest, executions, order, isLast ? [] : [...outer, call]);
+      return canMatch(rest, code, order, isLast ? [] : [...outer, line]);
     }),
   );
+}
+
+/** Whether two lines ran in one call, and no loop around `line` began another turn between them. */
+function continuesTurn(
+  above: ExecutedLine,
+  line: ExecutedLine,
+  lines: readonly ExecutedLine[],
+  { sources }: RunCode,
+): boolean {
+  if (!lines.includes(above) || above.call !== line.call) return false;
+  const source = sources.find(({ file }) => file === line.file)?.text.split("\n") ?? [];
+  const indents = source.map((text) => (text.trim() === "" ? Number.POSITIVE_INFINITY : text.search(/\S/)));
+  const isInBody = (header: ExecutedLine, { line: number }: ExecutedLine): boolean =>
+    header.line < number &&
+    indents.slice(header.line, number).every((indent) => indent > (indents[header.line - 1] ?? 0));
+  return !lines
+    .slice(lines.indexOf(above) + 1, lines.indexOf(line))
+    .some(
+      (other) =>
+        other.action === "pass" &&
+        other.call === line.call &&
+        other.line <= above.line &&
+        isInBody(other, line),
+    );
 }
 
 /** Whether the row has the line's place, and none of its plain values contradicts the line. */

@@ -12,7 +12,9 @@ export function parseAccess(
 ): Pick<Access, "kind" | "path"> {
   const [kindName, packageName = "", variable, ...fields] = description.split(" ");
   const kind = ACCESS_KINDS.find((name) => name === kindName) ?? "read";
-  const path = variable === undefined ? [] : [nameVariable(packageName, variable, line)];
+  // No package can be named `go`, so that name marks a variable of which each goroutine has its own.
+  const scope = packageName === "go" ? `go ${line.thread}` : packageName;
+  const path = variable === undefined ? [] : [nameVariable(scope, variable, line)];
   for (const step of [...fields, ...steps]) {
     if (step === "?") return { kind: isWrite({ kind }) ? "change" : "read", path };
     path.push(step.startsWith(".") ? `${path.at(-1)}${step}` : step);

@@ -7,8 +7,9 @@
  *
  * A line belongs to the execution of the message or timer that caused it, unless its call is in the middle of
  * other work (see `record/calls.ts`). There are two more exceptions. If a goroutine
- * starts after the node's setup, all its lines go to one execution, whatever wakes it later. Lines caused by
- * a reply go to the execution that sent the request, so that a callback appears after its call.
+ * starts after the node's setup, all its lines go to one execution, unless it is a worker (see
+ * `record/turns.ts`). Lines caused by a reply go to the execution that sent the request, so that a callback
+ * appears after its call.
  */
 import {
   getOrAdd,
@@ -45,7 +46,7 @@ interface GoStatement extends Statement {
 
 interface Goroutine {
   /** The execution that owns this goroutine, or null if it serves the whole node. */
-  readonly owner: Draft | null;
+  owner: Draft | null;
   /** The execution that contains this goroutine's latest line. */
   draft: Draft;
 }
@@ -249,8 +250,13 @@ export class ProcessRecorder implements ProcessObserver {
       this.#log.waits.discard(this.#current);
       known = undefined;
     }
-    const draft =
-      known?.owner ?? this.#chooseDraft(call, statement, isWokenByTimer ? undefined : this.#cause);
+    const cause = isWokenByTimer ? undefined : this.#cause;
+    const turn = this.#current === this.#reader?.id ? undefined : this.#log.findTurn(call, statement, cause);
+    if (turn !== undefined && known?.owner) {
+      known.owner.running.delete(this.#current);
+      known.owner = null;
+    }
+    const draft = turn ?? known?.owner ?? this.#chooseDraft(call, statement, cause);
     const servesNode = draft.isSetup || this.#current === MAIN_GOROUTINE;
     const goroutine = known ?? { owner: servesNode ? null : draft, draft };
     goroutine.draft = draft;

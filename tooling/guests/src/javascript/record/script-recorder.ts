@@ -228,7 +228,12 @@ export class ScriptRecorder implements ProcessObserver {
     const { latest } = call;
     const { segment } = this.#log;
     const hasWoken = latest !== undefined && latest.segment !== segment && this.#cause?.segment !== segment;
-    if (hasWoken && !keepsExecution(latest))
+    const turn =
+      this.#cause?.segment === segment && !call.isWorker
+        ? undefined
+        : this.#log.findTurn(call, statement, this.#cause?.draft);
+    if (turn !== undefined) this.#current = turn;
+    else if (hasWoken && !keepsExecution(latest))
       this.#current = this.#log.findOngoing(call, statement, this.#cause === undefined) ?? this.#cause?.draft;
     this.running = call;
     this.#current ??= this.#log.createDraft();

@@ -246,10 +246,18 @@ export class PythonRecorder implements ProcessObserver {
   #chooseDraft(effect: Effect, call: RunningCall): Draft {
     const message = readMessage(effect, 3);
     const own = message === null ? undefined : this.#receive(message);
-    if (own !== undefined && !own.isSetup) return own;
     const cause = readNumber(effect, 4) === 1 ? undefined : this.#turn.message;
     // Until the first message, and in a strand that reads messages, the turn alone decides.
-    if (this.#initialization !== undefined && !this.#getStrand(readNumber(effect, 1)).isReader) {
+    const isBackground =
+      this.#initialization !== undefined && !this.#getStrand(readNumber(effect, 1)).isReader;
+    const turn = isBackground ? this.#log.findTurn(call, this.#getStatement(effect), cause) : undefined;
+    // A strand takes on the message of each item that it gets from a queue. A worker stays in its turn
+    // instead, unless the message has yet to be handled.
+    const isHandled =
+      call.isInWorker && own?.owesReply === false && own.lines.some((line) => !this.#isPlumbing(line));
+    if (own !== undefined && !own.isSetup && !isHandled) return own;
+    if (turn !== undefined) return turn;
+    if (isBackground) {
       const ongoing = this.#log.findOngoing(call, this.#getStatement(effect), cause === undefined);
       return ongoing ?? cause ?? this.#log.createDraft();
     }

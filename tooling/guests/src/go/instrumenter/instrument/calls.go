@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"go/ast"
+	"go/token"
 	"go/types"
 )
 
@@ -66,6 +67,44 @@ func (f *sourceFile) isOpenLoop(statement ast.Stmt) bool {
 		return isChannel
 	}
 	return false
+}
+
+// findWorkerState notes the variables that outlive a turn of a loop that receives from channels, and that the
+// loop changes. They pass data from one execution to the next, as shared variables do.
+func (f *sourceFile) findWorkerState() {
+	f.workerState = map[types.Object]bool{}
+	ast.Inspect(f.tree, func(node ast.Node) bool {
+		loop, ok := node.(ast.Stmt)
+		if !ok || !f.isOpenLoop(loop) {
+			return true
+		}
+		_, receives := loop.(*ast.RangeStmt)
+		var changed []types.Object
+		ast.Inspect(loop, func(inner ast.Node) bool {
+			switch inner := inner.(type) {
+			case *ast.UnaryExpr:
+				receives = receives || inner.Op == token.ARROW
+			case ast.Stmt:
+				for _, update := range f.listUpdates(inner) {
+					target := update.target
+					for findBase(target) != nil {
+						target = findBase(target)
+					}
+					if name, ok := target.(*ast.Ident); ok && !f.isError(name) {
+						changed = append(changed, f.info.Uses[name])
+					}
+				}
+			}
+			return true
+		})
+		for _, variable := range changed {
+			if receives && variable != nil && variable.Pos() < loop.Pos() && variable.Pkg() == f.pkg {
+				f.workerState[variable] = true
+			}
+		}
+		// The variables of an inner loop last for only one turn.
+		return !receives
+	})
 }
 
 // startsGoroutine covers `go`, and the Go method of a WaitGroup or an errgroup.

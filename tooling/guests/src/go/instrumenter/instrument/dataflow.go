@@ -1,7 +1,7 @@
 // Tells a recording what a statement does, and which of the node's state it reads and writes. With that, the host
 // follows a value from a reply back to the handlers that stored it.
 //
-// State is known by its name: "total" is a global or a captured variable, and ".total" a field of any struct.
+// State is known by its name: "total" is a global, a captured or a worker's variable, and ".total" a field of any struct.
 
 package main
 
@@ -83,7 +83,7 @@ func (f *sourceFile) nameState(expr ast.Expr) string {
 		if variable, ok := f.info.ObjectOf(expr).(*types.Var); ok && variable.IsField() {
 			return "." + expr.Name
 		}
-		if f.isShared(expr) {
+		if f.isShared(expr) || f.workerState[f.info.ObjectOf(expr)] {
 			return expr.Name
 		}
 	}

@@ -35,6 +35,8 @@ type sourceFile struct {
 	tables    *tables
 	// The local variables that a function literal uses, but does not declare.
 	captured map[*types.Var]bool
+	// The local variables in which a worker keeps its state. See findWorkerState.
+	workerState map[types.Object]bool
 	// The first statement of each function, with the function's name.
 	entries map[ast.Stmt]string
 	// The iterators that are consumed where they are made, so that their statement lists their reads.

@@ -10,6 +10,9 @@ import (
 	"strings"
 )
 
+// goroutineScope replaces the package's name for a variable of which each goroutine has its own.
+const goroutineScope = "go"
+
 // statePath leads from a variable to the state. For `cache.byKey[k]` with a global struct, the labels name the
 // variable and its field, the root is `cache.byKey`, and the only step is `k`.
 type statePath struct {
@@ -147,10 +150,13 @@ func (r *records) findPath(expr ast.Expr) *statePath {
 		if !ok || variable.IsField() || variable.Pkg() != f.pkg || r.declares(variable.Name()) {
 			return nil
 		}
-		if !f.isShared(name) {
-			return &statePath{root: name}
+		if f.isShared(name) {
+			return &statePath{root: name, labels: []string{f.pkg.Name(), name.Name}}
 		}
-		return &statePath{root: name, labels: []string{f.pkg.Name(), name.Name}}
+		if f.workerState[variable] {
+			return &statePath{root: name, labels: []string{goroutineScope, name.Name}}
+		}
+		return &statePath{root: name}
 	}
 	if findBase(expr) == nil {
 		return nil

@@ -13,6 +13,7 @@ import (
 func (f *sourceFile) instrument() {
 	f.findCapturedVariables()
 	f.findEntries()
+	f.findWorkerState()
 	f.listedIterators = map[ast.Expr]bool{}
 	ast.Inspect(f.tree, func(node ast.Node) bool {
 		switch node := node.(type) {

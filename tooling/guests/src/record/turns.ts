@@ -1,0 +1,83 @@
+/**
+ * Keeps the turns of a loop that waits whole. A *worker* is such a loop that messages feed, through a queue, a
+ * channel or a mailbox. A turn that a message wakes belongs to that message's execution. Any other turn is an
+ * execution of its own, as a timer's tick is.
+ */
+import type { RunningCall } from "./calls.ts";
+import {
+  type Draft,
+  type DraftLine,
+  holdsValue,
+  listCallers,
+  type RunRecords,
+  type Statement,
+} from "./drafts.ts";
+
+/** Why a call is running now. */
+export interface Wakeup {
+  /** Whether time has passed or input has arrived since the call's latest line. */
+  readonly hasWaited: boolean;
+  /** Whether the same is true of the current turn, since it took up its work. */
+  readonly hasTurnWaited: boolean;
+  /** The execution of the message that is being handled, or undefined if a timer fired. */
+  readonly cause: Draft | undefined;
+  readonly isReply: boolean;
+}
+
+/**
+ * Decides where the next statement of `call` belongs, if `loop` is a worker or now turns out to be one.
+ *
+ * @param loop - `call` itself, or a caller that waits for it
+ * @returns "cause" for the execution of the waking message, "own" for a new execution, "same" for the turn's
+ * execution, or undefined to leave the choice to the rules for other code
+ */
+export function placeInTurn(
+  call: RunningCall,
+  loop: RunningCall,
+  statement: Statement,
+  { hasWaited, hasTurnWaited, cause, isReply }: Wakeup,
+): "cause" | "own" | "same" | undefined {
+  const { turn } = loop;
+  if (turn === undefined) return undefined;
+  const isNewTurn = call === loop && statement === turn.header.statement;
+  const isOwn = turn.draft.lines[0] === turn.header;
+  const isBlocked = call.latest?.hasSent === true || call.latest?.statement.action === "lock";
+  // An idle worker has run only its loop's header, and the statement that waits for work.
+  const isBusy = turn.hasWork || (isOwn && turn.draft.lines.length > 2);
+  // A function that the loop calls may have an event loop of its own, so it always follows its messages.
+  const isIdle = isNewTurn || (!isBlocked && (!isBusy || (call !== loop && !isReply && !isOwn)));
+  const isWoken = hasWaited && cause !== undefined && cause !== turn.draft;
+  if (isWoken && isIdle && (loop.isWorker || !isReply)) return "cause";
+  if (!loop.isWorker) return undefined;
+  if (isNewTurn) return hasTurnWaited ? "own" : undefined;
+  if (isBusy || isBlocked || (isOwn && !hasWaited)) return "same";
+  return hasWaited ? "own" : undefined;
+}
+
+/**
+ * Drops the first of two finished passes of a loop, with the calls that it made. Keeps a pass that the report
+ * cites, and the last one that held the missing value.
+ */
+export function dropPass(headers: readonly DraftLine[], run: RunRecords): void {
+  const [header, next] = headers;
+  if (header === undefined || next?.draft !== header.draft) return;
+  const { draft } = header;
+  const start = draft.lines.lastIndexOf(header);
+  if (start === -1) return;
+  const recent = draft.lines.splice(start);
+  const findOrder = (line: DraftLine): number =>
+    [line, ...listCallers(line)].find(({ call }) => call === header.call)?.order ?? 0;
+  const pass = new Set(
+    recent.filter((line) => header.order <= findOrder(line) && findOrder(line) < next.order),
+  );
+  const holds = ({ values }: DraftLine): boolean =>
+    run.isValueMissing === true &&
+    values.some(({ text }) => text === run.value || holdsValue(text, run.value ?? ""));
+  const isCited = [...pass].some(({ messages }) => messages.some((id) => run.cited.has(id)));
+  const isLastHolder =
+    [...pass].some(holds) && !recent.some((line) => holds(line) && findOrder(line) >= next.order);
+  for (const line of recent) {
+    if (isCited || isLastHolder || !pass.has(line)) draft.lines.push(line);
+    else draft.omittedLineCount += 1;
+  }
+}
