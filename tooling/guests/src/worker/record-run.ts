@@ -19,6 +19,8 @@ export interface RecordingRequest {
   readonly followed: ReadonlySet<number>;
   /** The wrong reply and its request. If set, look for an interference that explains them. */
   readonly wrong?: ReadonlySet<number> | undefined;
+  /** If set, only an interference on this node can explain them. */
+  readonly blamedNode?: string | undefined;
   readonly subject: FailureSubject;
   /** Also record the executions of these lines. */
   readonly visits: readonly Visit[];

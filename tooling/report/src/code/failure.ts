@@ -18,6 +18,8 @@ export interface Failure {
   readonly isAtNamedLines?: boolean;
   /** The step whose line of code gets a mark. */
   readonly faultyStep?: StoryStep | undefined;
+  /** The node that the cause proves to have lost or repeated an update. */
+  readonly blamedNode?: string | undefined;
 }
 
 export function toFailure(finding: Finding, run: Run): Failure {
@@ -26,7 +28,8 @@ export function toFailure(finding: Finding, run: Run): Failure {
   const isAtNamedLines =
     question === "crash" || question === "data-race" || finding.kind === "uncaught-error";
   const subject = findSubject(run, phrases.headline, steps);
-  return { steps, subject, isAtNamedLines, faultyStep: findFaultyStep(finding.story) };
+  const blamedNode = phrases.because.find((fact) => fact.id === "stored-sum-differs")?.params.node;
+  return { steps, subject, isAtNamedLines, faultyStep: findFaultyStep(finding.story), blamedNode };
 }
 
 /** Returns the wrong step, or the last reply if no single step is wrong, as in a transaction cycle. */

@@ -10,6 +10,9 @@ import type { Outline } from "./outline.ts";
 /** Bounds the cost of a deep recursion, or of a long chain of callbacks. */
 const MAX_ANCESTORS = 64;
 
+/** Sucrase moves each field initializer of a TypeScript class into a method with such a name. */
+const GENERATED_INITIALIZER = /^__init\d*$/;
+
 /** A call or a loop iteration. */
 export interface Subtree {
   /** Shared by the iterations of one loop, and by the calls that one statement makes of one function. */
@@ -109,7 +112,8 @@ function createCall(
     caller = [...earlier.values()].find(({ messages }) => messages.includes(reply));
   }
   const key = `${formatSource(entry)} from ${caller && formatSource(caller)}`;
-  return { key, name: recorded?.name, caller, lines: [] };
+  const name = recorded?.name.replace(GENERATED_INITIALIZER, "a field initializer");
+  return { key, name, caller, lines: [] };
 }
 
 /** If `line` continues the source line at which its call stands, returns the first entry of that line. */

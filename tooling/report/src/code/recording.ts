@@ -28,6 +28,7 @@ interface RecordingPlan {
   readonly messages: ReadonlySet<number>;
   readonly followed: ReadonlySet<number>;
   readonly wrong: ReadonlySet<number> | undefined;
+  readonly blamedNode: string | undefined;
   readonly subject: { readonly key: string | undefined; readonly value: string | undefined };
   readonly visits: readonly Visit[];
   readonly wait: { readonly node: string; readonly from: Nanoseconds; readonly to: Nanoseconds } | undefined;
@@ -53,6 +54,7 @@ export function planRecording(failure: Failure, run: Run, isStorm = false): Reco
   const wrong = steps.filter(({ isWrong }) => isWrong).flatMap((step) => listStepMessages(step, run));
   return {
     wrong: isAboutValue(failure, run) ? new Set(wrong) : undefined,
+    blamedNode: failure.blamedNode,
     messages,
     followed,
     subject: { key, value },

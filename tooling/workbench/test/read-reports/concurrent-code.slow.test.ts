@@ -107,6 +107,22 @@ serve({
     );
   });
 
+  test("is shown on the node that the cause names, and loses an add other than 0", async () => {
+    const { out, rows } = await report("unsaved-adds.mjs", ["challenges", "4"]);
+    const [, node] = /(n\d)'s clients added/.exec(out) ?? [];
+    const text = expect.stringMatching(/unsaved = \[\].*\(was \[\d+,[1-9]/);
+    expect(
+      rows.filter(({ isMarked }) => isMarked),
+      out,
+    ).toMatchObject([{ node, text }]);
+  });
+
+  test("on a cache is not marked beside the write that overwrote a service's key", async () => {
+    const { out, marked } = await report("harmless-hint.mjs", ["challenges", "5a"]);
+    expect(marked, out).toEqual([expect.stringContaining("linKv.write")]);
+    expect(out).not.toContain("▲");
+  });
+
   test("is listed without a mark if the other handler only gave up", async () => {
     const { out, listing, marked } = await report("sending-flag.mjs", ["challenges", "3c"]);
     expect(listing).toMatch(/await call.*queue\.push.*if \(link\.sending\) return.*link\.sending = false;/s);
@@ -170,7 +186,13 @@ test("a logger's line is marked if it printed to stdout", async () => {
 });
 
 test("the compiler's helpers are not listed", async () => {
-  const { rows } = await report("same-prefix.ts", ["challenges", "2"]);
+  const { out, rows } = await report("same-prefix.ts", ["challenges", "2"], (source) =>
+    source
+      .replace("last?: { count: number };", "last = { count: Math.min(1, 2) };")
+      .replace("ids.next()", 'new Ids("id-").next()'),
+  );
+  expect(out).toContain("in a field initializer:");
+  expect(out).not.toContain("__init");
   expect(rows.map(({ line }) => line)).not.toContain(1);
 });
 

@@ -18,8 +18,9 @@ interface Candidate extends Overlap, Judgement {
  * Returns the two executions, or none.
  *
  * @param wrong - the ids of the wrong reply and its request
+ * @param blamedNode - the node on which the trace proves that the damage was done, if any
  */
-export function labelInterference(run: RunRecords, wrong: ReadonlySet<number>): Draft[] {
+export function labelInterference(run: RunRecords, wrong: ReadonlySet<number>, blamedNode?: string): Draft[] {
   const relevance = new Relevance(run, wrong);
   const logic = new Map<Statement, boolean>();
   const isLogic = (line: DraftLine): boolean =>
@@ -29,7 +30,8 @@ export function labelInterference(run: RunRecords, wrong: ReadonlySet<number>): 
 
   let best: Candidate | undefined;
   let bestRank: readonly number[] = [];
-  for (const drafts of groupBy(run.drafts, ({ siblings }) => siblings).values()) {
+  const suspects = run.drafts.filter(({ node }) => blamedNode === undefined || node === blamedNode);
+  for (const drafts of groupBy(suspects, ({ siblings }) => siblings).values()) {
     const accesses = new Map(drafts.map((draft) => [draft, listAccesses(draft)]));
     for (const overlap of listOverlaps(accesses, (draft) => relevance.isRelevant(draft))) {
       const judgement = judgeOverlap(overlap, relevance, run);

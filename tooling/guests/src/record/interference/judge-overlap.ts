@@ -119,6 +119,8 @@ function judgeMissingValue(
 
 function judgeTotal(shape: Shape, overlap: Overlap, relevance: Relevance, run: RunRecords): Judgement | null {
   const { earlier, other, later } = overlap;
+  // An add of 0 leaves the total correct, even if it is dropped or counted twice.
+  if (relevance.addsZero(other.line.draft)) return null;
   const isAdd = relevance.isAdd(other.line.draft);
   const counts = listRest(later).some((line) => relevance.feedsReply(line));
   switch (shape) {

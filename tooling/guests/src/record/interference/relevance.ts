@@ -75,6 +75,11 @@ export class Relevance {
     return draft.type === "add" && this.isForClient(draft);
   }
 
+  addsZero({ message }: Draft): boolean {
+    const request = this.#run.messages.get(message ?? -1);
+    return request !== undefined && bodyField(request, "delta") === 0;
+  }
+
   /** Whether the execution's message contains the failing key or value. True if the failure has neither. */
   wasGiven({ message }: Draft): boolean {
     return this.#run.value === undefined || this.mentions(message ?? -1);
