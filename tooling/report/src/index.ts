@@ -3,9 +3,10 @@
 export { isAboutValue } from "./code/blame.ts";
 export { withExecutedLines } from "./code/cite-lines.ts";
 export { toFailure } from "./code/failure.ts";
+export { describeMisuse } from "./code/interference.ts";
 export { isThrowStatement } from "./code/marks.ts";
 export { annotateExecutions, planRecording } from "./code/recording.ts";
-export { listShownExecutions } from "./code/select-lines.ts";
+export { findMarkedMisuse, listShownExecutions } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";
 export { buildPageData, buildShrunkPage, leadWithPart } from "./summary/build-page-data.ts";

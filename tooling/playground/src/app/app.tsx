@@ -1,4 +1,6 @@
 /** The page: a lesson and the editor on the left, and the run on the right. A phone shows one at a time. */
+import type { RunCode } from "@gossip-glomers/history";
+import { describeMisuse, findMarkedMisuse } from "@gossip-glomers/report";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { documentParsed } from "../embedded.ts";
@@ -80,7 +82,8 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
   const visibleRun = runState.isSlow ? null : runState.displayed;
   const stepRun = visibleRun?.workspace.step === step.id ? visibleRun : null;
   const failure = visibleRun === null ? null : describeFailure(visibleRun.response);
-  const runNote = stepRun === null || upload !== null ? null : getLineNote(stepRun.response);
+  const misuseNote = useMemo(() => stepRun && findMisuseNote(stepRun, recordedCode), [stepRun, recordedCode]);
+  const runNote = stepRun === null || upload !== null ? null : (getLineNote(stepRun.response) ?? misuseNote);
   return (
     <>
       <header class="top-bar">
@@ -166,6 +169,13 @@ function chooseLimits(step: Step, runState: RunState, grading: Grading | null): 
 function getLineNote(response: RunResponse): LineNote | null {
   if (response.kind === "finished") return response.error ?? response.blame;
   return response.line === null ? null : { line: response.line, text: response.headline };
+}
+
+/** Only the replay can find an interference, so this note arrives after the response. */
+function findMisuseNote({ response, run }: DisplayedRun, code: RunCode | null): LineNote | null {
+  const finding = response.kind === "finished" ? response.data.findings[0] : undefined;
+  const misuse = finding && run && findMarkedMisuse(finding, code, run);
+  return misuse ? { line: misuse.culprit.line, text: describeMisuse(misuse) } : null;
 }
 
 /** Returns the text that screen readers announce. */

@@ -1,5 +1,6 @@
 /** Selects and describes the lines of an interference that the recorder has found. */
 import type { ExecutedLine, Execution, InterferencePart, Run } from "@gossip-glomers/history";
+import { formatSource } from "../format.ts";
 import { isBoilerplate } from "./boilerplate.ts";
 import type { FoldCache } from "./dependences.ts";
 import { type Failure, findExecutions } from "./failure.ts";
@@ -52,17 +53,53 @@ export function findCulprit(
   return inputs.includes(culprit) || (isStore && inputs.some(readsState)) ? culprit : undefined;
 }
 
-/** Returns the note beneath the line that misused the state, or "" if no line did. */
-export function describeMisuse({ steps }: Failure, executions: readonly Execution[], run: Run): string {
+/** The three lines of an interference that did harm, in the order in which they ran. */
+export interface Misuse {
+  readonly node: string;
+  readonly wait: ExecutedLine;
+  readonly otherWrite: ExecutedLine;
+  readonly culprit: ExecutedLine;
+}
+
+/** Returns undefined unless the listing marks the line that misused the state. */
+export function findMisuse(
+  executions: readonly Execution[],
+  marked: ReadonlySet<ExecutedLine>,
+): Misuse | undefined {
+  const culprit = [...marked].find(misusesState);
+  const waiter = executions.find(({ lines }) => lines.some(misusesState));
+  if (culprit === undefined || waiter === undefined) return undefined;
+  const lines = executions.flatMap((execution) => execution.lines);
+  const find = (part: InterferencePart): ExecutedLine =>
+    lines.find(({ interference }) => interference?.includes(part)) ?? culprit;
+  return { node: waiter.node, wait: find("waits"), otherWrite: find("interferes"), culprit };
+}
+
+/** Returns the sentence that a report adds to the failure's cause. */
+export function describeMisuseAsCause({ node, wait, otherWrite }: Misuse): string {
+  return `While ${node} waited at ${formatSource(wait)}, other code changed the same state at ${locate(otherWrite, wait)}.`;
+}
+
+/** Returns the note beside the marked line. */
+export function describeMisuse({ wait, otherWrite, culprit }: Misuse): string {
+  return `While this code waited at ${locate(wait, culprit)}, other code changed the same state at ${locate(otherWrite, culprit)}.`;
+}
+
+/** Like `describeMisuse`, for a listing beneath a diagram. Returns "" if there is no misuse. */
+export function describeListedMisuse(
+  misuse: Misuse | undefined,
+  { steps }: Failure,
+  executions: readonly Execution[],
+  run: Run,
+): string {
+  if (misuse === undefined) return "";
+  const note = describeMisuse(misuse);
   const involved = executions.filter(({ lines }) => lines.some(isInInterference));
-  const lines = involved.flatMap((execution) => execution.lines);
-  const culprit = lines.find(misusesState);
-  if (culprit === undefined) return "";
-  const locate = (part: InterferencePart): string => {
-    const { file, line } = lines.find(({ interference }) => interference?.includes(part)) ?? culprit;
-    return file === culprit.file ? `line ${line}` : `${file.split("/").at(-1)}:${line}`;
-  };
-  const note = `While this code waited at ${locate("waits")}, other code changed the same state at ${locate("interferes")}.`;
   const isInDiagram = steps.some((step) => findExecutions(step, involved, run).length > 0);
   return isInDiagram ? note : `${note} The diagram shows other moments of this run.`;
+}
+
+/** Names the file only if it is not that of `reference`. */
+function locate({ file, line }: ExecutedLine, reference: ExecutedLine): string {
+  return file === reference.file ? `line ${line}` : `${file.split("/").at(-1)}:${line}`;
 }

@@ -103,7 +103,11 @@ function listQualifications(findings: readonly Finding[]): readonly Finding[] {
 
 /** Renders a sentence aligned under the headline and cause. */
 export function renderBeneathLead(sentence: Phrase, style: Style): string {
-  return renderStatusLine("", quoteSentence(render(sentence)), style);
+  return renderTextBeneathLead(render(sentence), style);
+}
+
+export function renderTextBeneathLead(text: string, style: Style): string {
+  return renderStatusLine("", quoteSentence(text), style);
 }
 
 /** Renders an additional error aligned under the headline and cause. */

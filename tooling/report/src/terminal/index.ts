@@ -66,7 +66,7 @@ export {
   renderRunReport,
   renderRunVerdict,
 } from "./run-report.ts";
-export { renderScreen, type ShrunkRun } from "./screen.ts";
+export { renderScreen, renderScreenReminder, type ShrunkRun } from "./screen.ts";
 export { renderStderr } from "./stderr.ts";
 export { createStyle, DEFAULT_COLUMNS } from "./style.ts";
 export { alignColumns, countRows, renderCommand, wrapText } from "./text.ts";

@@ -27,7 +27,8 @@ import {
   renderVerdict,
   renderWarning,
 } from "./findings.ts";
-import { renderScreen, type ShrunkRun } from "./screen.ts";
+import { renderInterference } from "./interference.ts";
+import { renderScreen, renderScreenReminder, type ShrunkRun } from "./screen.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
 import { createStyle, DEFAULT_COLUMNS, type Palette, type Style } from "./style.ts";
 import { countRows, joinParagraphs, renderCommand, renderField, wrapText } from "./text.ts";
@@ -56,20 +57,25 @@ export interface RunReportOptions {
 }
 
 export function renderRunReport(judged: RunResult, options: RunReportOptions): string {
-  const { columns, palette } = createStyle(options.colours, options.columns);
+  const style = createStyle(options.colours, options.columns);
+  const { columns, palette } = style;
   const challenge = renderPartVerdict(judged, palette);
   const ending =
     judged.interrupted === null ? challenge.lines.flatMap((line) => wrapText(line, columns)) : [];
   // After a missed limit, "Everything looks good!" would be wrong. End with the reason for the miss instead.
   if (!challenge.missedLimit) ending.push(renderClosingLine(judged, palette));
-  return addEnding(renderRunDetails(judged, options), ending, judged, options);
+  const { reminder } = renderInterference(judged.findings[0], options.code ?? null, judged.run, style);
+  return addEnding(renderRunDetails(judged, options), reminder, ending, judged, options);
 }
 
 /**
  * Appends the closing lines. Repeats a failure's headline and cause if they would have scrolled off screen.
+ *
+ * @param reminder - the rows that follow the repeated cause
  */
 function addEnding(
   body: string,
+  reminder: readonly string[],
   ending: readonly string[],
   judged: RunResult,
   options: RunReportOptions,
@@ -80,7 +86,8 @@ function addEnding(
   const story = hasBriefReport(judged) ? judged.findings[0]?.story : undefined;
   // The shell's prompt takes a row, too.
   if (story === undefined || countRows(report, style.columns) < rows) return report;
-  return joinParagraphs([[body], [renderLead(style.palette.red("✗"), story, [], style), ...ending]]);
+  const lead = renderLead(style.palette.red("✗"), story, [], style);
+  return joinParagraphs([[body], [lead, ...reminder, ...ending]]);
 }
 
 /** Whether the run failed with a finding that explains why. Other reports are already short. */
@@ -123,6 +130,7 @@ export function renderBriefReport(judged: RunResult, options: BriefReportOptions
   const screen = renderScreen(judged, { lead, finding, code, shrunk: options.shrunk }, style);
   return addEnding(
     joinParagraphs([[screen], fields]),
+    renderScreenReminder(judged, { finding, code, shrunk: options.shrunk }, style),
     [renderClosingLine(judged, style.palette)],
     abridged,
     options,
@@ -156,7 +164,8 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   const verdict = renderRunVerdict(judged, colours, columns);
   const shown = withExecutedLines(preferWholeRun(run, findings, "full-report"), options.code ?? null, run);
   const evidence = renderEvidence(shown, style, true, code).map((paragraph) => [paragraph]);
-  return joinParagraphs([[verdict], ...evidence, renderConversation(judged, style), fields]);
+  const { cause } = renderInterference(findings[0], options.code ?? null, run, style);
+  return joinParagraphs([[verdict, ...cause], ...evidence, renderConversation(judged, style), fields]);
 }
 
 /**

@@ -34,6 +34,8 @@ export interface Report extends Result {
    * the original run.
    */
   readonly lead?: Headline;
+  /** The rows that follow `lead` where a long report repeats it. */
+  readonly reminder?: readonly string[];
   /** If an extra test failed, explains why this challenge requires passing it. May be empty. */
   readonly basis: string;
   /** Whether the explanation omits the fix, so that only the challenge's hints reveal it. */

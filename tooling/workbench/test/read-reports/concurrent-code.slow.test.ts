@@ -66,8 +66,35 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
       );
       expect(start, out).toBeGreaterThanOrEqual(0);
       expect(middle, out).toBeGreaterThan(start);
+
+      // The shell's prompt takes a row, too.
+      const lastScreen = out
+        .trimEnd()
+        .split("\n")
+        .slice(1 - SMALL_TERMINAL.rows)
+        .join("\n");
+      const ending = new RegExp(
+        `^✗ ${part} .* waited\\n.* ran meanwhile\\n▶ +main.\\w+:${rows[end]?.line} `,
+        "ms",
+      );
+      expect(lastScreen.replace("preempted here", "waited")).toMatch(ending);
     },
   );
+
+  test.each([
+    ["challenges", "4"],
+    ["test", "-w", "g-counter", "--node-count", "3", "--time-limit", "5", "--rate", "100", "--latency", "10"],
+  ])("is named in the cause of `%s`, in its repetition, and by `check`", async (...args) => {
+    const { out, folder } = await report("unsaved-adds.mjs", args);
+    const findLines = (text: string) => {
+      const causes = text.replace(/\s+/g, " ").matchAll(/While n\d waited at main.mjs:(\d+),\D+(\d+)/g);
+      return [...causes].map(([, wait, otherWrite]) => `${wait} ${otherWrite}`);
+    };
+    expect(findLines(out), out).toEqual(["12 22", "12 22"]);
+    expect(findLines((await glomers(folder, "check", "store/latest")).out)).toEqual(["12 22"]);
+    const json = await glomers(folder, ...args, "--module", "main.mjs", "--seed", "1", "--json");
+    expect(findLines(json.out)).toContain("12 22");
+  });
 
   test("is found in a tick that setup code ran, and hides no other write to the reply's state", async () => {
     const source = `import { setTimeout as sleep } from "node:timers/promises";
@@ -110,7 +137,7 @@ serve({
   test("is shown on the node that the cause names, and loses an add other than 0", async () => {
     const { out, rows } = await report("unsaved-adds.mjs", ["challenges", "4"]);
     const [, node] = /(n\d)'s clients added/.exec(out) ?? [];
-    const text = expect.stringMatching(/unsaved = \[\].*\(was \[\d+,[1-9]/);
+    const text = expect.stringMatching(/unsaved = \[\].*\(was \[\d+, [1-9]/);
     expect(
       rows.filter(({ isMarked }) => isMarked),
       out,
