@@ -27,7 +27,7 @@ export {
   type StoryCase,
   type StoryStep,
 } from "./finding/story.ts";
-export { type FailureSubject, findSubject } from "./finding/subject.ts";
+export { type FailureSubject, findLastAttempt, findSubject, isAbortedRead } from "./finding/subject.ts";
 export { getTraits, isReasonForVerdict, isStormFinding } from "./finding/traits.ts";
 export { listThrowingLines, toLoggedError } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";

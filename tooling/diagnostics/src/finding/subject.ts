@@ -3,9 +3,10 @@
  * code.
  */
 import { type ClientRequest, clientRequests, type Run } from "@gossip-glomers/history";
+import { mayCarry } from "../evidence/carriers.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Absence } from "../wording/phrases/set-full.ts";
-import type { StepFields } from "./story.ts";
+import type { StepFields, Story } from "./story.ts";
 
 /**
  * What a failure is about. Empty if the highlighted message itself is the problem, for example because it is
@@ -43,6 +44,32 @@ export function findSubject(
     waiting: silentNode === undefined ? undefined : clientRequests(run).find(isWaiting),
     ...(headline.id === "value-missing" && { wasRead: FORGOTTEN.includes(headline.params.absence) }),
   };
+}
+
+/** Whether the headline is about a read that saw a write that was reported as failed. */
+export function isAbortedRead({ id, params }: HeadlinePhrase): boolean {
+  if (id === "register-value-never-written") return params.hasFailedUpdate;
+  if (id === "unexpected-value") return params.reason === "failed-but-read";
+  return id === "txn-aborted-read" || id === "failed-send-polled";
+}
+
+/** If a node never resent a lost value, returns the id of the last message in which it may have sent it. */
+export function findLastAttempt(
+  { steps, phrases: { headline, because } }: Story,
+  run: Run,
+): number | undefined {
+  const loss = because.find((fact) => fact.id === "write-lost" || fact.id === "write-possibly-lost");
+  if (headline.id !== "value-missing" || loss === undefined) return undefined;
+  const { from, to } = loss.params;
+  if (loss.id === "write-lost") {
+    const hasStopped = loss.params.isFinal || because.some(({ id }) => id === "stopped-resending");
+    const last = steps.findLast((step) => step.role === "lost" && step.node === from && step.to === to);
+    return hasStopped ? last?.message : undefined;
+  }
+  // The story cites the first attempt, because a small run cannot prove which messages carry the value.
+  const onLink = [...run.messages.values()].filter(({ src, dest }) => src === from && dest === to);
+  const last = onLink.findLast((message) => mayCarry(message, headline.params.value));
+  return last !== undefined && run.drops.has(last.id) ? last.id : undefined;
 }
 
 function findPolledKey(steps: readonly StepFields[]): string | undefined {

@@ -12,6 +12,7 @@ import {
   formatValue,
   isSameDatum,
   type RegisterResult,
+  readErrorName,
 } from "@gossip-glomers/checkers";
 import { lazily, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
@@ -130,7 +131,7 @@ function presentConflict(
 /**
  * Returns the latest update that may have written a wrong read's value, so that the user sees the value's
  * origin. Returns nothing if the diagram already shows such an update. The checker's witness includes the
- * update only if the proof needs it.
+ * update only if the proof needs it. If no update may have written the value, returns a failed one that tried.
  */
 function listUndrawnWriter(
   run: Run,
@@ -142,7 +143,15 @@ function listUndrawnWriter(
     ({ request }) => request === undefined || run.deliveries.has(request.id),
   );
   if (suppliers.some((supplier) => drawn.has(supplier))) return [];
-  return suppliers.slice(-1).map(({ end }) => ({ operation: end }));
+  const writer = suppliers.at(-1) ?? history.findLast((call) => isFailedSupplier(call, unlinearizable));
+  return writer === undefined ? [] : [{ operation: writer.end }];
+}
+
+/** Ignores a cas that found another value or no key. Such a failure is routine, and rarely has an effect. */
+function isFailedSupplier(call: RegisterCall, read: RegisterCall): boolean {
+  if (call.outcome !== "fail" || call.f === "read" || call.invokedAt > read.completedAt) return false;
+  const isRoutine = ["precondition-failed", "key-does-not-exist"].includes(readErrorName(call.end) ?? "");
+  return !isRoutine && isSameDatum(call.newValue, read.expected);
 }
 
 /**

@@ -67,6 +67,7 @@ export function mergeLines(first: ExecutedLine, second: ExecutedLine): ExecutedL
   if (second.escapesCatch) merged.escapesCatch = true;
   if (second.isWaiting) merged.isWaiting = true;
   if (second.effect !== undefined && first.effect !== "erases") merged.effect = second.effect;
+  if (second.stopsResending) merged.stopsResending = true;
   if (second.returnsReply) merged.returnsReply = true;
   if (isFalse && second.isFalse) merged.isFalse = true;
   return merged;

@@ -26,6 +26,8 @@ export interface RecordingRequest {
   readonly visits: readonly Visit[];
   /** Also record the line at which the node was blocked during this wait. */
   readonly wait?: Wait | undefined;
+  /** The last message in which a node sent a lost value. If set, look for what stopped the resending. */
+  readonly lastAttempt?: number | undefined;
   /** The replay stops after this time. */
   readonly until: Nanoseconds;
   /** The result of `digestRun` for the first run. */

@@ -2,8 +2,10 @@
 import {
   type FailureSubject,
   type Finding,
+  findLastAttempt,
   findSubject,
   getTraits,
+  isAbortedRead,
   type StoryStep,
 } from "@gossip-glomers/diagnostics";
 import { type Execution, findLastExchange, type Run, type Visit } from "@gossip-glomers/history";
@@ -14,6 +16,10 @@ import { findFaultyStep } from "./marks.ts";
 export interface Failure {
   readonly steps: readonly StoryStep[];
   readonly subject: FailureSubject;
+  /** The id of the last message that contained a lost value, if the node then stopped resending it. */
+  readonly lastAttempt?: number | undefined;
+  /** Whether a read saw a write that was reported as failed. */
+  readonly readsFailedWrite?: boolean;
   /** Whether the steps name the exact lines that failed, as for a data race or a crash. */
   readonly isAtNamedLines?: boolean;
   /** The step whose line of code gets a mark. */
@@ -29,7 +35,15 @@ export function toFailure(finding: Finding, run: Run): Failure {
     question === "crash" || question === "data-race" || finding.kind === "uncaught-error";
   const subject = findSubject(run, phrases.headline, steps);
   const blamedNode = phrases.because.find((fact) => fact.id === "stored-sum-differs")?.params.node;
-  return { steps, subject, isAtNamedLines, faultyStep: findFaultyStep(finding.story), blamedNode };
+  return {
+    steps,
+    subject,
+    lastAttempt: findLastAttempt(finding.story, run),
+    readsFailedWrite: isAbortedRead(phrases.headline),
+    isAtNamedLines,
+    faultyStep: findFaultyStep(finding.story),
+    blamedNode,
+  };
 }
 
 /** Returns the wrong step, or the last reply if no single step is wrong, as in a transaction cycle. */

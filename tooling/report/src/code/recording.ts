@@ -32,6 +32,7 @@ interface RecordingPlan {
   readonly subject: { readonly key: string | undefined; readonly value: string | undefined };
   readonly visits: readonly Visit[];
   readonly wait: { readonly node: string; readonly from: Nanoseconds; readonly to: Nanoseconds } | undefined;
+  readonly lastAttempt: number | undefined;
   readonly until: Nanoseconds;
 }
 
@@ -42,6 +43,7 @@ export function planRecording(failure: Failure, run: Run, isStorm = false): Reco
   const until = isStorm ? storyEnd : storyEnd + GRACE;
   const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
   const messages = new Set([...cited, ...listIgnoredRequests(run)]);
+  if (failure.lastAttempt !== undefined) messages.add(failure.lastAttempt);
   const wrongSteps = isAboutValue(failure, run)
     ? steps.filter(({ isGuilty, isWrong }) => isGuilty || isWrong)
     : [];
@@ -60,6 +62,7 @@ export function planRecording(failure: Failure, run: Run, isStorm = false): Reco
     subject: { key, value },
     visits,
     wait,
+    lastAttempt: failure.lastAttempt,
     until,
   };
 }

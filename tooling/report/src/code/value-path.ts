@@ -7,8 +7,9 @@ import { isReadOnly, type StoryStep } from "@gossip-glomers/diagnostics";
 import { type Execution, isClient, type Run } from "@gossip-glomers/history";
 import { findActors, listBlamed } from "./blame.ts";
 import { extendPath, listCallees, mayCarry, type Search } from "./extend-path.ts";
+import { listFailedWriters } from "./failed-write.ts";
 import { type Failure, findWrongStep } from "./failure.ts";
-import { erasesValue, getStart, keepsValue, listState } from "./lines.ts";
+import { erasesValue, getStart, keepsValue, listState, stopsResending } from "./lines.ts";
 import type { Links } from "./links.ts";
 
 export interface ValuePath {
@@ -23,8 +24,8 @@ export interface ValuePath {
 }
 
 /**
- * Starts the path at the strongest evidence. In order, we look for code that erased the value, a proven
- * cause, the value's arrival at the replying node, and the client's write.
+ * Starts the path at the strongest evidence. In order, we look for code that erased the value, a failed
+ * write that was read, a proven cause, the value's arrival at the replying node, and the client's write.
  */
 export function followValue(
   failure: Failure,
@@ -47,6 +48,8 @@ export function followValue(
     replyState: listState(actors, "reads"),
   };
   const repliers = [...new Set([...actors, ...actors.flatMap((actor) => listCallees(actor, search))])];
+  const failedWriters = listFailedWriters(failure, run, links);
+  if (failedWriters.length > 0) return { carriers: failedWriters, repliers, hasArrived: false };
   // A witness is an execution that received one of the messages that the finding cites.
   const witnesses = executions.filter(
     (execution) =>
@@ -55,7 +58,11 @@ export function followValue(
 
   const cause = steps.find(({ isGuilty }) => isGuilty);
   if (cause !== undefined && cause !== wrong && findActors(cause, executions, run).length > 0) {
-    return followFromCause(cause, listBlamed(failure, executions, run), witnesses, search);
+    // A write that stopped the resending makes sense only beside the last attempt, so list that round first.
+    const hasStop = executions.some(({ lines }) => lines.some(stopsResending));
+    const attempts = hasStop ? links.listSenders(failure.lastAttempt ?? -1) : [];
+    const blamed = [...attempts.map(({ execution }) => execution), ...listBlamed(failure, executions, run)];
+    return followFromCause(cause, blamed, witnesses, search);
   }
   const arrival = witnesses.find(
     (execution) => execution.node === search.goal && wasGiven(execution, search),

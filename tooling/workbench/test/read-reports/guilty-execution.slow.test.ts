@@ -1,0 +1,126 @@
+/** A line may run many times and do harm once. The listing must show that execution. */
+import { expect, test } from "vitest";
+import { runFixture, script } from "../utils/lines-of-a-lost-value.ts";
+import { findFalseListings, parseListing } from "../utils/true-listing.ts";
+
+/** Returns the code and the notes of the listed rows, one per line. */
+async function listRows(source: string, args: readonly string[]): Promise<string> {
+  const { code, out, directory } = await runFixture("merges.mjs", args, () => source);
+  expect(code, out).toBe(1);
+  expect(findFalseListings(out, directory.path), out).toEqual([]);
+  return parseListing(out)
+    .map(({ text }) => text)
+    .join("\n");
+}
+
+const BROADCAST = `import { answer, ask, on, post, self } from "./wire.mjs";
+const seen = new Set();
+on.read = (request) => answer(request, { messages: [...seen] });
+on.gossip = (request) => {
+  for (const value of request.body.values) seen.add(value);
+  answer(request);
+};`;
+
+test("the last peer's reply is listed if it moved a cursor past the lost value", async () => {
+  const source = `${BROADCAST}
+    const log = [];
+    let cursor = 0;
+    let end = 0;
+    on.broadcast = (request) => {
+      seen.add(request.body.message);
+      log.push(request.body.message);
+      answer(request);
+    };
+    setInterval(() => {
+      if (cursor === log.length) return;
+      end = log.length;
+      let missing = self.peers.length;
+      for (const peer of self.peers) {
+        const reply = ask(peer, { type: "gossip", values: log.slice(cursor, end) });
+        reply.then(() => {
+          missing -= 1;
+          if (missing === 0) {
+            cursor = end;
+          }
+        }, () => {});
+      }
+    }, 50);`;
+  const events = ["1.01s n1 broadcast 10", "1.22s n1 broadcast 20", "1.32-2s cut n0"];
+  const rows = await listRows(source, [...script("broadcast", 3, ...events), "--latency", "100"]);
+  expect(rows).toMatch(/→ n0 gossip \{"values":\[20\]\}[\s\S]*cursor = 2 \(was 1\)/);
+  expect(rows).not.toContain("false, missing");
+});
+
+test("of many acknowledgements, the one that removed the lost value from the queue is listed", async () => {
+  const source = `${BROADCAST}
+    const pending = new Set();
+    on.broadcast = (request) => {
+      seen.add(request.body.message);
+      pending.add(request.body.message);
+      answer(request);
+    };
+    on.offer = ({ src, body }) => {
+      seen.add(body.value);
+      post(src, { type: "ack", value: body.value });
+    };
+    on.ack = ({ body }) => {
+      pending.delete(body.value);
+    };
+    setInterval(() => {
+      for (const value of pending) {
+        for (const peer of self.peers) post(peer, { type: "offer", value });
+      }
+    }, 500);`;
+  const writes = ["0.1s n1 broadcast 10", "1.1s n1 broadcast 20", "3.1s n1 broadcast 30"];
+  const rows = await listRows(source, [
+    ...script("broadcast", 3, "1-2s cut n0", ...writes),
+    "--latency",
+    "10",
+  ]);
+  expect(rows).toMatch(/^pending\.delete.* pending = \{\} \(was \{20\}\)/m);
+});
+
+test("a register's failed write is listed up to the error that its timeout sent", async () => {
+  const source = `import { answer, on, post } from "./wire.mjs";
+    const store = new Map();
+    on.write = (request) => {
+      const { key, value } = request.body;
+      store.set(key, value);
+      if (value === 1) return answer(request);
+      setTimeout(() => {
+        post(request.src, { type: "error", code: 11, in_reply_to: request.body.msg_id });
+      }, 500);
+    };
+    on.read = (request) => answer(request, { value: store.get(request.body.key) });`;
+  const calls = ["1s n0 write [0 1]", "2s n0 write [0 2]", "4s n0 read [0 nil]"];
+  const rows = await listRows(source, script("lin-kv", 1, ...calls));
+  expect(rows).toMatch(/store = \{0 => 2\} \(was[\s\S]*→ c\d+ error \{"code":11\}/);
+});
+
+test("a failed send is listed with the tick of the timer that sent its error", async () => {
+  const source = `import { answer, on, post } from "./wire.mjs";
+    const logs = {};
+    const pending = [];
+    on.send = (request) => {
+      const { key, msg } = request.body;
+      logs[key] ??= [];
+      logs[key].push([logs[key].length, msg]);
+      pending.push({ request, offset: logs[key].length - 1 });
+    };
+    setInterval(() => {
+      for (const { request, offset } of pending.splice(0)) {
+        if (request.body.msg !== 3) answer(request, { offset });
+        else post(request.src, { type: "error", code: 11, in_reply_to: request.body.msg_id });
+      }
+    }, 20);
+    on.poll = (request) => {
+      const { offsets } = request.body;
+      const msgs = {};
+      for (const key in offsets) msgs[key] = (logs[key] ?? []).slice(offsets[key]);
+      answer(request, { msgs });
+    };
+    on.commit_offsets = answer;
+    on.list_committed_offsets = (request) => answer(request, { offsets: {} });`;
+  const rows = await listRows(source, [...script("kafka", 1), "--rate", "20", "--time-limit", "3"]);
+  expect(rows).toMatch(/msg = 3\b[\s\S]*→ c\d+ error \{"code":11\}/);
+});
