@@ -69,13 +69,17 @@ export class RunningCall {
     if (this.latest === undefined) this.#begin(line);
     if (this.latest?.accesses !== undefined && this.latest.draft.isSetup) this.#firstUse ??= this.latest;
     if (this.turn !== undefined && this.latest?.hasSent) this.turn.hasWork = true;
-    this.latest = line;
     const { statement, draft, segment } = line;
+    // A loop over a channel waits before its first turn, so `turns.ts` does not see that message wake it.
+    if (statement.isOverChannel && draft.message !== null && draft !== this.latest?.draft)
+      this.isWorker = true;
+    this.latest = line;
     if (!this.#isInLoop(statement) || statement === this.turn?.header.statement) {
       const beginsTurn = statement.openLoopEnd !== undefined && !this.#isInTick;
       this.turn = beginsTurn ? { header: line, draft, segment, hasWork: false } : undefined;
     }
     if (this.turn !== undefined) this.turn.draft = draft;
+    if (this.isInWorker) line.turn = this.isWorker ? this.turn?.header : this.caller?.turn;
     if (this.#isInTick || this.turn !== undefined) line.isInTick = true;
     if (this.turn !== undefined || this.#parent !== undefined) callsInLoops.set(this.#record, this);
   }

@@ -105,14 +105,18 @@ export class ProcessLog {
     const draft = (place === "cause" ? cause : undefined) ?? this.createDraft();
     loop.isWorker = true;
     if (statement === turn.header.statement) return draft;
+    const wasIdleAlone = turn.draft.lines[0] === turn.header;
     turn.draft = draft;
     turn.segment = this.#segment;
     turn.hasWork = true;
     // The statement that waited has received the turn's work, as in `job = await queue.get()`.
     const waiting = stack.flatMap((each) => each.latest ?? []);
-    const hasReceived = call !== loop || (latest.resumption?.values.length ?? 0) > 0;
+    const hasReceived = wasIdleAlone || call !== loop || (latest.resumption?.values.length ?? 0) > 0;
     if (hasReceived && !waiting.some((line) => line.hasSent || this.run.plumbing.has(line.statement))) {
-      for (const line of new Set([turn.header, ...waiting])) this.#moveLine(line, draft);
+      for (const line of new Set([turn.header, ...waiting])) {
+        line.turn = turn.header;
+        this.#moveLine(line, draft);
+      }
     }
     return draft;
   }

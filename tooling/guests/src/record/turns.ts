@@ -7,7 +7,7 @@ import type { RunningCall } from "./calls.ts";
 import {
   type Draft,
   type DraftLine,
-  holdsValue,
+  holdsMissingValue,
   listCallers,
   type RunRecords,
   type Statement,
@@ -43,7 +43,8 @@ export function placeInTurn(
   const isOwn = turn.draft.lines[0] === turn.header;
   const isBlocked = call.latest?.hasSent === true || call.latest?.statement.action === "lock";
   // An idle worker has run only its loop's header, and the statement that waits for work.
-  const isBusy = turn.hasWork || (isOwn && turn.draft.lines.length > 2);
+  const hasWork = turn.hasWork || turn.header.statement.isOverChannel || turn.header.values.length > 0;
+  const isBusy = hasWork || (isOwn && turn.draft.lines.length > 2);
   // A function that the loop calls may have an event loop of its own, so it always follows its messages.
   const isIdle = isNewTurn || (!isBlocked && (!isBusy || (call !== loop && !isReply && !isOwn)));
   const isWoken = hasWaited && cause !== undefined && cause !== turn.draft;
@@ -70,9 +71,7 @@ export function dropPass(headers: readonly DraftLine[], run: RunRecords): void {
   const pass = new Set(
     recent.filter((line) => header.order <= findOrder(line) && findOrder(line) < next.order),
   );
-  const holds = ({ values }: DraftLine): boolean =>
-    run.isValueMissing === true &&
-    values.some(({ text }) => text === run.value || holdsValue(text, run.value ?? ""));
+  const holds = (line: DraftLine): boolean => holdsMissingValue(line, run);
   const isCited = [...pass].some(({ messages }) => messages.some((id) => run.cited.has(id)));
   const isLastHolder =
     [...pass].some(holds) && !recent.some((line) => holds(line) && findOrder(line) >= next.order);
