@@ -1,0 +1,95 @@
+/** A listing shows whole turns of a loop that waits, and chooses the turn that lost the value. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { extname, join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { findPythonOrWarn } from "@gossip-glomers/config/python";
+import { expect, test } from "vitest";
+import { fixture, glomers, glomersAtSmallTerminal } from "../utils/glomers.ts";
+import { script } from "../utils/lines-of-a-lost-value.ts";
+import { findFalseListings, parseListing } from "../utils/true-listing.ts";
+
+const hasPython = findPythonOrWarn() !== null;
+
+const LANGUAGES: Readonly<Record<string, string>> = { ".py": "python", ".go": "go" };
+
+async function report(file: string, args: readonly string[], edit = (source: string) => source) {
+  const parent = createProject({});
+  const folder = join(parent, "node");
+  await glomers(parent, "new", "node", "--lang", LANGUAGES[extname(file)] ?? "js", "--empty");
+  const entry = `main${extname(file)}`;
+  writeFileSync(join(folder, entry), edit(readFileSync(fixture(`listings/${file}`), "utf8")));
+  const { code, out } = await glomersAtSmallTerminal(folder, ...args, "--module", entry, "--seed", "1");
+  expect(code, out).toBe(1);
+  expect(findFalseListings(out, folder), out).toEqual([]);
+  const rows = parseListing(out);
+  const marked = rows.filter(({ isMarked }) => isMarked).map(({ text }) => text);
+  const passages = [...new Set(rows.map(({ passage }) => passage))].map((number) =>
+    rows.flatMap(({ passage, text }) => (passage === number ? text : [])).join("\n"),
+  );
+  return { out, marked, passages };
+}
+
+test.for(["queue_worker.py", "mailbox-worker.mjs"])(
+  "the turn that dropped a value after a timeout is listed whole, in %s",
+  async (file, { skip }) => {
+    skip(file.endsWith(".py") && !hasPython);
+    const { out, passages } = await report(file, ["challenges", "3c"]);
+    expect(passages, out).toContainEqual(expect.stringMatching(/parcel = \[9, 5\].*rpc.*\[9,5\].*\.put/s));
+  },
+);
+
+test("the turn that took a value and never sent it is listed", async () => {
+  const writes = [10, 20, 30, 40].map((value, index) => `0.5${index}s n0 broadcast ${value}`);
+  const args = ["test", ...script("broadcast", 2, ...writes), "--latency", "100"];
+  const { out, passages, marked } = await report("mailbox-worker.mjs", args, (source) =>
+    source.replace("values: parcel }", "values: parcel.slice(0, 2) }"),
+  );
+  expect(passages, out).toContainEqual(expect.stringMatching(/parcel = \[20, 30, 40\].*\[20,30\]/s));
+  expect(marked, out).toEqual([]);
+});
+
+test("for a wrong total, the turn whose request failed is listed", async () => {
+  const source = `import { linKv, serve } from "./maelstrom.mjs";
+const deltas = [];
+let wake = () => {};
+async function work() {
+  for (;;) {
+    while (deltas.length === 0) await new Promise((resolve) => (wake = resolve));
+    const delta = deltas.shift();
+    const total = await linKv.read("total").catch(() => 0);
+    try {
+      await linKv.cas("total", total, total + delta, { createIfNotExists: true });
+    } catch {
+      continue;
+    }
+  }
+}
+work();
+serve({
+  add({ delta }) {
+    deltas.push(delta);
+    wake();
+    return { type: "add_ok" };
+  },
+  read: async () => ({ type: "read_ok", value: await linKv.read("total").catch(() => 0) }),
+});`;
+  const args = "test -w g-counter --node-count 3 --time-limit 4 --rate 20 --latency 20".split(" ");
+  const { out, passages } = await report("endless-retry.mjs", args, () => source);
+  expect(passages.join("\n"), out).toMatch(/linKv\.cas.*"code":22.*continue/s);
+});
+
+test.skipIf(!hasGo)(
+  "a Go worker's own variable is followed like shared state",
+  { timeout: GO_BUILD_TIMEOUT_MS },
+  async () => {
+    const { out, marked } = await report("state-owner.go", ["challenges", "3b"]);
+    expect(marked, out).toEqual([expect.stringMatching(/outbox = nil \(was \[/)]);
+  },
+);
+
+test("a long loop is listed as one pass that ran, without a false count", async () => {
+  const { out, passages } = await report("endless-retry.mjs", ["challenges", "4"]);
+  expect(passages.join("\n"), out).toMatch(/while.*memo\.has.*await trySwap.*linKv\.cas.*catch.*isStored\)/s);
+  expect(out).not.toMatch(/in \d+ passes/);
+});
