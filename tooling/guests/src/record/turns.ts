@@ -14,7 +14,7 @@ import {
 } from "./drafts.ts";
 
 /** Why a call is running now. */
-export interface Wakeup {
+interface Wakeup {
   /** Whether time has passed or input has arrived since the call's latest line. */
   readonly hasWaited: boolean;
   /** Whether the same is true of the current turn, since it took up its work. */
