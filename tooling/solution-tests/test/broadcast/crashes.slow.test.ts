@@ -2,8 +2,11 @@
 
 import { createServer } from "@gossip-glomers/broadcast";
 import { simulate } from "@gossip-glomers/workbench/simulate";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { drawCrashPlans } from "../crash-plans.ts";
+import { muteWarnings } from "../mute-warnings.ts";
+
+beforeEach(muteWarnings);
 
 test.each(["quick", "frugal"] as const)(
   "%s: a value that has had time to spread survives rolling restarts",

@@ -2,8 +2,11 @@
 
 import { server } from "@gossip-glomers/g-counter";
 import { simulate } from "@gossip-glomers/workbench/simulate";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { drawCrashPlans } from "../crash-plans.ts";
+import { muteWarnings } from "../mute-warnings.ts";
+
+beforeEach(muteWarnings);
 
 test("an acknowledged add counts exactly once, however many nodes crash", async () => {
   const plans = drawCrashPlans({

@@ -5,8 +5,11 @@
 
 import { createServer, server } from "@gossip-glomers/kafka";
 import { type SimulatedRun, simulate } from "@gossip-glomers/workbench/simulate";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { drawCrashPlans } from "../crash-plans.ts";
+import { muteWarnings } from "../mute-warnings.ts";
+
+beforeEach(muteWarnings);
 
 type Entry = readonly [offset: number, msg: number];
 

@@ -2,8 +2,11 @@
 
 import { server } from "@gossip-glomers/txn";
 import { simulate } from "@gossip-glomers/workbench/simulate";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { drawCrashPlans } from "../crash-plans.ts";
+import { muteWarnings } from "../mute-warnings.ts";
+
+beforeEach(muteWarnings);
 
 const MODEL = "--consistency-models read-committed";
 
