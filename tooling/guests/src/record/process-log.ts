@@ -301,6 +301,11 @@ export class ProcessLog {
     const passes = getOrAdd(call.passes, header.statement, () => ({ headers: [], waitCount: 0 }));
     const { draft } = header;
     const previous = passes.headers.at(-1);
+    // An inner loop starts afresh. Otherwise its last pass would seem to last into this pass of the outer loop.
+    for (const [loop, { headers }] of call.passes) {
+      const isInner = previous !== undefined && headers.some(({ order }) => order > previous.order);
+      if (isInner) call.passes.delete(loop);
+    }
     if (previous?.draft === draft && previous.segment < this.#firstSegmentOfTurn) {
       for (const statement of draft.counts.keys()) draft.counts.set(statement, 1);
       draft.latestSurplus.clear();

@@ -93,3 +93,29 @@ test("a long loop is listed as one pass that ran, without a false count", async 
   expect(passages.join("\n"), out).toMatch(/while.*memo\.has.*await trySwap.*linKv\.cas.*catch.*isStored\)/s);
   expect(out).not.toMatch(/in \d+ passes/);
 });
+
+test("a pass of a long loop keeps the lines of its inner loop", async () => {
+  const source = `import { node, send, serve } from "./maelstrom.mjs";
+const seen = new Set();
+async function announce() {
+  for (let round = 0; round < 60; round++) {
+    await new Promise((resolve) => setTimeout(resolve, 2));
+    for (const peer of node.peers) {
+      send(peer, { type: "news", id: 1000 + round, count: seen.size });
+    }
+  }
+}
+serve({
+  topology: () => ({ type: "topology_ok" }),
+  broadcast({ message }) {
+    seen.add(message);
+    setTimeout(announce, 10);
+    return { type: "broadcast_ok" };
+  },
+  news() {},
+  read: () => ({ type: "read_ok", messages: [...seen] }),
+});`;
+  const args = ["test", ...script("broadcast", 2, "0.5s n0 broadcast 40")];
+  const { out, passages } = await report("endless-retry.mjs", args, () => source);
+  expect(passages, out).toContainEqual(expect.stringMatching(/round = 40.*"id":1040/s));
+});
