@@ -15,7 +15,7 @@ import {
   type Stall,
   type Statement,
 } from "./drafts.ts";
-import { dropPass, placeInTurn } from "./turns.ts";
+import { countSharedPass, dropPass, placeInTurn } from "./turns.ts";
 import { Waits } from "./waits.ts";
 
 /**
@@ -309,8 +309,11 @@ export class ProcessLog {
     if (previous?.draft === draft && previous.segment < this.#firstSegmentOfTurn) {
       for (const statement of draft.counts.keys()) draft.counts.set(statement, 1);
       draft.latestSurplus.clear();
-      if (++passes.waitCount > MAX_VISITS_PER_LINE) dropPass(passes.headers, this.run);
+      const count = Math.max(++passes.waitCount, countSharedPass(header));
+      if (count > MAX_VISITS_PER_LINE) dropPass(passes.headers, this.run);
     }
+    draft.passCounts ??= new Map();
+    if (!draft.passCounts.has(header.statement)) draft.passCounts.set(header.statement, 0);
     if (previous?.draft !== draft) passes.waitCount = 0;
     if (passes.headers.push(header) > 2) passes.headers.shift();
   }

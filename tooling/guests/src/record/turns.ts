@@ -80,3 +80,17 @@ export function dropPass(headers: readonly DraftLine[], run: RunRecords): void {
     else draft.omittedLineCount += 1;
   }
 }
+
+/**
+ * Counts a pass that waited, and returns the loop's total in its execution. A handler may run one retry loop per
+ * peer, and the recording would grow with the cluster if each had a limit of its own. Loops that began later may
+ * be nested in this one, so their totals start again.
+ */
+export function countSharedPass({ draft, statement }: DraftLine): number {
+  const counts = draft.passCounts ?? new Map<Statement, number>();
+  const loops = [...counts.keys()];
+  for (const inner of loops.slice(loops.indexOf(statement) + 1)) counts.set(inner, 0);
+  const count = (counts.get(statement) ?? 0) + 1;
+  counts.set(statement, count);
+  return count;
+}
