@@ -1,9 +1,9 @@
 /** `node:fs/promises` and its `FileHandle`, built on the asynchronous calls that take paths and descriptors. */
 import { EventEmitter } from "node:events";
 import realPromises from "node:fs/promises";
-import { devNull } from "node:os";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
+import { fileURLToPath } from "node:url";
 import { createTypeError } from "@gossip-glomers/simulator/host";
 import { readOptions } from "./file-arguments.ts";
 import type { ProcessParts } from "./process.ts";
@@ -36,8 +36,8 @@ const HANDLE_METHODS = {
   datasync: "fdatasync",
 } as const;
 
-/** Node does not export the class, so only an instance reveals its methods. */
-const realHandle = await realPromises.open(devNull);
+/** Node does not export the class, so only an instance reveals its methods. This file is certain to exist. */
+const realHandle = await realPromises.open(fileURLToPath(import.meta.url));
 await realHandle.close();
 
 export function createFilePromises(parts: Parts): object {
