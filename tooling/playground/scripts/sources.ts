@@ -39,6 +39,7 @@ export const PROJECT_TEMPLATE: Readonly<Record<string, string>> = {
   "tsconfig.json": readTemplate("library/tsconfig.json"),
   ".gitignore": readTemplate("library/gitignore"),
   ".npmrc": readTemplate("library/npmrc"),
+  ".yarnrc.yml": readTemplate("library/yarnrc.yml"),
   "build.js": readTemplate("library/build.js"),
   "bin.ts": readTemplate("library/bin.ts"),
   // The README's second half. Remove the paragraph about the library docs, which this project does not

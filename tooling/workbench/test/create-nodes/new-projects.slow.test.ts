@@ -10,7 +10,7 @@ import { workloadNames } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, fixture, glomers } from "../utils/glomers.ts";
-import { runNew } from "../utils/new-projects.ts";
+import { RECENT_METHODS, runNew } from "../utils/new-projects.ts";
 
 const run = promisify(execFile);
 const directory = createTempDirectory();
@@ -131,7 +131,7 @@ it.each([
   ["node.ts", []],
   ["bin.ts", ["--library"]],
 ])(
-  "the TypeScript templates with %s type-check, and so does the example in their README",
+  "the TypeScript templates with %s type-check, and so do recent methods and their README's example",
   async (file, flags) => {
     const create = (workload: WorkloadName, ...more: string[]) =>
       runNew(directory, [file, workload, ...more].join("-"), "ts", workload, ...flags, ...more);
@@ -142,7 +142,7 @@ it.each([
     const [first = ""] = folders;
     const [, example = "no example"] =
       /```ts\n(.*?)```/s.exec(readFileSync(join(first, "README.md"), "utf8")) ?? [];
-    writeFileSync(join(first, "example.ts"), example);
+    writeFileSync(join(first, "example.ts"), example + RECENT_METHODS);
     expect(
       await checkTypes([join(first, "example.ts"), ...folders.map((folder) => join(folder, file))]),
     ).toBe("");

@@ -4,6 +4,12 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import type { LanguageName } from "../../src/new/template-names.ts";
 import { glomers, type TempDirectory } from "./glomers.ts";
 
+/** TypeScript that calls a method of Node 20, and mentions newer ones without calling them. */
+export const RECENT_METHODS = `
+[2, 1].toSorted();
+export const useNewerMethods = () => [Promise.withResolvers(), new Set([1]).difference(new Set([2]))];
+`;
+
 /** Returns the path of the project. */
 export async function runNew(
   directory: TempDirectory,
