@@ -1,6 +1,7 @@
 /**
  * What Maelstrom 0.2.4 measured for ordinary solutions to 3d and 3e, on two idle 2.0 GHz Xeon cores, with
- * Node 20 and Go 1.19. A design with two runs has their mean. solution-tests covers broadcast's `--part 3e`.
+ * Node 20 and Go 1.19. A design with several runs has their median.
+ * solution-tests covers broadcast's `--part 3e`.
  */
 import { expect } from "vitest";
 import { createTestDirectory, fixture, glomers } from "./glomers.ts";
@@ -16,8 +17,6 @@ export interface Design {
   readonly part: "3d" | "3e";
   readonly verdict: "passed" | "failed";
   readonly figures: Figures;
-  /** Replaces `TOLERANCES` for a known error, which docs/reference/differences.md states. */
-  readonly tolerances?: Figures;
 }
 
 /** How far the mean of our runs may be from Maelstrom's figure, as a fraction of that figure. */
@@ -34,13 +33,7 @@ export const DESIGNS: readonly Design[] = [
   { program: "node.mjs tree 24 150", part: "3d", verdict: "passed", figures: [4.4, 221, 405] },
   { program: "node.mjs tree 4 0", part: "3d", verdict: "passed", figures: [22.3, 364, 529] },
   { program: "hub.mjs --delay 200", part: "3d", verdict: "passed", figures: [1.84, 258, 346] },
-  {
-    program: "hub.mjs --delay 230",
-    part: "3d",
-    verdict: "passed",
-    figures: [1.63, 222, 364],
-    tolerances: [0.1, 0.4, 0.15],
-  },
+  { program: "hub.mjs --delay 230", part: "3d", verdict: "passed", figures: [1.62, 166, 379] },
 ];
 
 export interface Measurement {
@@ -63,7 +56,7 @@ export async function measure(program: string, part: string, seed: number): Prom
 }
 
 export async function expectMaelstromFigures(design: Design, seeds: readonly number[]): Promise<void> {
-  const { program, part, figures, tolerances = TOLERANCES } = design;
+  const { program, part, figures } = design;
   const runs: Measurement[] = [];
   for (const seed of seeds) runs.push(await measure(program, part, seed));
   for (const { verdict, findings } of runs) {
@@ -72,6 +65,6 @@ export async function expectMaelstromFigures(design: Design, seeds: readonly num
   for (const index of [0, 1, 2] as const) {
     const name = MEASURES[index];
     const mean = runs.reduce((sum, { measures }) => sum + measures[name], 0) / runs.length;
-    expect.soft(Math.abs(mean / figures[index] - 1), `${name} is ${mean}`).toBeLessThan(tolerances[index]);
+    expect.soft(Math.abs(mean / figures[index] - 1), `${name} is ${mean}`).toBeLessThan(TOLERANCES[index]);
   }
 }
