@@ -1,13 +1,8 @@
 /** The package's entry point. */
-import { completeOptions, echo, type Node, type ValuesOf } from "@gossip-glomers/protocol";
-import { server as serveEcho } from "./server.ts";
+import { completeOptions, type Node, type ValuesOf } from "@gossip-glomers/protocol";
+import { server } from "./large-integers.ts";
 
-/** Registers the echo handler on a node. */
-export function server(node: Node): void {
-  // A caller's test double may implement only `serve`.
-  node.refuseRoundedNumbers?.(echo);
-  serveEcho(node);
-}
+export { server };
 
 export const options = {
   part: {

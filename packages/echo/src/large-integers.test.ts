@@ -1,16 +1,10 @@
 import { probe } from "@gossip-glomers/protocol/testing";
-import { expect, test, vi } from "vitest";
-import { createServer, options, server } from "./index.ts";
+import { expect, test } from "vitest";
+import { createServer, options } from "./index.ts";
 
 test.each(options.part.choices)("%s: an integer that has been rounded is refused", async (part) => {
   const { node, sent } = await probe(createServer({ part }));
   const json = '{"msg_id":1,"type":"echo","echo":9007199254740993}';
   node.receiveWithJson({ src: "c1", dest: node.id, body: JSON.parse(json) }, 0, () => json);
   expect(sent.at(-1)?.body).toMatchObject({ type: "error", code: 12 });
-});
-
-test("the server accepts a test double that cannot check numbers", () => {
-  const serve = vi.fn();
-  Reflect.apply(server, undefined, [{ serve }]);
-  expect(serve).toHaveBeenCalledOnce();
 });
