@@ -4,7 +4,7 @@ description: Installs Node and pnpm, and what the tests need, in exact versions.
 
 inputs:
   tests:
-    description: '"gate" adds the languages and Chrome, and "nightly" also Deno, Bun, and the other browsers and Pythons.'
+    description: '"gate" adds the languages and Chrome, and "nightly" also Deno, Bun, the other browsers and Pythons, and the oldest Go.'
     default: none
   versions:
     description: '"newest" installs the latest release of each toolchain.'
@@ -26,10 +26,21 @@ runs:
       shell: bash
       run: npm install --global "pnpm@$(.ci/pnpm --version)"
 
+    # This comes before the newest Go, which then precedes it on the PATH. Current macOS may refuse to start
+    # the programs that so old a Go links.
+    - if: inputs.tests == 'nightly' && runner.os == 'Linux'
+      uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+      with:
+        go-version: 1.19.13
+        cache: false
+    - name: Pass the oldest Go to the tests
+      if: inputs.tests == 'nightly' && runner.os == 'Linux'
+      shell: bash
+      run: echo "GLOMERS_OTHER_GO=$(command -v go)" >>"$GITHUB_ENV"
     - if: inputs.tests != 'none'
       uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with:
-        go-version: ${{ inputs.versions == 'newest' && 'stable' || '1.26.6' }}
+        go-version: ${{ inputs.versions == 'newest' && 'stable' || '1.27.3' }}
         cache: false
     - if: inputs.tests != 'none'
       uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0

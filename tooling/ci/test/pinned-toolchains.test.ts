@@ -71,6 +71,15 @@ test("the oldest and the newest Python are those that we call tested", () => {
   expect(minorVersions).toEqual(expect.arrayContaining([oldest, newest]));
 });
 
+test("the action and the nightly script test the oldest Go that we support, and agree on the newest", () => {
+  const source = readText("tooling/guests/src/go/build/toolchain.ts");
+  const supported = Number(/MIN_GO_MINOR_VERSION = (\d+)/.exec(source)?.[1]);
+  const steps = action.steps?.filter(({ uses }) => uses?.startsWith("actions/setup-go@")) ?? [];
+  const [oldest, newest = 0] = listVersions({ steps }).map((version) => Number(version.split(".")[1]));
+  expect(oldest).toBe(supported);
+  expect(readText(".ci/nightly")).toContain(`oldest=1.${supported} first_untested=1.${newest + 1}\n`);
+});
+
 test.each(jobs)("$name takes pnpm and the tests' languages from the action, pinned", ({ steps = [] }) => {
   const scripts = steps.map(({ run }) => run).join("\n");
   const toolchains = steps.find(({ uses }) => uses === TOOLCHAINS);
