@@ -31,6 +31,8 @@ const MAX_VISITS_PER_LINE = 30;
  */
 const SETUP_TYPES: readonly string[] = ["init", "topology"];
 
+const NONE: readonly never[] = [];
+
 export class ProcessLog {
   readonly node: string;
   readonly run: RunRecords;
@@ -164,7 +166,7 @@ export class ProcessLog {
     const { caller, sentOrder } = request;
     const isFromCallee = caller.messages.some((sent) => this.run.messages.get(sent)?.dest === message.src);
     if (!isFromCallee) return this.createDraft(message);
-    caller.messages.push(message.id);
+    caller.messages = caller.messages.concat(message.id);
     const order = ++this.run.lineCount;
     this.#request = caller;
     caller.arrivals ??= [];
@@ -173,7 +175,7 @@ export class ProcessLog {
   }
 
   noteSend(line: DraftLine, message: SendEvent): void {
-    line.messages.push(message.id);
+    line.messages = line.messages.concat(message.id);
     const sentOrder = ++this.run.lineCount;
     line.resumption?.messages.push(message.id);
     for (const sender of [line, ...listCallers(line)]) sender.hasSent = true;
@@ -191,17 +193,22 @@ export class ProcessLog {
   }
 
   addValue(line: DraftLine, value: DraftLine["values"][number]): void {
-    line.values.push(value);
+    line.values = line.values.concat({ ...value, text: this.#intern(value.text) });
+    line.before &&= { name: line.before.name, text: this.#intern(line.before.text) };
     this.noteProgress(line);
     line.resumption?.values.push(value.name);
   }
 
   addAccess(line: DraftLine, { kind, path }: Pick<Access, "kind" | "path">): Access {
     this.noteProgress(line);
-    line.accesses ??= [];
-    const access = { kind, path, line, order: ++this.run.lineCount, segment: this.#segment };
-    line.accesses.push(access);
+    const steps = path.map((step) => this.#intern(step));
+    const access = { kind, path: steps, line, order: ++this.run.lineCount, segment: this.#segment };
+    line.accesses = line.accesses?.concat(access) ?? [access];
     return access;
+  }
+
+  #intern(text: string): string {
+    return getOrAdd(this.run.texts, text, () => text);
   }
 
   /** Records that a line is still running. If it started in an earlier segment, it has resumed. */
@@ -248,7 +255,6 @@ export class ProcessLog {
       siblings: this.#drafts,
       lines: [],
       counts: new Map(),
-      latestSurplus: new Map(),
       omittedLineCount: 0,
       owesReply: typeof id === "number" && !SETUP_TYPES.includes(type ?? ""),
       crashedAt: null,
@@ -283,9 +289,9 @@ export class ProcessLog {
       at: this.run.now(),
       isSurplus: count > MAX_VISITS_PER_LINE,
       values: [],
-      messages: [],
+      messages: NONE,
       facts: [],
-      visits: [],
+      visits: NONE,
     };
     draft.lines.push(line);
     call?.advance(line);
@@ -308,12 +314,10 @@ export class ProcessLog {
     }
     if (previous?.draft === draft && previous.segment < this.#firstSegmentOfTurn) {
       for (const statement of draft.counts.keys()) draft.counts.set(statement, 1);
-      draft.latestSurplus.clear();
+      draft.latestSurplus?.clear();
       const count = Math.max(++passes.waitCount, countSharedPass(header));
       if (count > MAX_VISITS_PER_LINE) dropPass(passes.headers, this.run);
     }
-    draft.passCounts ??= new Map();
-    if (!draft.passCounts.has(header.statement)) draft.passCounts.set(header.statement, 0);
     if (previous?.draft !== draft) passes.waitCount = 0;
     if (passes.headers.push(header) > 2) passes.headers.shift();
   }
@@ -325,6 +329,7 @@ export class ProcessLog {
  */
 function replaceSurplusVisit(line: DraftLine, run: RunRecords): void {
   const { draft, thread, statement } = line;
+  draft.latestSurplus ??= new Map();
   const latestByThread = getOrAdd(draft.latestSurplus, statement, () => new Map<number, DraftLine>());
   const previous = latestByThread.get(thread);
   latestByThread.set(thread, line);

@@ -66,17 +66,19 @@ export function dropPass(headers: readonly DraftLine[], run: RunRecords): void {
   const start = draft.lines.lastIndexOf(header);
   if (start === -1) return;
   const recent = draft.lines.splice(start);
-  const findOrder = (line: DraftLine): number =>
-    [line, ...listCallers(line)].find(({ call }) => call === header.call)?.order ?? 0;
-  const pass = new Set(
-    recent.filter((line) => header.order <= findOrder(line) && findOrder(line) < next.order),
-  );
-  const holds = (line: DraftLine): boolean => holdsMissingValue(line, run);
-  const isCited = [...pass].some(({ messages }) => messages.some((id) => run.cited.has(id)));
-  const isLastHolder =
-    [...pass].some(holds) && !recent.some((line) => holds(line) && findOrder(line) >= next.order);
+  const pass: DraftLine[] = [];
+  const later: DraftLine[] = [];
   for (const line of recent) {
-    if (isCited || isLastHolder || !pass.has(line)) draft.lines.push(line);
+    const inLoop =
+      line.call === header.call ? line : listCallers(line).find(({ call }) => call === header.call);
+    if (inLoop !== undefined && inLoop.order >= header.order)
+      (inLoop.order < next.order ? pass : later).push(line);
+  }
+  const holds = (line: DraftLine): boolean => holdsMissingValue(line, run);
+  const isCited = pass.some(({ messages }) => messages.some((id) => run.cited.has(id)));
+  const dropped = new Set(isCited || (pass.some(holds) && !later.some(holds)) ? [] : pass);
+  for (const line of recent) {
+    if (!dropped.has(line)) draft.lines.push(line);
     else draft.omittedLineCount += 1;
   }
 }
@@ -87,10 +89,10 @@ export function dropPass(headers: readonly DraftLine[], run: RunRecords): void {
  * be nested in this one, so their totals start again.
  */
 export function countSharedPass({ draft, statement }: DraftLine): number {
-  const counts = draft.passCounts ?? new Map<Statement, number>();
-  const loops = [...counts.keys()];
-  for (const inner of loops.slice(loops.indexOf(statement) + 1)) counts.set(inner, 0);
-  const count = (counts.get(statement) ?? 0) + 1;
-  counts.set(statement, count);
+  draft.passCounts ??= new Map();
+  const statements = [...draft.counts.keys()];
+  for (const later of statements.slice(statements.indexOf(statement) + 1)) draft.passCounts.delete(later);
+  const count = (draft.passCounts.get(statement) ?? 0) + 1;
+  draft.passCounts.set(statement, count);
   return count;
 }
