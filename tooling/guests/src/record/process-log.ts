@@ -20,8 +20,8 @@ import { Waits } from "./waits.ts";
 
 /**
  * The limit on recorded visits to one line in one execution. Past the limit, we keep only the latest visit
- * and visits that send a message. In a loop that waits, the limit applies to the number of passes, and then
- * within each pass.
+ * and visits that send a message, with the rest of their pass. In a loop that waits, the limit applies to the
+ * number of passes, and then within each pass.
  */
 const MAX_VISITS_PER_LINE = 30;
 
@@ -297,7 +297,7 @@ export class ProcessLog {
     call?.advance(line);
     if (draft.type === "init") this.waits.noteInit(line);
     if (call !== undefined && statement.action === "pass") this.#beginPass(line, call);
-    if (line.isSurplus) replaceSurplusVisit(line, this.run);
+    if (line.isSurplus) replaceSurplusVisit(line, call, this.run);
     return line;
   }
 
@@ -325,15 +325,36 @@ export class ProcessLog {
 
 /**
  * Keeps only the latest visit once a line exceeds `MAX_VISITS_PER_LINE`. The latest matters most, because a
- * loop panics, blocks or returns in its last iteration.
+ * loop panics, blocks or returns in its last iteration. A loop's header decides for its whole pass, because a
+ * line that outlived its header would seem to belong to an earlier pass.
  */
-function replaceSurplusVisit(line: DraftLine, run: RunRecords): void {
+function replaceSurplusVisit(line: DraftLine, call: RunningCall | undefined, run: RunRecords): void {
   const { draft, thread, statement } = line;
   draft.latestSurplus ??= new Map();
   const latestByThread = getOrAdd(draft.latestSurplus, statement, () => new Map<number, DraftLine>());
   const previous = latestByThread.get(thread);
   latestByThread.set(thread, line);
-  if (previous?.draft !== draft || previous.messages.length > 0 || hasSubject(previous, run)) return;
-  draft.lines.splice(draft.lines.lastIndexOf(previous), 1);
-  draft.omittedLineCount += 1;
+  const start = previous === undefined ? -1 : draft.lines.lastIndexOf(previous);
+  if (previous === undefined || start === -1) return;
+  const pass = statement.action === "pass" ? draft.lines.slice(start, -1) : [previous];
+  if (pass.some((each) => !each.isSurplus || each.messages.length > 0 || hasSubject(each, run))) {
+    for (const each of pass) {
+      if (!run.plumbing.has(each.statement)) exemptFromReplacement(each);
+    }
+    return;
+  }
+  // If the loop has started again, the lines in between are not part of the pass.
+  const isNextPass = call?.passes?.get(statement)?.headers[0] === previous;
+  const dropped = new Set(isNextPass ? pass : [previous]);
+  for (const each of draft.lines.splice(start)) {
+    if (each.thread === thread && dropped.has(each)) {
+      exemptFromReplacement(each);
+      draft.omittedLineCount += 1;
+    } else draft.lines.push(each);
+  }
+}
+
+function exemptFromReplacement(line: DraftLine): void {
+  const latestByThread = line.draft.latestSurplus?.get(line.statement);
+  if (latestByThread?.get(line.thread) === line) latestByThread.delete(line.thread);
 }

@@ -119,3 +119,34 @@ serve({
   const { out, passages } = await report("endless-retry.mjs", args, () => source);
   expect(passages, out).toContainEqual(expect.stringMatching(/round = 40.*"id":1040/s));
 });
+
+test("a long loop that does not wait is listed in whole passes too", async () => {
+  const source = `import { send, serve } from "./maelstrom.mjs";
+const seen = new Set();
+function announce() {
+  for (let round = 0; round < 60; round++) {
+    if (round % 2 === 0) {
+      send("n1", { type: "news", even: 1000 + round });
+    } else {
+      send("n1", { type: "news", odd: 1000 + round });
+    }
+  }
+}
+serve({
+  topology: () => ({ type: "topology_ok" }),
+  broadcast({ message }) {
+    seen.add(message);
+    announce();
+    return { type: "broadcast_ok" };
+  },
+  news() {},
+  read: () => ({ type: "read_ok", messages: [...seen] }),
+});`;
+  const args = ["test", ...script("broadcast", 2, "0.5s n0 broadcast 10")];
+  const { out, passages } = await report("endless-retry.mjs", args, () => source);
+  const listing = passages.join("\n");
+  const rounds = [...listing.matchAll(/round = (\d+)/g)].map(([, round]) => 1000 + Number(round));
+  const sent = [...listing.matchAll(/"(?:even|odd)":(\d+)/g)].map(([, number]) => Number(number));
+  expect(sent, out).not.toEqual([]);
+  expect(rounds, out).toEqual(expect.arrayContaining(sent));
+});
