@@ -10,11 +10,12 @@ browserTest("a failed run lists the wait, the other handler and the overwrite in
   expect(errors).toEqual([]);
 });
 
-browserTest("the editor marks the line that overwrote the other handler's change", async () => {
+browserTest("the editor marks the line that overwrote a change, and the cause names it", async () => {
   const { page } = await openPage(`${PAGE_URL}${await encodeLink(STALE_COUNTER)}`);
   const marked = page.locator(".editor .has-note");
   expect(await marked.innerText()).toContain("counter = reached + 1");
   expect(await marked.getAttribute("data-note")).toMatch(/line 9\b.*line 17\b/);
+  expect(await page.locator(".because").innerText()).toMatch(/waited at \S+:9\b.*line 17\b/);
 });
 
 browserTest("a precomputed run gets a listing too, which marks the line that the editor marks", async () => {

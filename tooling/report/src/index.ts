@@ -1,7 +1,7 @@
 /** The data of a run's page, and the code that builds it. This entry point also runs in a browser. */
 
 export { isAboutValue } from "./code/blame.ts";
-export { withExecutedLines } from "./code/cite-lines.ts";
+export { withRecording } from "./code/cite-lines.ts";
 export { toFailure } from "./code/failure.ts";
 export { describeMisuse } from "./code/interference.ts";
 export { isThrowStatement } from "./code/marks.ts";

@@ -2,7 +2,7 @@
 
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { Run, RunCode } from "@gossip-glomers/history";
-import { withExecutedLines } from "@gossip-glomers/report";
+import { withRecording } from "@gossip-glomers/report";
 import { Page, type Selection } from "@gossip-glomers/report/page";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
@@ -54,7 +54,7 @@ export function Explanation({
     if (response.kind === "stopped" || run === null) return null;
     if (recordedCode === null) return response.data;
     if (recordedCode.executions.length === 0) return { ...response.data, code: recordedCode };
-    const findings = withExecutedLines(response.data.findings, recordedCode, run);
+    const findings = withRecording(response.data.findings, recordedCode, run);
     return { ...response.data, findings, code: recordedCode };
   }, [response, run, recordedCode]);
 

@@ -11,7 +11,7 @@ import {
   WRONG_WORKLOAD_ADVICE,
 } from "@gossip-glomers/engine/stored";
 import { StoreError } from "@gossip-glomers/history";
-import { buildPageData, leadWithPart, withExecutedLines } from "@gossip-glomers/report";
+import { buildPageData, leadWithPart, withRecording } from "@gossip-glomers/report";
 import { createFileSystem } from "../upload/uploaded-files.ts";
 import { type CheckRequest, createStoppedRun, type RunResponse } from "./messages.ts";
 
@@ -24,9 +24,7 @@ export function checkUpload({ files, path, workload }: CheckRequest): RunRespons
     return {
       kind: "finished",
       data:
-        code === null
-          ? page
-          : { ...page, code, findings: withExecutedLines(page.findings, code, judged.run) },
+        code === null ? page : { ...page, code, findings: withRecording(page.findings, code, judged.run) },
       trace: printTrace(judged),
       stepLines: {},
       limits: [],

@@ -24,7 +24,7 @@ import {
   traceHeaderLine,
   traceLine,
 } from "@gossip-glomers/history";
-import { withExecutedLines } from "../code/cite-lines.ts";
+import { withRecording } from "../code/cite-lines.ts";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND } from "../format.ts";
 import type { Metric, Metrics, NodeLog, PageData, ShrunkPage } from "../page-data.ts";
 import {
@@ -101,7 +101,7 @@ export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): Shrunk
     caption: describeShrunkRun(judged),
     data: {
       ...data,
-      findings: withExecutedLines(findings, code, judged.run),
+      findings: withRecording(findings, code, judged.run),
       ...(code !== null && { code }),
     },
     trace: [traceHeaderLine(judged.header), ...judged.run.events.map(traceLine)].join("\n"),

@@ -11,7 +11,7 @@ import {
   buildShrunkPage,
   leadWithPart,
   type PageData,
-  withExecutedLines,
+  withRecording,
 } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
 import { startWithThisCopy } from "../cli/cli-name.ts";
@@ -43,7 +43,7 @@ export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const page = leadWithPart(runPage, readStoredPart(runPath, disk));
   const data = {
     ...page,
-    findings: withExecutedLines(page.findings, code, judged.run),
+    findings: withRecording(page.findings, code, judged.run),
     ...(code !== null && { code }),
     ...(caveat !== null && { caveat }),
     ...loadShrunkRun(runPath),

@@ -83,8 +83,9 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
 
   test.each([
     ["challenges", "4"],
+    ["challenges", "4", "--verbose"],
     ["test", "-w", "g-counter", "--node-count", "3", "--time-limit", "5", "--rate", "100", "--latency", "10"],
-  ])("is named in the cause of `%s`, in its repetition, and by `check`", async (...args) => {
+  ])("is named in the cause of `%s`, in its repetition, on the page, and by `check`", async (...args) => {
     const { out, folder } = await report("unsaved-adds.mjs", args);
     const findLines = (text: string) => {
       const causes = text.replace(/\s+/g, " ").matchAll(/While n\d waited at main.mjs:(\d+),\D+(\d+)/g);
@@ -92,6 +93,7 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
     };
     expect(findLines(out), out).toEqual(["12 22", "12 22"]);
     expect(findLines((await glomers(folder, "check", "store/latest")).out)).toEqual(["12 22"]);
+    expect(findLines(readFileSync(join(folder, "store/latest/page.html"), "utf8"))).toContain("12 22");
     const json = await glomers(folder, ...args, "--module", "main.mjs", "--seed", "1", "--json");
     expect(findLines(json.out)).toContain("12 22");
   });
