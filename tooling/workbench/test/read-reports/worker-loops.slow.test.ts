@@ -150,3 +150,31 @@ serve({
   expect(sent, out).not.toEqual([]);
   expect(rounds, out).toEqual(expect.arrayContaining(sent));
 });
+
+test("a store late in a long merge is not listed beneath the values of an earlier pass", async () => {
+  const source = `import { every, node, send, serve } from "./maelstrom.mjs";
+const seen = new Set();
+every(500, () => {
+  for (const peer of node.peers) send(peer, { type: "gossip", values: [...seen].filter((v) => v !== 80) });
+});
+serve({
+  topology: () => ({ type: "topology_ok" }),
+  broadcast({ message }) {
+    seen.add(message);
+    return { type: "broadcast_ok" };
+  },
+  gossip({ values }) {
+    for (const value of values) {
+      if (!seen.has(value)) {
+        seen.add(value);
+      }
+    }
+  },
+  read: () => ({ type: "read_ok", messages: [...seen] }),
+});`;
+  const args = "test -w broadcast --node-count 2 --time-limit 4 --rate 60".split(" ");
+  const { out, passages } = await report("endless-retry.mjs", args, () => source);
+  const merge = passages.find((passage) => passage.includes("seen.add(value)"));
+  expect(merge, out).toMatch(/of values.*seen\.has/s);
+  expect(merge, out).not.toMatch(/value = |false/);
+});
