@@ -12,7 +12,7 @@ catalog:
   vitest: 5.1.2
 
 # The root has no dependencies: npm would fetch them all before it builds `glomers` from a git URL. Its tools come with
-# tooling/config, which builds and releases, and tooling/ci, which checks. Hoisted, they are on hand in every package.
+# tooling/config, tooling/release and tooling/ci. Hoisted, they are on hand in every package.
 publicHoistPattern:
   - "@biomejs/biome"
   - "@changesets/cli"

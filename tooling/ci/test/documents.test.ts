@@ -1,7 +1,7 @@
 /** Checks the docs for broken links, diagrams and excerpts, and for text that would be wrong on npm. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { publishedPackages } from "@gossip-glomers/config/published";
+import { publishedPackages } from "@gossip-glomers/release/published";
 import { expect, test } from "vitest";
 import { documents, root, toAnchor } from "./documents.ts";
 import { matchesExcerpt, parseExcerpts } from "./samples.ts";

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { listSolutions } from "@gossip-glomers/config/published";
+import { listSolutions } from "@gossip-glomers/release/published";
 import { expect, onTestFinished, test } from "vitest";
 import { createMessageConnection } from "vscode-jsonrpc/node";
 import { root } from "./documents.ts";

@@ -1,8 +1,8 @@
 /** Rules for the manifest and the page of every published package, also of one that is added later. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { removeUnpublishedNote } from "@gossip-glomers/config/packed-pages";
-import { publishedPackages } from "@gossip-glomers/config/published";
+import { removeUnpublishedNote } from "@gossip-glomers/release/packed-pages";
+import { publishedPackages } from "@gossip-glomers/release/published";
 import { describe, expect, test } from "vitest";
 import { findRegistryInstall } from "../src/documented-installs.ts";
 import { root } from "./documents.ts";

@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join, relative, sep } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { canTest } from "@gossip-glomers/config/languages";
-import { listSolutions } from "@gossip-glomers/config/published";
+import { listSolutions } from "@gossip-glomers/release/published";
 import { afterAll, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
 import { type Document, root } from "./documents.ts";

@@ -5,8 +5,8 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join, matchesGlob, resolve } from "node:path";
-import { listSolutions } from "@gossip-glomers/config/published";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { listSolutions } from "@gossip-glomers/release/published";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { ViteUserConfig } from "vitest/config";
 import { listPages, REAL_TIME_TASK, VIRTUAL_TIME_TASKS } from "./page-tasks.ts";

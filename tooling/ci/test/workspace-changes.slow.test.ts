@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, matchesGlob } from "node:path";
-import { listSolutions } from "@gossip-glomers/config/published";
+import { listSolutions } from "@gossip-glomers/release/published";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
 import { root } from "./documents.ts";

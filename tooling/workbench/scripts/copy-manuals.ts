@@ -7,8 +7,8 @@
  */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { relink } from "@gossip-glomers/config/relink";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { relink } from "@gossip-glomers/release/relink";
 
 const VENDOR = "dist/templates/library/vendor";
 const PACKAGES = "node_modules/@gossip-glomers";

@@ -4,8 +4,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { publishedPackages, readManifest } from "@gossip-glomers/config/published";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
+import { publishedPackages, readManifest } from "@gossip-glomers/release/published";
 import { getPackages } from "@manypkg/get-packages";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { findMissingReleases, listPackagesToName } from "./missing-releases.ts";
@@ -108,7 +108,7 @@ test("tests and documentation need no release", async () => {
 
 test("only the root's script makes versions, and a break then reaches no user as a patch", () => {
   addChangeset("@gossip-glomers/protocol", "major");
-  symlinkSync(join(root, "tooling/config/src"), join(copy, "tooling/config/src"));
+  symlinkSync(join(root, "tooling/release/src"), join(copy, "tooling/release/src"));
   const PATH = [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter);
   const options = { cwd: copy, env: { ...process.env, PATH }, encoding: "utf8" } as const;
 
@@ -116,7 +116,7 @@ test("only the root's script makes versions, and a break then reaches no user as
   expect(bypassed.status).toBe(1);
   expect(bypassed.stdout + bypassed.stderr).toContain("Run `pnpm changeset version`");
 
-  execFileSync(process.execPath, ["tooling/config/src/versioning/bin.ts", "version"], options);
+  execFileSync(process.execPath, ["tooling/release/src/versioning/bin.ts", "version"], options);
   for (const { manifest, folder } of publishedPackages(copy)) {
     expect(manifest).toMatchObject({ version: "2.0.0" });
     if (manifest.name === "@gossip-glomers/workbench") continue;
@@ -127,10 +127,10 @@ test("only the root's script makes versions, and a break then reaches no user as
 
 /** @returns the changelog of echo */
 function makeVersionsIn(clone: string): string {
-  symlinkSync(join(root, "tooling/config/src"), join(clone, "tooling/config/src"));
+  symlinkSync(join(root, "tooling/release/src"), join(clone, "tooling/release/src"));
   const PATH = [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter);
   const options = { cwd: clone, env: { ...process.env, PATH }, timeout: HANG_TIMEOUT_MS };
-  execFileSync(process.execPath, ["tooling/config/src/versioning/bin.ts", "version"], options);
+  execFileSync(process.execPath, ["tooling/release/src/versioning/bin.ts", "version"], options);
   return readFileSync(join(clone, "packages/echo/CHANGELOG.md"), "utf8");
 }
 

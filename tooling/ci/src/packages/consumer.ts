@@ -3,7 +3,7 @@
  * every entry point.
  */
 import { delimiter, dirname } from "node:path";
-import type { Manifest } from "@gossip-glomers/config/published";
+import type { Manifest } from "@gossip-glomers/release/published";
 
 /** A project's dependencies by name. Each is a `file:` path to a tarball, or a git URL. */
 export type Sources = Readonly<Record<string, string>>;

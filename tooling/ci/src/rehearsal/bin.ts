@@ -8,7 +8,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
-import { publishedPackages } from "@gossip-glomers/config/published";
+import { publishedPackages } from "@gossip-glomers/release/published";
 import { parse } from "yaml";
 import { findRegistryInstall } from "../documented-installs.ts";
 import { consumerEnv } from "../packages/consumer.ts";

@@ -1,8 +1,8 @@
 /** Finds the packages of the workspace whose code ends up in another package's published files. */
 import type { Package } from "@manypkg/get-packages";
 
-/** This package only configures the tools that build and test the others. */
-const CONFIG_PACKAGE = "@gossip-glomers/config";
+/** These packages only build, test and release the others. */
+const TOOL_PACKAGES = ["config", "release"].map((name) => `@gossip-glomers/${name}`);
 
 const PLAYGROUND_PACKAGE = "@gossip-glomers/playground";
 
@@ -22,7 +22,7 @@ export function listContents(published: Package, workspace: readonly Package[]):
     const names = Object.keys({ ...dependencies, ...peerDependencies, ...bundledDevDependencies });
     for (const candidate of workspace) {
       const { name } = candidate.packageJson;
-      if (names.includes(name) && name !== CONFIG_PACKAGE) contents.add(candidate);
+      if (names.includes(name) && !TOOL_PACKAGES.includes(name)) contents.add(candidate);
     }
   }
   return [...contents];

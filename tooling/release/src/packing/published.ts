@@ -1,7 +1,7 @@
 /** The packages of the workspace that are published, as their manifests describe them. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { listFolder } from "../../stray-files.ts";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 
 type Exports = Readonly<Record<string, string | { readonly default: string }>>;
 

@@ -3,9 +3,9 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { relink } from "../../relink.ts";
-import { listFolder } from "../../stray-files.ts";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 import type { Manifest } from "./published.ts";
+import { relink } from "./relink.ts";
 
 export interface Edit {
   /** Relative to the package's folder. */
