@@ -1,4 +1,6 @@
 /** Draws the scenarios of `model.test.ts`: options, a faulty network, and a sequence of events. */
+
+import type { Json } from "@gossip-glomers/protocol";
 import {
   anyJson,
   drawCut,
@@ -7,8 +9,7 @@ import {
   type Fault,
   listNodeIds,
   type Scenario,
-} from "@gossip-glomers/config/scenarios";
-import type { Json } from "@gossip-glomers/protocol";
+} from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import { type BroadcastOptions, options } from "../src/index.ts";
 

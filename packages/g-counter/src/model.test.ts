@@ -1,7 +1,8 @@
 /** Plays random scenarios, and checks every reply against the model in `test/model.ts`. */
-import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
+
 import { attachService, seqKvInMemory } from "@gossip-glomers/kv-client/testing";
 import { cluster, type SentMessage, TestRuntime } from "@gossip-glomers/protocol/testing";
+import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/scenarios";
 import { test } from "vitest";
 import { checkHistory, chooseDelta, type Operation } from "../test/model.ts";
 import { type CounterScenario, type Request, scenarios } from "../test/scenario.ts";

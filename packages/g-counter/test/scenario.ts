@@ -1,4 +1,7 @@
 /** Draws the scenarios of `model.test.ts`: options, a faulty network, and a sequence of events. */
+
+import type { LostStates } from "@gossip-glomers/kv-client/testing";
+import type { Json } from "@gossip-glomers/protocol";
 import {
   anyJson,
   drawCut,
@@ -6,9 +9,7 @@ import {
   type Fault,
   listNodeIds,
   type Scenario,
-} from "@gossip-glomers/config/scenarios";
-import type { LostStates } from "@gossip-glomers/kv-client/testing";
-import type { Json } from "@gossip-glomers/protocol";
+} from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import type { CounterOptions } from "../src/index.ts";
 

@@ -1,12 +1,13 @@
 /** The README's bounds on time, each after a random history of partitions and restarts. */
+
+import { type Json, kafka } from "@gossip-glomers/protocol";
+import type { Cluster } from "@gossip-glomers/protocol/testing";
 import {
   type Aftermath,
   BACKLOG,
   checkAfterRandomFaults,
   type Subject,
-} from "@gossip-glomers/config/random-faults";
-import { type Json, kafka } from "@gossip-glomers/protocol";
-import type { Cluster } from "@gossip-glomers/protocol/testing";
+} from "@gossip-glomers/scenarios/random-faults";
 import { expect, test } from "vitest";
 import { startCluster } from "../test/start-cluster.ts";
 import { options, server } from "./index.ts";

@@ -1,13 +1,7 @@
 /** Draws the scenarios of `model.test.ts`: a store, options, a faulty network, and a sequence of calls. */
 import { isDeepStrictEqual } from "node:util";
-import {
-  anyJson,
-  drawScenario,
-  type Fault,
-  listNodeIds,
-  type Scenario,
-} from "@gossip-glomers/config/scenarios";
 import type { Json } from "@gossip-glomers/protocol";
+import { anyJson, drawScenario, type Fault, listNodeIds, type Scenario } from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import type { ClientOptions } from "../src/index.ts";
 import type { LostStates } from "../src/testing/index.ts";

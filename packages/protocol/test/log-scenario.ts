@@ -1,5 +1,5 @@
 /** Draws the scenarios of `gossip/model.test.ts`: options, a faulty network, and a sequence of events. */
-import { type BacklogEvent, drawBacklogScenario } from "@gossip-glomers/config/backlogs";
+
 import {
   anyJson,
   drawCut,
@@ -8,7 +8,8 @@ import {
   type Fault,
   listNodeIds,
   type Scenario,
-} from "@gossip-glomers/config/scenarios";
+} from "@gossip-glomers/scenarios";
+import { type BacklogEvent, drawBacklogScenario } from "@gossip-glomers/scenarios/backlogs";
 import fc from "fast-check";
 import type { GossipLogOptions } from "../src/gossip/index.ts";
 import type { Json } from "../src/index.ts";

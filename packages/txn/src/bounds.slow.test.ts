@@ -1,11 +1,12 @@
 /** Tests that the README's time bounds hold after random partitions and restarts. */
+
+import { type Cluster, cluster } from "@gossip-glomers/protocol/testing";
 import {
   type Aftermath,
   BACKLOG,
   checkAfterRandomFaults,
   type Subject,
-} from "@gossip-glomers/config/random-faults";
-import { type Cluster, cluster } from "@gossip-glomers/protocol/testing";
+} from "@gossip-glomers/scenarios/random-faults";
 import { expect, test } from "vitest";
 import { server } from "./index.ts";
 

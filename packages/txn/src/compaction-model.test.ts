@@ -4,16 +4,17 @@
  *
  * Here, the nth transaction writes the value n. The clocks agree, so the greater value wins in each register.
  */
+
+import { BatchBudget, txnRwRegister } from "@gossip-glomers/protocol";
+import { cluster, type TestNode, TestRuntime } from "@gossip-glomers/protocol/testing";
+import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/scenarios";
 import {
   type BacklogScenario,
   drawBacklogScenario,
   findChunkSender,
   KEYS,
   withBatchLimit,
-} from "@gossip-glomers/config/backlogs";
-import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
-import { BatchBudget, txnRwRegister } from "@gossip-glomers/protocol";
-import { cluster, type TestNode, TestRuntime } from "@gossip-glomers/protocol/testing";
+} from "@gossip-glomers/scenarios/backlogs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Txn } from "../test/scenario.ts";

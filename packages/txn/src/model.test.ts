@@ -5,9 +5,9 @@
  * marker, to a register of its own, and each transaction also reads all markers.
  */
 
-import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
 import { txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster, type TestNode, TestRuntime } from "@gossip-glomers/protocol/testing";
+import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/scenarios";
 import { expect, test } from "vitest";
 import { Model } from "../test/model.ts";
 import { scenarios, type Txn, type TxnScenario } from "../test/scenario.ts";

@@ -1,4 +1,6 @@
 /** Draws the scenarios of `model.test.ts`: options, a faulty network, and a sequence of events. */
+
+import type { Json, TxnRwRegisterRequest } from "@gossip-glomers/protocol";
 import {
   anyJson,
   drawCut,
@@ -6,8 +8,7 @@ import {
   type Fault,
   listNodeIds,
   type Scenario,
-} from "@gossip-glomers/config/scenarios";
-import type { Json, TxnRwRegisterRequest } from "@gossip-glomers/protocol";
+} from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 
 export type Txn = TxnRwRegisterRequest["txn"];

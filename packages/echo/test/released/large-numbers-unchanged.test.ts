@@ -1,6 +1,6 @@
 // Holds since release 97e378c32.
 
-import { converse } from "@gossip-glomers/config/converse";
+import { converse } from "@gossip-glomers/scenarios/converse";
 import { expect, test } from "vitest";
 
 const BIN = new URL("../../dist/bin.js", import.meta.url);

@@ -1,6 +1,7 @@
 /** Plays random scenarios, and checks the logs against the model in `test/log-model.ts` after every step. */
-import { findChunkSender, withBatchLimit } from "@gossip-glomers/config/backlogs";
-import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
+
+import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/scenarios";
+import { findChunkSender, withBatchLimit } from "@gossip-glomers/scenarios/backlogs";
 import { test } from "vitest";
 import { Model } from "../../test/log-model.ts";
 import { backlogScenarios, type LogScenario, lastCopyScenarios, scenarios } from "../../test/log-scenario.ts";

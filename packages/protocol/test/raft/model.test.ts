@@ -2,6 +2,9 @@
  * Plays random scenarios on the Raft example. `ConsensusModel` checks every save and every message between nodes,
  * and `ClientModel` every reply. Once the faults end, every node must serve again.
  */
+
+import type { Node } from "@gossip-glomers/protocol";
+import { type SentMessage, TestNode, TestRuntime, World } from "@gossip-glomers/protocol/testing";
 import {
   checkScenarios,
   drawCut,
@@ -10,9 +13,7 @@ import {
   FaultyNetwork,
   listNodeIds,
   type Scenario,
-} from "@gossip-glomers/config/scenarios";
-import type { Node } from "@gossip-glomers/protocol";
-import { type SentMessage, TestNode, TestRuntime, World } from "@gossip-glomers/protocol/testing";
+} from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import { assert, beforeAll, expect, test } from "vitest";
 import { serveKafka } from "../../examples/raft/kafka.ts";
