@@ -10,7 +10,7 @@ import { HANG_TIMEOUT_MS } from "./timeouts.ts";
  * Node loads the built packages and `browser.ts` directly, and only once. Otherwise Vitest would transform
  * them again for each test file.
  */
-export const readOnce: RegExp[] = [/\/dist\//, /\/config\/browser\.ts$/];
+export const readOnce: RegExp[] = [/\/dist\//, /\/test-utils\/src\/browser\.ts$/];
 
 // biome-ignore lint/suspicious/noUndeclaredEnvVars: Turborepo itself sets it for every task.
 const isUnderTurbo = process.env.TURBO_HASH !== undefined;

@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
-import { pathWithPython } from "@gossip-glomers/config/python";
 import { globalSetup, preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
+import { pathWithPython } from "@gossip-glomers/guests/testing/python";
 import { defineConfig } from "vitest/config";
 
 export default defineConfig(({ mode }) => {

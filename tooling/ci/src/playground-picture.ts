@@ -1,6 +1,6 @@
 /** Takes the README's screenshot of the built playground, which shows how the starter code of 3c fails. */
 import { join } from "node:path";
-import { createBrowserContext, launchBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, launchBrowser } from "@gossip-glomers/test-utils/browser";
 
 const STEP_URL = new URL("../../playground/dist/index.html#3c", import.meta.url);
 const PICTURE = join(import.meta.dirname, "../../../docs/pictures/playground.png");

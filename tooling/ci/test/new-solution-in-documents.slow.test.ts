@@ -4,8 +4,8 @@
  */
 import { mkdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, delimiter, dirname, join } from "node:path";
-import { createProject, writeFiles } from "@gossip-glomers/config/create-project";
 import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
+import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { documents, root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";

@@ -8,8 +8,8 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative, sep } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import { canTest } from "@gossip-glomers/config/languages";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
 import { listSolutions } from "@gossip-glomers/release/published";
 import { afterAll, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { listLayerViolations } from "@gossip-glomers/config/layers";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { listLayerViolations } from "@gossip-glomers/test-utils/layers";
 import { expect, it } from "vitest";
 
 /** The entries of this folder, from the lowest layer to the highest. */

@@ -1,4 +1,4 @@
-import { listLayerViolations } from "@gossip-glomers/config/layers";
+import { listLayerViolations } from "@gossip-glomers/test-utils/layers";
 import { expect, it } from "vitest";
 
 /** The entries of this folder that any runtime may use, from the lowest layer to the highest. */

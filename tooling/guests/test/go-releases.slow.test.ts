@@ -2,7 +2,6 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { NeedsRealTime } from "@gossip-glomers/engine/data";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -13,6 +12,7 @@ import { patchStandardLibrary } from "../src/go/build/standard-library.ts";
 import { findToolchain } from "../src/go/build/toolchain.ts";
 import { buildGoGuest, type GuestProgram } from "../src/guest-program.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "./toolchains/go.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
 

@@ -3,7 +3,6 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { traceLine } from "@gossip-glomers/history";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -12,6 +11,7 @@ import { createInstrumenter } from "../src/go/instrumenter.ts";
 import { type GoProgram, loadGoProgram } from "../src/go/run/go-guest.ts";
 import { checkRacesAndLocks } from "../src/go/run/hooks-host.ts";
 import { asGuests } from "../src/host/environment.ts";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "./toolchains/go.ts";
 
 const FOLDER = join(import.meta.dirname, "fixtures/go-node");
 const TEST = ["-w", "unique-ids", "--module", FOLDER, "--node-count", "1", "--time-limit", "2"];

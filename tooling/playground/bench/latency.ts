@@ -7,7 +7,7 @@
  * With another build of the page, the two take turns, and the ratio of their medians is printed.
  */
 import { pathToFileURL } from "node:url";
-import { launchBrowser } from "@gossip-glomers/config/browser";
+import { launchBrowser } from "@gossip-glomers/test-utils/browser";
 import type { Page } from "playwright-core";
 import { LESSON_GLOBALS } from "../scripts/sources.ts";
 import { getStep } from "../src/lessons/steps.ts";

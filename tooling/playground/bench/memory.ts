@@ -7,7 +7,7 @@
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
-import { createBrowserContext, launchBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, launchBrowser } from "@gossip-glomers/test-utils/browser";
 
 const HEAVY_STEPS = ["2", "5b", "5c", "6b", "6c"];
 

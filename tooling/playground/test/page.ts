@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { pathToFileURL } from "node:url";
-import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { onTestFinished, test } from "vitest";
 

@@ -1,6 +1,6 @@
 /** The built site in Chromium, on a phone, and under a path as on GitHub Pages. */
 import { dirname } from "node:path";
-import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { preview } from "vite";

@@ -2,7 +2,7 @@
 import { chmodSync, copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import type { BrowserContext } from "playwright-core";
 import { transform } from "sucrase";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,9 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { listPythons } from "@gossip-glomers/config/python";
 import { needsRealTime } from "@gossip-glomers/engine";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, vi } from "vitest";
 import { BuildCache } from "../../src/build-cache.ts";
 import { buildPythonProgram } from "../../src/python/build/build.ts";
@@ -11,6 +10,7 @@ import { assertRunnerWorks } from "../../src/python/build/self-test.ts";
 import type { PythonProgram } from "../../src/python/program.ts";
 import type { RunSelfTest } from "../../src/self-test.ts";
 import { useTempDirectories } from "../temp-directories.ts";
+import { listPythons } from "../toolchains/python.ts";
 
 const createDirectory = useTempDirectories();
 

@@ -2,7 +2,6 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { listPythons } from "@gossip-glomers/config/python";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { asGuests } from "../../src/host/environment.ts";
@@ -10,6 +9,7 @@ import { ForkServer } from "../../src/process/fork-server.ts";
 import { buildPythonProgram } from "../../src/python/build/build.ts";
 import { type LoadedPython, loadPython } from "../../src/python/run/python-guest.ts";
 import { useTempDirectories } from "../temp-directories.ts";
+import { listPythons } from "../toolchains/python.ts";
 import { readReports } from "./run-python.ts";
 
 const createDirectory = useTempDirectories();

@@ -1,7 +1,6 @@
 /** Runs Python programs that a test gives as text, in this thread. They may import `fixtures/serving.py`. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { listPythons, type TestedPython } from "@gossip-glomers/config/python";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import type { SourceFile } from "@gossip-glomers/history";
 import { describe, onTestFinished, test } from "vitest";
@@ -10,6 +9,7 @@ import { asGuests } from "../../src/host/environment.ts";
 import type { PythonProgram } from "../../src/python/program.ts";
 import { loadPython } from "../../src/python/run/python-guest.ts";
 import { useTempDirectories } from "../temp-directories.ts";
+import { listPythons, type TestedPython } from "../toolchains/python.ts";
 
 const SERVING = readFileSync(join(import.meta.dirname, "fixtures/serving.py"), "utf8");
 

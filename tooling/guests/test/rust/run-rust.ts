@@ -3,7 +3,6 @@ import { execFile } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { canTest } from "@gossip-glomers/config/languages";
 import { copyFolder } from "@gossip-glomers/config/stray-files";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { onTestFinished } from "vitest";
@@ -15,6 +14,7 @@ import { compileShim, prepareHooks } from "../../src/rust/build/prepare-shim.ts"
 import { findToolchain } from "../../src/rust/build/toolchain.ts";
 import type { RustProgram } from "../../src/rust/program.ts";
 import { loadRust } from "../../src/rust/run/rust-guest.ts";
+import { canTest } from "../toolchains/languages.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
 

@@ -4,7 +4,7 @@
  * Playwright drives Chromium, but only its own patched builds of the others. So Puppeteer drives Firefox, and
  * `webkit.ts` speaks WebDriver.
  */
-import { findOnPath, hasBrowser, launchBrowser } from "@gossip-glomers/config/browser";
+import { findOnPath, hasBrowser, launchBrowser } from "@gossip-glomers/test-utils/browser";
 import puppeteer from "puppeteer-core";
 import type { Tab } from "./tab.ts";
 import { openWebKitTab } from "./webkit.ts";

@@ -2,7 +2,9 @@
 import type { Package } from "@manypkg/get-packages";
 
 /** These packages only build, test and release the others. */
-const TOOL_PACKAGES = ["config", "release", "scenarios"].map((name) => `@gossip-glomers/${name}`);
+const TOOL_PACKAGES = ["config", "release", "scenarios", "test-utils"].map(
+  (name) => `@gossip-glomers/${name}`,
+);
 
 const PLAYGROUND_PACKAGE = "@gossip-glomers/playground";
 

@@ -1,4 +1,4 @@
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { readBuildId, writeBuildId } from "./build-id.ts";
 

@@ -1,5 +1,5 @@
-import { createProject } from "@gossip-glomers/config/create-project";
 import { NO_OVERRIDES } from "@gossip-glomers/engine/stored";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { writeRunWithoutGraphs } from "../../test/utils/corpus.ts";
 import { recheck, renderRecheck } from "./recheck.ts";

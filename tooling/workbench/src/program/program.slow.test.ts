@@ -1,4 +1,4 @@
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
 import { createProgram } from "./program.ts";

@@ -4,7 +4,7 @@
  */
 import { closeSync, openSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished, test } from "vitest";
 import { listWrittenFiles } from "./folder-view.ts";
 

@@ -1,5 +1,5 @@
 import { basename, join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { toModuleFile } from "./module-runner.ts";
 

@@ -1,4 +1,4 @@
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { readCodeFile } from "./code-file.ts";
 

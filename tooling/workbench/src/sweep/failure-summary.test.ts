@@ -1,4 +1,4 @@
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import type { FailureRecord } from "../shrink/failure-record.ts";
 import { summarizeFailures } from "./failure-summary.ts";

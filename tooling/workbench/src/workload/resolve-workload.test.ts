@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { exampleNames } from "@gossip-glomers/engine";
 import { selectWorkload } from "@gossip-glomers/engine/data";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { glomers } from "../../test/utils/glomers.ts";
 import { LOCK } from "../../test/utils/workload-mistakes.ts";

@@ -6,12 +6,12 @@
 
 import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { copyFolder } from "@gossip-glomers/config/stray-files";
 import type { Phrase } from "@gossip-glomers/diagnostics";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { NO_OVERRIDES, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
 import { createRecordedOutput } from "../../src/cli/recorded-output.fixture.ts";
 import { checkCommand } from "../../src/commands/check-runs.ts";

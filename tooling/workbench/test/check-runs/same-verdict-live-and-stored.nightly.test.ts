@@ -2,8 +2,8 @@
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { phrase } from "@gossip-glomers/diagnostics";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { describe, expect, test } from "vitest";
 import { glomers, spawnGlomers, useTempDirectories } from "../utils/glomers.ts";
 import { JAVASCRIPT_PROGRAMS, SERVER_MODULES, testOneJudge } from "../utils/same-verdict-live-and-stored.ts";

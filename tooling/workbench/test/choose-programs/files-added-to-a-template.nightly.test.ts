@@ -1,8 +1,8 @@
 /** A learner's additions to a template's folder change neither the program that is tested nor the verdict. */
 import { cpSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { extname, join } from "node:path";
-import { writeFiles } from "@gossip-glomers/config/create-project";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { beforeAll, describe, expect, it } from "vitest";
 import { MAX_FOLDERS } from "../../src/program/files/project-files.ts";
 import { useDebianCrates } from "../utils/debian-crates.ts";

@@ -2,9 +2,9 @@
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { type PartStatus, renderStatusSuffix } from "@gossip-glomers/report/terminal";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { glomers, glomersInChild, glomersOfBuild, glomersWithEnv } from "../utils/glomers.ts";
 import { createRepository, ECHO, env, MODULE } from "../utils/glomers-json.ts";

@@ -1,7 +1,7 @@
 /** Tests program selection when a guessed program or a command line must run in real time. */
 import { cpSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { glomers, glomersInChild, glomersWithEnv, spawnGlomers } from "../utils/glomers.ts";
 import {

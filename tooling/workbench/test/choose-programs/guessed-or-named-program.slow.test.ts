@@ -2,8 +2,8 @@
 
 import { chmodSync, cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { askWhichProgram } from "../../src/challenges/assign/assign-programs.ts";
 import { describeSolutions } from "../../src/challenges/assign/solutions.ts";

@@ -1,7 +1,7 @@
 /** The workload, program and run that the commands use if the user names none. */
 import { join } from "node:path";
-import { createProject, type Files, writeFiles } from "@gossip-glomers/config/create-project";
 import { workloadNames } from "@gossip-glomers/engine";
+import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { createRecordedOutput } from "../../src/cli/recorded-output.fixture.ts";

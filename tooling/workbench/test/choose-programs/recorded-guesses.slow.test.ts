@@ -6,7 +6,7 @@
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject, type Files, writeFiles } from "@gossip-glomers/config/create-project";
+import { createProject, type Files, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-program-table.ts";
 import { glomers } from "../utils/glomers.ts";

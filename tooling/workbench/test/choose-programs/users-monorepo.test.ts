@@ -3,7 +3,7 @@
  * solutions.
  */
 
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { glomers } from "../utils/glomers.ts";
 

@@ -3,8 +3,8 @@
 import { execFileSync } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { stateVerdict } from "../../src/challenges/print/conclude.ts";
 import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-program-table.ts";

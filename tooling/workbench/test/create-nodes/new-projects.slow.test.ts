@@ -4,9 +4,9 @@ import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync, writeF
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import { canTest } from "@gossip-glomers/config/languages";
 import { workloadNames } from "@gossip-glomers/engine";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, fixture, glomers } from "../utils/glomers.ts";

@@ -4,9 +4,9 @@
  */
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import { canTest } from "@gossip-glomers/config/languages";
 import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
 import { layOutNode } from "../../bench/node-project.ts";

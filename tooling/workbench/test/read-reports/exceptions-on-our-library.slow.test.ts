@@ -5,9 +5,9 @@
 
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { readTrace } from "@gossip-glomers/history/store";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { glomers } from "../utils/glomers.ts";

@@ -5,10 +5,10 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { readRawTrace } from "../../../diagnostics/test/proofs/raw-trace.ts";
 import { verifySteps } from "../../../diagnostics/test/proofs/steps.ts";

@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import type { Locator } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { fixture, glomers } from "../utils/glomers.ts";

@@ -5,7 +5,6 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
 import { phrase } from "@gossip-glomers/diagnostics";
 import {
   inVirtualTime,
@@ -21,6 +20,7 @@ import { disk } from "@gossip-glomers/history/store";
 import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
 import { readTitle } from "@gossip-glomers/report/html";
 import { describeExecution } from "@gossip-glomers/report/terminal";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { unreplicatedNodes } from "../../../engine/test/unreplicated-nodes.ts";

@@ -2,7 +2,7 @@
 
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { fixture, glomers } from "../utils/glomers.ts";
 import { ADDS_AT_TWO_NODES, CUT_OFF, script, TWO_ADDS } from "../utils/lines-of-a-lost-value.ts";

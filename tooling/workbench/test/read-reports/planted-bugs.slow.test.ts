@@ -1,7 +1,7 @@
 /** Plants a bug at each stage of a value's path. The report must show the buggy line. */
 
 import { readFileSync } from "node:fs";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test, vi } from "vitest";
 import * as challengeReports from "../../src/challenges/run/render-failure.ts";
 import * as testReports from "../../src/run/print-run.ts";

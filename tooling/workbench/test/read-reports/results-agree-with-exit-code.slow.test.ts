@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { closeSync, constants, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { Interruption } from "../../src/cli/interruption.ts";

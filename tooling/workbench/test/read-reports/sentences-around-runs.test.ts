@@ -5,7 +5,7 @@
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { SAMPLE } from "../utils/corpus.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";

@@ -1,7 +1,7 @@
 /** The lines that reports cite for a program on the Rust template. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { writeFiles } from "@gossip-glomers/config/create-project";
+import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { useDebianCrates } from "../utils/debian-crates.ts";

@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { writeFiles } from "@gossip-glomers/config/create-project";
 import { hasPlace, type SourceLocation } from "@gossip-glomers/history";
+import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { readCodeFile } from "../../src/store/code-file.ts";

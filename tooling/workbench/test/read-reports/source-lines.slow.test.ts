@@ -1,8 +1,8 @@
 /** A report must cite the user's source lines, even though most runs capture no stack traces. */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { writeFiles } from "@gossip-glomers/config/create-project";
 import { broadcast, message, type Node } from "@gossip-glomers/protocol";
+import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { glomers, glomersInChild, type TempDirectory, useTempDirectories } from "../utils/glomers.ts";

@@ -1,4 +1,4 @@
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { findFalseListings } from "../utils/true-listing.ts";
 

@@ -1,7 +1,7 @@
 /** A report draws the messages that a failure depended on, and lists the code of the node that wrote them. */
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { readTrace } from "@gossip-glomers/history/store";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { glomers } from "../utils/glomers.ts";

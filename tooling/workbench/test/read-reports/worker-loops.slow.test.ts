@@ -1,9 +1,9 @@
 /** A listing shows whole turns of a loop that waits, and chooses the turn that lost the value. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import { findPythonOrWarn } from "@gossip-glomers/config/python";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
+import { findPythonOrWarn } from "@gossip-glomers/guests/testing/python";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { fixture, glomers, glomersAtSmallTerminal } from "../utils/glomers.ts";
 import { script } from "../utils/lines-of-a-lost-value.ts";

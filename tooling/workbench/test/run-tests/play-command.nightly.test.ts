@@ -2,7 +2,7 @@
 import { appendFileSync, chmodSync, copyFileSync } from "node:fs";
 import { request } from "node:http";
 import { join } from "node:path";
-import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import { expect, onTestFinished, test } from "vitest";
 import { spawnGlomers, useTempDirectories } from "../utils/glomers.ts";
 

@@ -1,7 +1,7 @@
 /** The commands refuse these programs and options before any run begins, with the exit code 254 and a remedy. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { ONE_ECHO } from "../utils/echo-runs.ts";
 import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";

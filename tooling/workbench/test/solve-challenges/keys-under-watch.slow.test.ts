@@ -1,7 +1,7 @@
 /** Tests that the keyboard shortcuts of `challenges --watch` guide a learner through the course. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
 import { describe, expect, it } from "vitest";
 import { COURSE } from "../../src/challenges/course/next-step.ts";
 import { describeProgress } from "../../src/challenges/course/render-course.ts";

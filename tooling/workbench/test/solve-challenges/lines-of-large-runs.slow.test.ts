@@ -1,8 +1,8 @@
 /** A large run without a wrong result is repeated only up to the last message that its report cites. */
 import { join } from "node:path";
-import { writeFiles } from "@gossip-glomers/config/create-project";
 import { isNode } from "@gossip-glomers/history";
 import { readTrace } from "@gossip-glomers/history/store";
+import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
 

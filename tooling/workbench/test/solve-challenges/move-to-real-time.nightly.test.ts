@@ -1,9 +1,9 @@
 /** Tests when a challenge run moves from virtual to real time, and how the move is reported. */
 import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { withoutTargets } from "@gossip-glomers/engine";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { makeRuns } from "../../src/challenges/run/make-runs.ts";

@@ -1,7 +1,7 @@
 /** Programs as processes. Each exits at once or gives a wrong reply, so a busy machine cannot change its verdict. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { glomers, scriptOperations } from "../utils/glomers.ts";
 import { createRepository, env } from "../utils/glomers-json.ts";

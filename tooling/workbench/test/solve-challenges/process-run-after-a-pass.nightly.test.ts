@@ -4,9 +4,9 @@
  */
 import { appendFileSync, readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import { canTest } from "@gossip-glomers/config/languages";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { stripsTypes } from "../../src/new/node-version.ts";
 import { FULL_COPY, QUICK_COPY } from "../../src/program/inputs/plan-copy.ts";

@@ -4,8 +4,8 @@
  */
 import { once } from "node:events";
 import { createServer } from "node:net";
-import { createProject } from "@gossip-glomers/config/create-project";
 import type { CommandResult } from "@gossip-glomers/report/terminal";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { glomersInChild, repeatWhileBusy } from "../utils/glomers.ts";
 

@@ -1,7 +1,7 @@
 /** When a run of a challenge must stay in virtual time. */
 
-import { createProject } from "@gossip-glomers/config/create-project";
 import { OptionError } from "@gossip-glomers/engine";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { glomers } from "../utils/glomers.ts";
 import {

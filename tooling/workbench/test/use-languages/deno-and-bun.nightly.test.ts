@@ -1,7 +1,7 @@
 /** Programs for Deno and Bun on both clocks, with the real runtimes. */
 import { readdirSync } from "node:fs";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { bunNode, denoNode, NODES } from "../utils/deno-and-bun.ts";

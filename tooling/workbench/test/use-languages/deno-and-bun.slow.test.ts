@@ -1,6 +1,6 @@
 /** Programs for Deno and Bun in virtual time. Neither has to be installed. */
 
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { listRememberedPrograms } from "../../src/program/find/remembered.ts";

@@ -1,7 +1,7 @@
 /** Tests when a Python program runs in real time, and which machine limits stop it in virtual time. */
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";

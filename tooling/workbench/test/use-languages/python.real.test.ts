@@ -1,7 +1,7 @@
 /** A Python program leaves virtual time, and runs as a process. */
 
-import { createProject } from "@gossip-glomers/config/create-project";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";

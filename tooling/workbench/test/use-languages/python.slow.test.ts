@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject, writeFiles } from "@gossip-glomers/config/create-project";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { snapshotInputs } from "../../src/program/inputs/snapshot.ts";

@@ -1,7 +1,7 @@
 /** A process may get the realm of an earlier process, and must not be able to tell. */
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { beforeEach, expect, test, vi } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { glomers, glomersInChild } from "../utils/glomers.ts";

@@ -2,8 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { environment, glomers } from "../utils/glomers.ts";
 

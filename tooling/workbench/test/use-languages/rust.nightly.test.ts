@@ -5,7 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject, writeFiles } from "@gossip-glomers/config/create-project";
+import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";

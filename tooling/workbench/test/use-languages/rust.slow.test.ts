@@ -1,7 +1,7 @@
 /** A Cargo project in virtual time. The shim's own tests are in `guests`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { writeFiles } from "@gossip-glomers/config/create-project";
+import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { chooseProgram, NO_FLAGS } from "../../src/program/find/choose-program.ts";

@@ -4,8 +4,8 @@
  */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { parseTrace } from "@gossip-glomers/history";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { afterAll, expect, test } from "vitest";
 import { runCode } from "../../../playground/test/run-code.ts";
 import { exitCode } from "../../src/cli/exit-code.ts";

@@ -1,8 +1,8 @@
 /** Helpers to repeat a run stored by an older release, in which clients behaved as with `--even-turns`. */
 import { cpSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { glomers } from "./glomers.ts";
 
 export function copyRun(folder: string): string {

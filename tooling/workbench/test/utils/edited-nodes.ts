@@ -4,8 +4,8 @@
  */
 import { readFileSync, symlinkSync } from "node:fs";
 import { extname, join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { allowProcessRun, fixture, glomers } from "./glomers.ts";
 import { EDITS, replace, type Style } from "./harmless-edits.ts";

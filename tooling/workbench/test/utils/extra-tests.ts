@@ -1,6 +1,5 @@
 /** Runs a part, or some of its runs, on a node of `fixtures/subtle-nodes.mjs`. */
 
-import { createProject } from "@gossip-glomers/config/create-project";
 import {
   getFirstConditions,
   type Overlap,
@@ -9,6 +8,7 @@ import {
   planRuns,
   withoutTargets,
 } from "@gossip-glomers/engine";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { createExecutor, type Executor } from "../../src/challenges/run/create-executor.ts";
 import { executePlan } from "../../src/challenges/run/execute-plan.ts";

@@ -1,4 +1,4 @@
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 
 /** Is correct as long as no variable, argument or file gives it a prefix. */
 export const ECHO = `import { readFileSync } from "node:fs";

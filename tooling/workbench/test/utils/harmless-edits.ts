@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, truncateSync } from "node:fs";
 import { extname, join } from "node:path";
-import { writeFiles } from "@gossip-glomers/config/create-project";
+import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 
 /** A `library` node exports `server`, and a `javascript` node imports `wire.mjs`. */
 export type Style = "library" | "javascript" | "python";

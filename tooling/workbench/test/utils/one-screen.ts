@@ -1,7 +1,7 @@
 /** Runs a command on a fixture, and returns its screen as a terminal shows it. */
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { fixture, glomers } from "./glomers.ts";
 
 /**

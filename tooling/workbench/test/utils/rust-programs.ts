@@ -1,7 +1,7 @@
 /** Echo nodes in Rust, and helpers to check which source lines a run cites. */
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { readStoredText } from "./glomers.ts";
 
 export const MANIFEST = '[package]\nname = "echo"\nversion = "0.1.0"\nedition = "2021"\n';

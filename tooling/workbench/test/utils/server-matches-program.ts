@@ -1,7 +1,7 @@
 /** Runs a server of `fixtures/both-forms.mjs` as a module and as a program. */
 import { copyFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect } from "vitest";
 import { fixture, glomers } from "./glomers.ts";
 

@@ -1,8 +1,8 @@
 /** Helpers for tests that give `simulate` a module in a user's project. */
 import { mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished } from "vitest";
 import type { AnyWorkload, SimulateOptions } from "../../src/simulate/api.ts";
 import { simulate } from "../../src/simulate/simulate.ts";

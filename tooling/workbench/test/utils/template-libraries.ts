@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
 import type { Json, WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { LANGUAGES } from "../../src/new/project.ts";

@@ -1,8 +1,8 @@
 /** The source of a correct workload, the texts that tests replace in it, and the check of the report. */
 
 import { readFileSync } from "node:fs";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { parseTestArguments, WorkloadError } from "@gossip-glomers/engine/data";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect } from "vitest";
 import { runTest } from "../../src/run/run-test.ts";
 import { loadWorkloadFile } from "../../src/workload/load-file.ts";

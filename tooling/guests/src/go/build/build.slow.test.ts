@@ -1,9 +1,9 @@
 import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { useTempDirectories } from "../../../test/temp-directories.ts";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "../../../test/toolchains/go.ts";
 import { asGuests } from "../../host/environment.ts";
 import { createInstrumenter } from "../instrumenter.ts";
 import { type GoProgram, loadGoProgram } from "../run/go-guest.ts";

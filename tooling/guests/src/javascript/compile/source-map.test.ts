@@ -1,6 +1,6 @@
 import { join, relative } from "node:path";
 import { runInNewContext } from "node:vm";
-import { createProject, type ProjectFiles } from "@gossip-glomers/config/create-project";
+import { createProject, type ProjectFiles } from "@gossip-glomers/test-utils/create-project";
 import MagicString, { Bundle } from "magic-string";
 import { expect, it } from "vitest";
 import { followBuildMap } from "./source-map.ts";

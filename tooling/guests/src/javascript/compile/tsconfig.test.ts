@@ -1,5 +1,5 @@
 import { join, relative } from "node:path";
-import { createProject, type ProjectFiles } from "@gossip-glomers/config/create-project";
+import { createProject, type ProjectFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { resolveSpecifier } from "../build/resolve.ts";
 import { findCompilerSettings, listConfigFiles } from "./tsconfig.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { runInThisContext } from "node:vm";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { compileTypeScript } from "./typescript.ts";
 

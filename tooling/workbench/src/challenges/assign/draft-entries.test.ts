@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { glomers } from "../../../test/utils/glomers.ts";
 

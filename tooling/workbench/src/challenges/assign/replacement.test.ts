@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { PARTS, type Subject } from "@gossip-glomers/engine";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { locateRecord, rememberPrograms } from "../../program/find/remembered.ts";
 import { describeReplacement, findReplacement, listRecordEntries } from "./replacement.ts";

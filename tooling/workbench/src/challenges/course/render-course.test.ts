@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { COURSE_ENDING } from "@gossip-glomers/engine";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
 import { getPart } from "../results.fixture.ts";

@@ -1,7 +1,7 @@
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { PARTS } from "@gossip-glomers/engine";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
 import { JAVASCRIPT_LANGUAGE } from "../../program/runtimes/javascript.ts";

@@ -1,5 +1,5 @@
 import { join, relative } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { findCargoBinary, isRustProgram } from "./find-binary.ts";
 

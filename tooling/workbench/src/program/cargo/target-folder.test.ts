@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { findCargoBinary } from "./find-binary.ts";
 import { planGuestBuild, planProcessLaunch } from "./plan-build.ts";

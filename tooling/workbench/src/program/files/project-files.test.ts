@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { listProjectFiles } from "./project-files.ts";
 

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, rmSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import type { Subject } from "@gossip-glomers/engine";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { InputWatcher } from "./input-watcher.ts";
 import { findInputScope } from "./scope.ts";

@@ -1,7 +1,7 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import type { Subject } from "@gossip-glomers/engine";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { snapshotInputs } from "./snapshot.ts";
 

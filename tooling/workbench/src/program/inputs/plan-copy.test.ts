@@ -1,6 +1,6 @@
 import { truncateSync } from "node:fs";
 import { join, relative } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { planCopy, QUICK_COPY } from "./plan-copy.ts";
 import { findInputScope } from "./scope.ts";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
 import { mayHaveBuildTool } from "./build-tools.ts";
 

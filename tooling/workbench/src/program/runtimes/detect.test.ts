@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { createProject } from "@gossip-glomers/config/create-project";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { detectLanguage, detectRuntime, toProcess } from "./detect.ts";
 import { GO } from "./go.ts";

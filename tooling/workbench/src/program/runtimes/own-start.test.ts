@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { buildJavaScriptGuest } from "@gossip-glomers/guests/node";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { stripsTypes } from "../../new/node-version.ts";
 import { tryStart } from "../../run/try-start.ts";

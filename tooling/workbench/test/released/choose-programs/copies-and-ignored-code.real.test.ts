@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { appendFileSync, cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { canTest } from "@gossip-glomers/config/languages";
+import { canTest } from "@gossip-glomers/guests/testing/languages";
 import { expect, it } from "vitest";
 import { createFolder, createTemplate, ECHO, glomers, WRONG_ECHO, writeFiles } from "../user.ts";
 

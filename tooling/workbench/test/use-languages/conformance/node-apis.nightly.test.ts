@@ -1,7 +1,7 @@
 /** The table of Node's APIs must know every name of the Nodes under test, which include the newest release. */
 import { execFileSync } from "node:child_process";
-import { createProject } from "@gossip-glomers/config/create-project";
 import { EXPORT_KINDS, GLOBAL_KINDS, MODULE_KINDS } from "@gossip-glomers/simulator/host";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
 import { NIGHTLY_NODES } from "./nightly-nodes.ts";
 

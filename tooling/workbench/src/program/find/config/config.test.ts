@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { findEntry } from "./config.ts";
 import { expandHome } from "./expand-home.ts";

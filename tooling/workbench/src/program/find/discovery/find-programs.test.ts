@@ -1,7 +1,7 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { findPrograms } from "./find-programs.ts";
 

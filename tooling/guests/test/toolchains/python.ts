@@ -54,7 +54,7 @@ export function pathWithPython(): string {
   const python = findPython();
   if (python === null) return path;
   const name = createHash("sha256").update(python.executable).digest("hex").slice(0, 16);
-  const folder = join(import.meta.dirname, "node_modules/.python", name);
+  const folder = join(import.meta.dirname, "../../node_modules/.python", name);
   mkdirSync(folder, { recursive: true });
   try {
     symlinkSync(python.executable, join(folder, "python3"));
@@ -96,7 +96,7 @@ function listNamedPythons(): readonly TestedPython[] {
 
 /** Lists the tested Python versions, newest first. */
 function listTestedVersions(): readonly string[] {
-  const path = join(import.meta.dirname, "../guests/src/python/tested-versions.json");
+  const path = join(import.meta.dirname, "../../src/python/tested-versions.json");
   const range: { oldest: string; newest: string } = JSON.parse(readFileSync(path, "utf8"));
   const readMinor = (version: string): number => Number(version.split(".")[1]);
   const versions: string[] = [];

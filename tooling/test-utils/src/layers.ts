@@ -1,7 +1,7 @@
 /** Checks that the folders of a package form layers. */
 import { readFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { listFolder } from "./stray-files.ts";
+import { listFolder } from "@gossip-glomers/config/stray-files";
 
 /**
  * Lists each source file that belongs to no layer, and each import from a higher layer, even of a type.

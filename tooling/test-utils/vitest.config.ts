@@ -1,4 +1,4 @@
+import { preset } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
-import { preset } from "./vitest.preset.ts";
 
 export default defineConfig(preset);

@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { setup } from "@gossip-glomers/config/global-setup";
+import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
 import { afterEach, expect, test, vi } from "vitest";
-import { copyFolder, listFolder } from "../../stray-files.ts";
-import { setup } from "../../vitest.global-setup.ts";
 import { createProject } from "./create-project.ts";
 
 afterEach(() => void vi.unstubAllEnvs());

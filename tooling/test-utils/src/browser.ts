@@ -1,8 +1,8 @@
 /** Finds Chromium for the browser tests: the one that GLOMERS_CHROMIUM names, or else one on the PATH. */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from "playwright-core";
-import { HANG_TIMEOUT_MS } from "./timeouts.ts";
 
 /** In order of preference. The headless shell saves a third of the tests' time. */
 const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"];
