@@ -1,5 +1,5 @@
 /** Builders of histories and traces, and example runs, for the tests of other packages. It is not built. */
-export { corpusRuns } from "./corpus-runs.ts";
+export { corpusRuns, SAMPLE as CHECKER_CORPUS } from "./corpus-runs.ts";
 export { COUNTER_EDITS, VALID_COUNTER } from "./counter/examples.ts";
 export { echoRun } from "./echo/examples.ts";
 export { exceptionally, MALFORMED } from "./exceptions/examples.ts";

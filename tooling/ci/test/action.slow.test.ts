@@ -13,8 +13,8 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { defaultRelease } from "@gossip-glomers/maelstrom/release";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { defaultRelease } from "../../maelstrom/src/release.ts";
 import { type ProgramResult, runProgram } from "./run-program.ts";
 
 const root = resolve(import.meta.dirname, "../../..");

@@ -5,9 +5,11 @@
  * (`short-glomers.js`). Commands that need a registry are only checked for their names, and those that need an
  * account belong in `bash` blocks.
  */
+
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative, sep } from "node:path";
+import { CHECKER_CORPUS } from "@gossip-glomers/checkers/testing";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { canTest } from "@gossip-glomers/guests/testing/languages";
 import { listSolutions } from "@gossip-glomers/release/published";
@@ -23,7 +25,6 @@ const hasPython = canTest("python3");
 
 /** The stored runs that the stand-in for Maelstrom replays, by workload. */
 const replayed = { echo: "echo/012", broadcast: "broadcast/026" };
-const corpus = join(root, "tooling/checkers/test/corpus");
 
 export interface Project {
   /** Each page gets a folder in this one. */
@@ -70,7 +71,7 @@ export function createReadersProject(): Project {
     PATH: `${bins}:${process.env.PATH}`,
     GLOMERS_MAELSTROM: join(root, "tooling/workbench/test/fixtures/stand-in-maelstrom.mjs"),
     STAND_IN_REPLAY: JSON.stringify(
-      Object.fromEntries(Object.entries(replayed).map(([name, run]) => [name, join(corpus, run)])),
+      Object.fromEntries(Object.entries(replayed).map(([name, run]) => [name, join(CHECKER_CORPUS, run)])),
     ),
   };
   return { scratch, env };

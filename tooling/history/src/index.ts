@@ -130,6 +130,7 @@ export {
 } from "./received-message.ts";
 export { flagValue, shellQuote, splitShellWords } from "./run-store/argv.ts";
 export { type Files, joinPath, readUtf8 } from "./run-store/files.ts";
+export { createMemoryFiles } from "./run-store/memory-files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";
 export type { JournalEvent } from "./run-store/read-journal.ts";
 export { readLines } from "./run-store/read-lines.ts";

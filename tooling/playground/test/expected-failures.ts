@@ -2,7 +2,7 @@
 
 import type { Params } from "@gossip-glomers/diagnostics";
 import { phrase, render } from "@gossip-glomers/diagnostics";
-import { ANY_NUMBER, ANY_TEXT, ANY_WORD, regex, toPattern } from "../../diagnostics/test/patterns.ts";
+import { ANY_NUMBER, ANY_TEXT, ANY_WORD, regex, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { chooseWording } from "../src/worker/wording.ts";
 import type { Edit } from "./run-in-node.ts";
 

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import { phrase } from "@gossip-glomers/diagnostics";
+import { ANY_TEXT, ANY_WORD, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import type { PageData } from "@gossip-glomers/report";
@@ -14,7 +15,6 @@ import { zipSync } from "fflate";
 import { createTar, createTarGzip } from "nanotar";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { ANY_TEXT, ANY_WORD, toPattern } from "../../diagnostics/test/patterns.ts";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, servePage, waitForStatus } from "./page.ts";
 
 const CORPUS = join(import.meta.dirname, "../../workbench/test/corpus");

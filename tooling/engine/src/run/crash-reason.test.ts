@@ -1,8 +1,8 @@
 import { phrase, render } from "@gossip-glomers/diagnostics";
+import { regex, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { SetupError } from "@gossip-glomers/simulator";
 import { expect, test } from "vitest";
-import { regex, toPattern } from "../../../diagnostics/test/patterns.ts";
 import { explainCrash, mayBeSlowStart } from "./crash-reason.ts";
 
 const INIT_TIMEOUT = { node: "n0", problem: "timeout", type: "init", msgId: 1 } as const;

@@ -1,9 +1,9 @@
 /** Runs the Python programs of the tests about lines, races and waits, with and without a recorder. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { verifyFindings } from "@gossip-glomers/diagnostics/testing/proofs";
 import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { expect, onTestFinished } from "vitest";
-import { verifyFindings } from "../../../diagnostics/test/proofs/verify-findings.ts";
 import { asGuests } from "../../src/host/environment.ts";
 import type { PythonProgram } from "../../src/python/program.ts";
 import { loadPython } from "../../src/python/run/python-guest.ts";

@@ -3,8 +3,8 @@
  */
 
 import { phrase } from "@gossip-glomers/diagnostics";
+import { ANY_WORD, regex, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { expect, test } from "vitest";
-import { ANY_WORD, regex, toPattern } from "../../../diagnostics/test/patterns.ts";
 import { WRONG_SOLUTIONS } from "../../test/expected-failures.ts";
 import { type Edit, editSolution, runWorkspace } from "../../test/run-in-node.ts";
 import { getNumberOption, withOption } from "../workspace/options.ts";

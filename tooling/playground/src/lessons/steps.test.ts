@@ -1,8 +1,8 @@
 /** Every step must begin with the mistake that its lesson is about. `grading.slow.test.ts` tests the solutions. */
 
 import { phrase } from "@gossip-glomers/diagnostics";
+import { ANY_NUMBER, ANY_WORD, regex, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { expect, test } from "vitest";
-import { ANY_NUMBER, ANY_WORD, regex, toPattern } from "../../../diagnostics/test/patterns.ts";
 import { FULL_MESH, STARTER_FAILURES } from "../../test/expected-failures.ts";
 import { editSolution, runStep } from "../../test/run-in-node.ts";
 import type { RunResponse } from "../worker/messages.ts";

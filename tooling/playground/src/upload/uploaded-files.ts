@@ -1,5 +1,11 @@
-/** Finds the runs among uploaded files, and lets the engine read them as if they were on disk. */
-import { type Files, isAbortedRun, isRun, SNIFF_BYTES, startsLikeHistory } from "@gossip-glomers/history";
+/** Finds the runs among uploaded files. */
+import {
+  createMemoryFiles,
+  isAbortedRun,
+  isRun,
+  SNIFF_BYTES,
+  startsLikeHistory,
+} from "@gossip-glomers/history";
 
 /** File contents by path, such as `store/latest/history.edn`. "Uploaded" files never leave the browser. */
 export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
@@ -9,7 +15,7 @@ export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
  * be histories.
  */
 export function listRuns(files: UploadedFiles): readonly string[] {
-  const fileSystem = createFileSystem(files);
+  const fileSystem = createMemoryFiles(files);
   const paths = [...files.keys()];
   const runFolders = [...new Set(paths.map(getDirName))].filter((folder) => isRun(folder, fileSystem));
   const abortedFolders = runFolders.filter((folder) => isAbortedRun(folder, fileSystem));
@@ -64,25 +70,4 @@ export function readStoredVerdict(runPath: string, files: UploadedFiles): Stored
   const tail = files.get(`${runPath}/results.edn`)?.subarray(-VERDICT_TAIL_BYTES);
   const [, valid = ""] = /:valid\? :?(\w+)\}\s*$/.exec(new TextDecoder().decode(tail)) ?? [];
   return VERDICT_BY_EDN.get(valid);
-}
-
-export function createFileSystem(files: UploadedFiles): Files {
-  return {
-    read(path) {
-      const bytes = files.get(path);
-      if (bytes === undefined) throw new Error("there is no such file");
-      return bytes;
-    },
-    isFile: (path) => files.has(path),
-    list(folder) {
-      const prefix = `${folder}/`;
-      const children = new Set<string>();
-      for (const path of files.keys()) {
-        if (!path.startsWith(prefix)) continue;
-        const [child = ""] = path.slice(prefix.length).split("/");
-        children.add(child);
-      }
-      return children.size === 0 ? null : [...children];
-    },
-  };
 }

@@ -10,14 +10,13 @@ import {
   UnknownWorkloadError,
   WRONG_WORKLOAD_ADVICE,
 } from "@gossip-glomers/engine/stored";
-import { StoreError } from "@gossip-glomers/history";
+import { createMemoryFiles, StoreError } from "@gossip-glomers/history";
 import { buildPageData, leadWithPart, withRecording } from "@gossip-glomers/report";
-import { createFileSystem } from "../upload/uploaded-files.ts";
 import { type CheckRequest, createStoppedRun, type RunResponse } from "./messages.ts";
 
 export function checkUpload({ files, path, workload }: CheckRequest): RunResponse {
   try {
-    const checked = checkRun(path, { ...NO_OVERRIDES, workload }, createFileSystem(files));
+    const checked = checkRun(path, { ...NO_OVERRIDES, workload }, createMemoryFiles(files));
     const judged = toJudgedRun(checked);
     const page = leadWithPart(buildPageData(judged), checked.part);
     const code = parseRunCode(new TextDecoder().decode(files.get(`${path}/${CODE_FILE}`)));

@@ -1,8 +1,8 @@
 /** The explanation that a learner reads for each typical mistake, and the line that is marked. */
 
 import { phrase, render } from "@gossip-glomers/diagnostics";
+import { ANY_WORD, regex, toPattern } from "@gossip-glomers/diagnostics/testing";
 import { describe, expect, test } from "vitest";
-import { ANY_WORD, regex, toPattern } from "../../../diagnostics/test/patterns.ts";
 import { NEVER_READ } from "../../test/expected-failures.ts";
 import {
   assertFinished,

@@ -1,8 +1,8 @@
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { buildTraceHeader, parseTestArguments } from "@gossip-glomers/engine";
+import { TraceBuilder } from "@gossip-glomers/engine/testing";
 import { type Operation, runOfHistory } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
-import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
 import { explainOverload, explainSlowStart, type MeasuredRun } from "./overload.ts";
 
 function invoke(count: number, time: number): readonly Operation[] {

@@ -1,7 +1,7 @@
 import { buildTraceHeader, parseTestArguments } from "@gossip-glomers/engine";
+import { TraceBuilder } from "@gossip-glomers/engine/testing";
 import { Float } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
-import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
 import type { MeasuredRun } from "../summary/overload.ts";
 import { renderPartVerdict } from "./challenge-verdict.ts";
 import { createStyle } from "./style.ts";

@@ -1,6 +1,6 @@
 import { countConversation } from "@gossip-glomers/diagnostics";
+import { TraceBuilder } from "@gossip-glomers/engine/testing";
 import { expect, test } from "vitest";
-import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
 import { describeMixedRow, renderConversation } from "./conversation.ts";
 import { createStyle } from "./style.ts";
 

@@ -1,8 +1,8 @@
 import { type Finding, plainStory } from "@gossip-glomers/diagnostics";
 import { buildTraceHeader, parseTestArguments, type RunResult } from "@gossip-glomers/engine";
+import { TraceBuilder } from "@gossip-glomers/engine/testing";
 import { Float, type TraceHeader } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
-import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
 import { ANY_PHRASE as phrase } from "../phrase.fixture.ts";
 import { renderBriefReport, renderRunDetails, renderRunReport } from "./run-report.ts";
 

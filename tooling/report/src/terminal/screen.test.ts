@@ -4,9 +4,9 @@ import {
   render as renderPhrase,
   type StoryStep,
 } from "@gossip-glomers/diagnostics";
+import { TraceBuilder } from "@gossip-glomers/engine/testing";
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
 import { ANY_PHRASE as phrase } from "../phrase.fixture.ts";
 import { renderLead } from "./findings.ts";
 import { renderScreen } from "./screen.ts";

@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { CHECKER_CORPUS } from "@gossip-glomers/checkers/testing";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
@@ -420,7 +421,7 @@ describe("a history without times", () => {
   ];
 
   test.each(runs)("gets a report without any: %s", async (run) => {
-    cpSync(join(SAMPLE, "../../../checkers/test/corpus", run, "history.edn"), join(store, "history.edn"));
+    cpSync(join(CHECKER_CORPUS, run, "history.edn"), join(store, "history.edn"));
     edit("history.edn", (text) => text.replaceAll(/:time \d+/g, ""));
     for (const json of [false, true]) {
       const { code, out } = await check(["history.edn"], {}, json, store);

@@ -3,6 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
+import { GO_FIXTURES } from "@gossip-glomers/guests/testing/fixtures";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { describe, expect, test } from "vitest";
 import { glomers, spawnGlomers, useTempDirectories } from "../utils/glomers.ts";
@@ -10,7 +11,7 @@ import { JAVASCRIPT_PROGRAMS, SERVER_MODULES, testOneJudge } from "../utils/same
 import { ANY_TIME, regex } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
-const GO_RACES = join(import.meta.dirname, "../../../guests/test/fixtures/go-races");
+const GO_RACES = join(GO_FIXTURES, "go-races");
 
 describe("with modules", () => {
   testOneJudge({ flag: "--module", programs: SERVER_MODULES, numRuns: 40 });

@@ -10,13 +10,13 @@
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import type { Finding } from "@gossip-glomers/diagnostics";
+import { chooseDecoder, STORIES } from "@gossip-glomers/diagnostics/testing/proofs";
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { workloadNames } from "@gossip-glomers/engine/data";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { isUnanswered, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { readTrace } from "@gossip-glomers/history/store";
 import { expect, onTestFinished, test } from "vitest";
-import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import type { TestSubject } from "../../src/program/resolved-subject.ts";
 import { runTest } from "../../src/run/run-test.ts";
@@ -31,7 +31,6 @@ import {
 import { verifyReport } from "../utils/verify-report.ts";
 import { faultyNodes } from "./faulty-nodes/index.mjs";
 
-const STORIES = join(import.meta.dirname, "../../../diagnostics/test/stories");
 const SEEDS = Array.from({ length: Number(process.env.CLAIM_SEEDS ?? 1) }, (_, index) => index + 1);
 const LOAD = "--node-count 3 --concurrency 2n --rate 20 --time-limit 4 --recovery 3";
 const PARTITIONS = "--nemesis partition --nemesis-interval 1 --latency 100";

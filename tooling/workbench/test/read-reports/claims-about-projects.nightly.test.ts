@@ -2,13 +2,15 @@
  * Verifies the reports of the broken nodes that claims-about-programs.nightly.test.ts cannot run: they need a
  * project, another language, or faults of their own. One report of each is verified.
  */
+
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
 import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
+import { GO_FIXTURES } from "@gossip-glomers/guests/testing/fixtures";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { canTest } from "@gossip-glomers/guests/testing/languages";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
 import { layOutNode } from "../../bench/node-project.ts";
 import { plantBug, RAFT_BUGS } from "../../bench/raft-bugs.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
@@ -29,7 +31,6 @@ const IS_THOROUGH = process.env.CLAIM_RUNS !== undefined;
 
 const TEMPLATES = join(import.meta.dirname, "../../templates");
 const STARTERS = join(import.meta.dirname, "../../../playground/starters");
-const GO_FIXTURES = join(import.meta.dirname, "../../../guests/test/fixtures");
 
 const PARTITIONS =
   "--node-count 3 --concurrency 2n --rate 15 --time-limit 3 --recovery 3 --nemesis partition --nemesis-interval 1";

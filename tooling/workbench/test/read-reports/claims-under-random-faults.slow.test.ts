@@ -9,12 +9,12 @@
  * `CLAIM_PART=3/20` selects the third of twenty equal parts of them.
  */
 
+import type { ValueDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
+import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
 import { judgeRun, selectWorkload, workloadNames } from "@gossip-glomers/engine/data";
 import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
-import type { ValueDecoder } from "../../../diagnostics/test/proofs/raw-trace.ts";
-import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
 import { disguiseMessages, runUnderRandomFaults } from "../utils/random-fault-runs.ts";
 import { verifyReport } from "../utils/verify-report.ts";
 import { faultyNodes } from "./faulty-nodes/index.mjs";

@@ -6,13 +6,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
+import { readRawTrace, verifyFactsOf, verifySteps } from "@gossip-glomers/diagnostics/testing/proofs";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { readRawTrace } from "../../../diagnostics/test/proofs/raw-trace.ts";
-import { verifySteps } from "../../../diagnostics/test/proofs/steps.ts";
-import { verifyFactsOf } from "../../../diagnostics/test/proofs/verify-findings.ts";
 import { runPart } from "../utils/failed-part.ts";
 import { glomers } from "../utils/glomers.ts";
 import { MAX_ROWS, omitListing } from "../utils/one-screen.ts";

@@ -15,6 +15,7 @@ import {
   workloadNames,
 } from "@gossip-glomers/engine";
 import { checkRun, NO_OVERRIDES, readJudgedRun, toJudgedRun } from "@gossip-glomers/engine/stored";
+import { unreplicatedNodes } from "@gossip-glomers/engine/testing";
 import type { Execution } from "@gossip-glomers/history";
 import { disk } from "@gossip-glomers/history/store";
 import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
@@ -23,7 +24,6 @@ import { describeExecution } from "@gossip-glomers/report/terminal";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { unreplicatedNodes } from "../../../engine/test/unreplicated-nodes.ts";
 import { retryingBroadcast, sendOnceBroadcast } from "../../src/commands/demo-servers.ts";
 import { writeCodeFile } from "../../src/store/code-file.ts";
 import { writePartFile } from "../../src/store/part-file.ts";

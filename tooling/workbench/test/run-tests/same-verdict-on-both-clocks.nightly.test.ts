@@ -6,11 +6,13 @@
  * the short recovery. Only client timeouts still depend on the machine's speed, so we repeat any run that
  * reports a busy machine.
  */
+
 import { execFile } from "node:child_process";
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, parse } from "node:path";
 import { promisify } from "node:util";
 import { workloadNames } from "@gossip-glomers/engine";
+import { GO_FIXTURES } from "@gossip-glomers/guests/testing/fixtures";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { canTest } from "@gossip-glomers/guests/testing/languages";
 import type { WorkloadName } from "@gossip-glomers/protocol";
@@ -28,7 +30,7 @@ import {
 } from "../utils/clock-comparisons.ts";
 import { createTempDirectory, environment, fixture, glomers, repeatWhileBusy } from "../utils/glomers.ts";
 
-const GO_RACES = join(import.meta.dirname, "../../../guests/test/fixtures/go-races");
+const GO_RACES = join(GO_FIXTURES, "go-races");
 const hasPython = canTest("python3");
 
 interface Node {

@@ -6,10 +6,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, isAbsolute, join } from "node:path";
 import type { Finding } from "@gossip-glomers/diagnostics";
+import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
 import type { Run } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { expect, onTestFinished } from "vitest";
-import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import { withExperiments } from "../../src/run/experiments.ts";
 import { withSourceLines } from "../../src/run/run-test.ts";

@@ -1,5 +1,6 @@
 /** Reduces the trace of a simulated run to the files that Maelstrom would have stored (MAELSTROM.md 17.2). */
 import {
+  createMemoryFiles,
   type Files,
   listFaults,
   type Nanoseconds,
@@ -10,8 +11,7 @@ import {
   runOfEvents,
   type TraceEvent,
 } from "@gossip-glomers/history";
-import { FressianWriter } from "../../../history/test/fressian-writer.ts";
-import { createFileSystem } from "../../../playground/src/upload/uploaded-files.ts";
+import { FressianWriter } from "@gossip-glomers/history/testing";
 
 export const RUN_FOLDER = "run";
 
@@ -88,7 +88,7 @@ export function storeAsMaelstrom(run: Run): Files {
     const lines = logs.map(({ line }) => line);
     writeLines(`node-logs/${node}.log`, lines);
   }
-  return createFileSystem(files);
+  return createMemoryFiles(files);
 }
 
 function printOperation(op: Operation): string {

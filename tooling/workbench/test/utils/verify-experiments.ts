@@ -1,6 +1,6 @@
 import type { Finding } from "@gossip-glomers/diagnostics";
+import type { Verification } from "@gossip-glomers/diagnostics/testing/proofs";
 import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
-import type { Verification } from "../../../diagnostics/test/proofs/verify-findings.ts";
 import { listFaultNames, withoutFaults } from "../../src/run/fault-options.ts";
 import { type CompletedRun, runForVerdict } from "../../src/run/run-test.ts";
 import { vary } from "../../src/run/test.ts";

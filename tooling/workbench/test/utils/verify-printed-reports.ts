@@ -1,7 +1,8 @@
 /** Verifies the reports that other tests produce anyway, since a program in Go or Rust is slow to build and run. */
+
+import { chooseDecoder } from "@gossip-glomers/diagnostics/testing/proofs";
 import type { RunResult } from "@gossip-glomers/engine";
 import { afterEach, beforeEach, expect, vi } from "vitest";
-import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
 import * as codeStore from "../../src/run/save-code.ts";
 import { verifyReport } from "./verify-report.ts";
 

@@ -7,13 +7,17 @@ import {
   expandToWholeRun,
   type Finding,
 } from "@gossip-glomers/diagnostics";
+import {
+  readRawTrace,
+  type ValueDecoder,
+  type Verification,
+  verifyConversation,
+  verifyFact,
+  verifyFindings,
+  verifySteps,
+  verifyWholeRun,
+} from "@gossip-glomers/diagnostics/testing/proofs";
 import type { Run } from "@gossip-glomers/history";
-import { verifyConversation } from "../../../diagnostics/test/proofs/messages.ts";
-import { verifyFact } from "../../../diagnostics/test/proofs/proofs.ts";
-import { readRawTrace, type ValueDecoder } from "../../../diagnostics/test/proofs/raw-trace.ts";
-import { verifySteps } from "../../../diagnostics/test/proofs/steps.ts";
-import { type Verification, verifyFindings } from "../../../diagnostics/test/proofs/verify-findings.ts";
-import { verifyWholeRun } from "../../../diagnostics/test/proofs/whole-run.ts";
 
 /** @param events - the full trace, if `run` records only a part of what happened */
 export function verifyReport(

@@ -3,8 +3,8 @@
  * so a rewording breaks only that code's quick test.
  */
 import { type Finding, type Phrase, type PhraseId, render } from "@gossip-glomers/diagnostics";
+import { toPattern } from "@gossip-glomers/diagnostics/testing";
 import { expect } from "vitest";
-import { toPattern } from "../../../diagnostics/test/patterns.ts";
 import { VERDICT_LABELS } from "../../src/challenges/print/render-verdicts.ts";
 import { glomers } from "./glomers.ts";
 
@@ -16,7 +16,7 @@ export {
   ANY_WORD,
   regex,
   toPattern,
-} from "../../../diagnostics/test/patterns.ts";
+} from "@gossip-glomers/diagnostics/testing";
 
 /** Returns the findings of a stored run, as `check --json` prints them. */
 export async function readFindings(directory: string, run = "store/latest"): Promise<readonly Finding[]> {
