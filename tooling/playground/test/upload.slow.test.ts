@@ -11,28 +11,30 @@ import { readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import type { PageData } from "@gossip-glomers/report";
 import { buildPageData } from "@gossip-glomers/report";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { zipSync } from "fflate";
 import { createTar, createTarGzip } from "nanotar";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { browserTest, openIsolatedPage, openPage, PAGE_URL, servePage, waitForStatus } from "./page.ts";
 
-const CORPUS = join(import.meta.dirname, "../../workbench/test/corpus");
-
 const runs = ["broadcast", "txn-rw-register", "unique-ids"].map((workload) => {
-  const [run = ""] = listFolder(join(CORPUS, workload)).sort();
+  const [run = ""] = listFolder(join(MAELSTROM_RUNS, workload)).sort();
   return `${workload}/${run}`;
 });
 
 function readRunFiles(run: string): { readonly [path: string]: Uint8Array } {
-  const names = listFolder(join(CORPUS, run), { recursive: true });
-  const files = names.filter((name) => disk.isFile(join(CORPUS, run, name)));
+  const names = listFolder(join(MAELSTROM_RUNS, run), { recursive: true });
+  const files = names.filter((name) => disk.isFile(join(MAELSTROM_RUNS, run, name)));
   return Object.fromEntries(
-    files.map((name) => [`store/${run}/${name}`, new Uint8Array(readFileSync(join(CORPUS, run, name)))]),
+    files.map((name) => [
+      `store/${run}/${name}`,
+      new Uint8Array(readFileSync(join(MAELSTROM_RUNS, run, name))),
+    ]),
   );
 }
 
-const checkOnDisk = (run: string): PageData => buildPageData(readJudgedRun(join(CORPUS, run), disk));
+const checkOnDisk = (run: string): PageData => buildPageData(readJudgedRun(join(MAELSTROM_RUNS, run), disk));
 
 function getExpectedHeadline(run: string): string {
   const { valid, findings, success } = checkOnDisk(run);
@@ -58,7 +60,7 @@ browserTest("Maelstrom's runs open from a dropped folder, a zip and a tar.gz", a
   await page.locator(".explanation .verdict").waitFor();
   const uploadMethods: readonly ((run: string) => Promise<void>)[] = [
     async (run) => {
-      await drop(page, join(CORPUS, dirname(run)));
+      await drop(page, join(MAELSTROM_RUNS, dirname(run)));
       const menu = page.locator(".upload-bar select").first();
       await menu.selectOption(run);
       const verdict = { true: "valid", false: "invalid", unknown: "unknown" }[`${checkOnDisk(run).valid}`];
@@ -125,10 +127,10 @@ browserTest(
     );
 
     const [run = "", , otherRun = ""] = runs;
-    await drop(page, join(CORPUS, dirname(run)));
+    await drop(page, join(MAELSTROM_RUNS, dirname(run)));
     await page.locator(".upload-bar select").first().selectOption(run);
     await page.locator(".explanation h1", { hasText: getExpectedHeadline(run) }).waitFor();
-    const files = ["history.edn", "results.edn"].map((name) => join(CORPUS, otherRun, name));
+    const files = ["history.edn", "results.edn"].map((name) => join(MAELSTROM_RUNS, otherRun, name));
     await page.locator("input[type=file]").setInputFiles(files);
     // Without the name of their folder, the workload is unknown.
     await page.getByLabel("Workload").selectOption(dirname(otherRun));

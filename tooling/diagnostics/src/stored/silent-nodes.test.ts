@@ -1,12 +1,12 @@
 /** Uses real Maelstrom runs in which a node was muted, exited or hung, and healthy ones as controls. */
+
 import { join } from "node:path";
 import { type JournalEvent, runOfEvents } from "@gossip-glomers/history";
 import { readStoredRun } from "@gossip-glomers/history/store";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { describe, expect, test } from "vitest";
 import { findSilentNodes } from "./silent-nodes.ts";
 
-/** Runs of the real Maelstrom: see `workbench/test/utils/corpus.ts`. */
-const SAMPLE = join(import.meta.dirname, "../../../workbench/test/corpus");
 const CORPUS = process.env.GLOMERS_CORPUS ?? "";
 
 const NO_NODES: ReadonlySet<string> = new Set();
@@ -16,7 +16,7 @@ function findInRun(directory: string) {
 }
 
 test("a node that exited is found, although the results do not show it", () => {
-  const stored = readStoredRun(join(SAMPLE, "echo/012"));
+  const stored = readStoredRun(join(MAELSTROM_RUNS, "echo/012"));
   const [finding, ...others] = findSilentNodes(stored, NO_NODES);
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ kind: "silent-node", severity: "warning", node: "n0" });
@@ -27,7 +27,7 @@ test("a node that exited is found, although the results do not show it", () => {
 });
 
 test("a node whose fault is in the log is not reported again", () => {
-  expect(findSilentNodes(readStoredRun(join(SAMPLE, "echo/012")), new Set(["n0"]))).toEqual([]);
+  expect(findSilentNodes(readStoredRun(join(MAELSTROM_RUNS, "echo/012")), new Set(["n0"]))).toEqual([]);
 });
 
 describe("in a journal", () => {
@@ -99,7 +99,7 @@ describe("in a journal", () => {
 describe.each(
   [
     {
-      root: SAMPLE,
+      root: MAELSTROM_RUNS,
       silent: ["answers-after-6s", "debug-line-on-stdout", "exits-3", "hangs-after-3s"],
       controls: ["echo--ok-control", "echo--answers-after-3s"],
     },

@@ -2,10 +2,9 @@ import { join } from "node:path";
 import { type Datum, type DatumRecord, EdnList, isRecord, keyword } from "@gossip-glomers/history";
 import { readResults } from "@gossip-glomers/history/store";
 import type { WorkloadName } from "@gossip-glomers/protocol";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { describe, expect, test } from "vitest";
 import { compareResults, EXPECTED_DIFFERENCES } from "./compare-results.ts";
-
-const SAMPLE = join(import.meta.dirname, "../../../workbench/test/corpus");
 
 const samples: readonly { readonly workload: WorkloadName; readonly name: string }[] = [
   { workload: "echo", name: "echo/015" },
@@ -36,7 +35,7 @@ function* mutateEachField(results: DatumRecord): Generator<readonly [field: stri
 }
 
 describe.each(samples)("results of $name", ({ workload, name }) => {
-  const results = readResults(join(SAMPLE, name));
+  const results = readResults(join(MAELSTROM_RUNS, name));
 
   test("agree with themselves", () => {
     expect(compare(workload, results, results)).toStrictEqual({ differences: [], expected: [] });

@@ -5,13 +5,13 @@ import { gunzipSync } from "node:zlib";
 import { CHECKER_CORPUS } from "@gossip-glomers/checkers/testing";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { NO_OVERRIDES } from "@gossip-glomers/engine/stored";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { ANY_TEXT, regex, toPattern } from "../../test/utils/wording.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
 import { type CheckOptions, checkCommand } from "./check-runs.ts";
 
-const SAMPLE = join(import.meta.dirname, "../../test/corpus");
 const MODELS = { consistencyModels: ["read-uncommitted"], availability: "total" } as const;
 
 let store = "";
@@ -25,7 +25,7 @@ async function check(
   paths: readonly string[],
   settings: Partial<CheckOptions["settings"]> = {},
   json = false,
-  directory = SAMPLE,
+  directory = MAELSTROM_RUNS,
 ) {
   const output = createRecordedOutput();
   const code = await checkCommand(
@@ -64,7 +64,7 @@ describe("checking one run", () => {
   });
 
   test("lists the fields in which the stored results differ", async () => {
-    cpSync(join(SAMPLE, "echo/015"), join(store, "run"), { recursive: true });
+    cpSync(join(MAELSTROM_RUNS, "echo/015"), join(store, "run"), { recursive: true });
     edit("run/results.edn", (text) => text.replace(":ok-count 8", ":ok-count 9"));
     expect((await check(["run"], {}, false, store)).out).toMatch(
       /\nStored {6}INVALID: differs in 1 field\n {12}stats\.ok-count: ours 8, stored 9$/,
@@ -77,7 +77,7 @@ describe("checking one run", () => {
   test.each(["echo/012", "lin-kv/016"])(
     "warns of a muted node in the log of %s, with or without a journal",
     async (run) => {
-      cpSync(join(SAMPLE, run), join(store, "run"), { recursive: true });
+      cpSync(join(MAELSTROM_RUNS, run), join(store, "run"), { recursive: true });
       writeFileSync(
         join(store, "run/jepsen.log"),
         `${start}2026-01-01 00:00:01,250{GMT}\tWARN\t[n0 stdout] maelstrom.process: Error!\nclojure.lang.ExceptionInfo: Node n0 printed a line to STDOUT which was not well-formed JSON:\nhello\nDid you mean to encode this line as JSON?\n`,
@@ -91,7 +91,7 @@ describe("checking one run", () => {
   );
 
   test("exits with 255 if Maelstrom crashed, and shows why", async () => {
-    cpSync(join(SAMPLE, "defects/echo--exits-3"), join(store, "run"), { recursive: true });
+    cpSync(join(MAELSTROM_RUNS, "defects/echo--exits-3"), join(store, "run"), { recursive: true });
     writeFileSync(
       join(store, "run/jepsen.log"),
       `${start}2026-01-01 00:00:09,000{GMT}\tWARN\t[jepsen test runner] jepsen.core: Test crashed!\nclojure.lang.ExceptionInfo: Node n1 crashed with exit status 3. Before crashing, it wrote to STDOUT:\n\n{}\n\nAnd to STDERR:\n\nbye\n\nFull STDERR logs are available in x\n`,
@@ -189,7 +189,7 @@ describe("checking one run", () => {
   });
 
   test("warns if partitions were requested but none occurred", async () => {
-    cpSync(join(SAMPLE, "unique-ids/004"), join(store, "run"), { recursive: true });
+    cpSync(join(MAELSTROM_RUNS, "unique-ids/004"), join(store, "run"), { recursive: true });
     edit("run/history.edn", (text) =>
       text
         .split("\n")
@@ -208,7 +208,7 @@ describe("checking one run", () => {
   });
 
   test("shows the end of each node's stderr if the run is not valid", async () => {
-    cpSync(join(SAMPLE, "echo/015"), join(store, "run"), { recursive: true });
+    cpSync(join(MAELSTROM_RUNS, "echo/015"), join(store, "run"), { recursive: true });
     mkdirSync(join(store, "run/node-logs"));
     writeFileSync(join(store, "run/node-logs/n0.log"), "starting\nno space left\u0007\n\n");
     const { out } = await check(["run"], {}, false, store);
@@ -499,7 +499,7 @@ describe("several runs", () => {
   });
 
   test("are judged even if one of them is corrupt", async () => {
-    cpSync(join(SAMPLE, "echo"), join(store, "echo"), { recursive: true });
+    cpSync(join(MAELSTROM_RUNS, "echo"), join(store, "echo"), { recursive: true });
     edit("echo/012/history.edn", (text) => text.slice(0, -20));
     const { code, out, err } = await check(["echo"], {}, false, store);
     expect(code).toBe(exitCode.badArguments);
@@ -536,7 +536,7 @@ describe("unreadable input gets a one-line error", () => {
     ],
     [/results\.edn is malformed: EDN, line 1, column 1: /, "echo/012", "results.edn", () => "{"],
   ])("%s", async (message, sample, file, change) => {
-    cpSync(join(SAMPLE, sample), join(store, sample), { recursive: true });
+    cpSync(join(MAELSTROM_RUNS, sample), join(store, sample), { recursive: true });
     edit(`${sample}/${file}`, change);
     const { code, out, err } = await check([sample], {}, false, store);
     expect([code, out]).toEqual([exitCode.badArguments, ""]);

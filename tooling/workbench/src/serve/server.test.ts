@@ -3,10 +3,11 @@ import { request, type Server } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createStoreServer } from "./server.ts";
 
-const STORED = fileURLToPath(new URL("../../test/corpus/echo/012", import.meta.url));
+const STORED = join(MAELSTROM_RUNS, "echo/012");
 const HOSTILE = "<img src=x onerror=alert(1)>";
 
 const root = mkdtempSync(join(tmpdir(), "glomers-serve-"));

@@ -11,13 +11,13 @@ import type { Phrase } from "@gossip-glomers/diagnostics";
 import { phrase, render } from "@gossip-glomers/diagnostics";
 import { NO_OVERRIDES, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
 import { createRecordedOutput } from "../../src/cli/recorded-output.fixture.ts";
 import { checkCommand } from "../../src/commands/check-runs.ts";
 import { findLatestRun } from "../../src/store/find-runs.ts";
 import { renderRunPage } from "../../src/store/write-page.ts";
-import { SAMPLE } from "../utils/corpus.ts";
 import { ANY_NUMBER, ANY_TEXT, ANY_TIME, ANY_WORD, expectShown, regex, toPattern } from "../utils/wording.ts";
 
 const RUNS = join(import.meta.dirname, "crashed-maelstrom-runs");
@@ -174,7 +174,7 @@ test("a reply that Maelstrom found late is not excused, although its log has an 
 
 test("a node that Maelstrom has stopped reading is not said to have stopped answering", async () => {
   const directory = createProject({});
-  copyFolder(join(SAMPLE, "defects/echo--answers-after-6s"), join(directory, "run"));
+  copyFolder(join(MAELSTROM_RUNS, "defects/echo--answers-after-6s"), join(directory, "run"));
   const log = [
     "2027-01-01 00:00:00,000{GMT}\tINFO\t[jepsen test runner] jepsen.core: Relative time begins now",
     "2027-01-01 00:00:07,095{GMT}\tWARN\t[n1 stdout] maelstrom.process: Error!",
@@ -340,7 +340,7 @@ test("an invalid run names the exception that a node has logged, with its line",
 describe("a store with a finished run and a crashed one", () => {
   function createMixedStore(): string {
     const directory = createStore("exit-at-init");
-    copyFolder(join(SAMPLE, "echo/012"), join(directory, "store/echo/1"));
+    copyFolder(join(MAELSTROM_RUNS, "echo/012"), join(directory, "store/echo/1"));
     return directory;
   }
 
@@ -359,7 +359,7 @@ describe("a store with a finished run and a crashed one", () => {
 
   test("has only the finished runs in JSON, if there are several", async () => {
     const directory = createMixedStore();
-    copyFolder(join(SAMPLE, "echo/012"), join(directory, "store/echo/3"));
+    copyFolder(join(MAELSTROM_RUNS, "echo/012"), join(directory, "store/echo/3"));
     const { code, out, err } = await check(directory, "store", true);
     expect([code, JSON.parse(out)]).toMatchObject([0, [{ agrees: true }, { agrees: true }]]);
     expect(err).toMatch(/^note: store\/echo\/2: /);

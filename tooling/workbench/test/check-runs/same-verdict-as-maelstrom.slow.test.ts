@@ -1,12 +1,14 @@
 /** Our verdict and figures must equal Maelstrom's on every stored run. */
+
 import { existsSync } from "node:fs";
 import { checkRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { checkToJson } from "@gossip-glomers/report/terminal";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { describe, expect, test } from "vitest";
-import { CORPUS, listStoredCases, SAMPLE } from "../utils/corpus.ts";
+import { CORPUS, listStoredCases } from "../utils/corpus.ts";
 
-const cases = [SAMPLE, CORPUS].flatMap(listStoredCases);
+const cases = [MAELSTROM_RUNS, CORPUS].flatMap(listStoredCases);
 
 test(`there are runs in the sample${existsSync(CORPUS) ? " and in the corpus" : "; of the corpus there are none: set GLOMERS_CORPUS to its folder"}`, () => {
   expect(cases).not.toHaveLength(0);

@@ -1,10 +1,12 @@
 /** Replies that match no request must be reported in exactly the Maelstrom runs that have them. */
+
 import { join } from "node:path";
 import { explainUnmatchedReplies } from "@gossip-glomers/diagnostics";
 import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { findRuns, readStoredRun } from "@gossip-glomers/history/store";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { describe, expect, test } from "vitest";
-import { CORPUS, SAMPLE } from "../utils/corpus.ts";
+import { CORPUS } from "../utils/corpus.ts";
 
 function hasUnmatchedReplies(directory: string): boolean {
   const events = (readStoredRun(directory).journal ?? []).map(
@@ -14,7 +16,7 @@ function hasUnmatchedReplies(directory: string): boolean {
   return explainUnmatchedReplies(runOfEvents(events)).length > 0;
 }
 
-describe.each([SAMPLE, CORPUS].filter((root) => root !== ""))("in %s", (root) => {
+describe.each([MAELSTROM_RUNS, CORPUS].filter((root) => root !== ""))("in %s", (root) => {
   // The other runs are correct, or have a different defect.
   test("only the defects with a wrong in_reply_to have unmatched replies", () => {
     const defects = findRuns(join(root, "defects"));

@@ -22,6 +22,7 @@ import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
 import { readTitle } from "@gossip-glomers/report/html";
 import { describeExecution } from "@gossip-glomers/report/terminal";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { retryingBroadcast, sendOnceBroadcast } from "../../src/commands/demo-servers.ts";
@@ -212,7 +213,7 @@ describe.runIf(hasBrowser)("the page", () => {
     "shows a run of the real Maelstrom, %s",
     async (name) => {
       const run = join(folder, name);
-      cpSync(fileURLToPath(new URL(`../corpus/${name}`, import.meta.url)), run, { recursive: true });
+      cpSync(join(MAELSTROM_RUNS, name), run, { recursive: true });
       await open(writePage(run, readJudgedRun(run, disk)) ?? "");
       expect(await readHeadline()).toMatch(/\w.*\.$/);
     },

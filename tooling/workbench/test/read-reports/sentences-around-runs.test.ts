@@ -5,9 +5,9 @@
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
-import { SAMPLE } from "../utils/corpus.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";
 import { fixture, glomers, glomersInstalledIn } from "../utils/glomers.ts";
 
@@ -19,7 +19,7 @@ it("a pass leads to the next part", async () => {
 it("the stored run of a failed part names the part, and explains its numbers", async () => {
   const row = { challenge: "1", run: "smoke", outcome: "failed", shortfalls: ["it is wrong"], finding: null };
   const folder = createProject({ "run/row.json": JSON.stringify(row) });
-  cpSync(join(SAMPLE, "echo/015"), join(folder, "run"), { recursive: true });
+  cpSync(join(MAELSTROM_RUNS, "echo/015"), join(folder, "run"), { recursive: true });
   const { out } = await glomers(folder, "check", "run");
   expect(out).toMatch(/^Part +Challenge 1 failed: it is wrong\.$/m);
   expect(out).toMatch(/^Numbers +"operation N" refers to entry N .*history\.edn/m);

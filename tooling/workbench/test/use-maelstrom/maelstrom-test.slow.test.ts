@@ -4,8 +4,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, writeFi
 import { join } from "node:path";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { phrase, render } from "@gossip-glomers/diagnostics";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { describe, expect, it } from "vitest";
-import { SAMPLE, writeRunWithoutGraphs } from "../utils/corpus.ts";
+import { writeRunWithoutGraphs } from "../utils/corpus.ts";
 import {
   type EnvOverrides,
   fixture,
@@ -21,8 +22,8 @@ import { ANY_NUMBER, ANY_WORD, expectShown, toPattern } from "../utils/wording.t
 const createDirectory = useTempDirectories();
 
 const launcher = fixture("stand-in-maelstrom.mjs");
-const valid = join(SAMPLE, "echo/012");
-const invalid = join(SAMPLE, "echo/015");
+const valid = join(MAELSTROM_RUNS, "echo/012");
+const invalid = join(MAELSTROM_RUNS, "echo/015");
 const echo = ["-w", "echo", "--node-count", "2", "--time-limit", "1", "--bin", fixture("misbehave.mjs")];
 
 function replayEnv(folder: string, more: EnvOverrides = {}): EnvOverrides {
@@ -162,7 +163,12 @@ describe.concurrent("a node's child process", () => {
 
 describe.concurrent("a run without a verdict", () => {
   it("exits with 255 and shows the output of a node that exited", async () => {
-    const { code, out } = await run(replayEnv(join(SAMPLE, "defects/echo--exits-3")), ...echo, "--", "exit");
+    const { code, out } = await run(
+      replayEnv(join(MAELSTROM_RUNS, "defects/echo--exits-3")),
+      ...echo,
+      "--",
+      "exit",
+    );
     expect(code).toBe(255);
     const crash = render(phrase("maelstrom-crashed-on-exit", { node: ANY_WORD, status: String(ANY_NUMBER) }));
     expect(out).toMatch(toPattern(`FAILED ${crash}`, `UNKNOWN ${crash}`, "stdout:"));

@@ -1,13 +1,14 @@
 /**
- * Maelstrom's stored runs, which `glomers check` must agree with: a sample in `corpus/`, and optionally more
+ * Maelstrom's stored runs, which `glomers check` must agree with: a sample in test-utils, and optionally more
  * in the folder that `GLOMERS_CORPUS` names. Each run's folder becomes a test case.
  */
+
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { type CheckSettings, NO_OVERRIDES, readSettings } from "@gossip-glomers/engine/stored";
 import { findRuns } from "@gossip-glomers/history/store";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 
-export const SAMPLE: string = join(import.meta.dirname, "../corpus");
 export const CORPUS: string = process.env.GLOMERS_CORPUS ?? "";
 
 export interface StoredCase {
@@ -47,7 +48,7 @@ function readSettingsFromIndex(index: string, workload: string, run: string): Ch
 
 /** Writes a valid run of echo as Maelstrom stores it if gnuplot is missing: with the verdict unknown. */
 export function writeRunWithoutGraphs(folder: string): void {
-  const valid = join(SAMPLE, "echo/012");
+  const valid = join(MAELSTROM_RUNS, "echo/012");
   mkdirSync(folder);
   writeFileSync(join(folder, "history.edn"), readFileSync(join(valid, "history.edn")));
   const results = readFileSync(join(valid, "results.edn"), "utf8")

@@ -1,9 +1,10 @@
 /** A temporary workspace for `glomers maelstrom challenges`, and a stand-in for Maelstrom. */
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
+import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { onTestFinished } from "vitest";
-import { SAMPLE } from "./corpus.ts";
 import { createTempDirectory, type EnvOverrides, fixture } from "./glomers.ts";
 
 /** Creates a workspace that solves echo and unique-ids. Each node records its process id in `pids`. */
@@ -25,7 +26,9 @@ export function createWorkspace(): { readonly path: string; readonly pids: strin
 }
 
 export function replayEnv(runs: Readonly<Record<string, string>>, more: EnvOverrides = {}): EnvOverrides {
-  const folders = Object.fromEntries(Object.entries(runs).map(([name, run]) => [name, join(SAMPLE, run)]));
+  const folders = Object.fromEntries(
+    Object.entries(runs).map(([name, run]) => [name, join(MAELSTROM_RUNS, run)]),
+  );
   return {
     GLOMERS_MAELSTROM: fixture("stand-in-maelstrom.mjs"),
     STAND_IN_REPLAY: JSON.stringify(folders),
