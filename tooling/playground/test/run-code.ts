@@ -2,8 +2,10 @@
  * Runs a node's source through the playground's compiler and loader, in this process. It needs neither a browser nor
  * the globals of the lessons, so the tests of another package can call it.
  */
+
+import { createStoppedRun, type RunResponse } from "@gossip-glomers/report/play";
 import { compile } from "../src/editor/compile.ts";
-import { createStoppedRun, type RunResponse, type SimulateRequest } from "../src/worker/messages.ts";
+import type { SimulateRequest } from "../src/worker/messages.ts";
 import { simulate } from "../src/worker/simulate.ts";
 
 export type Simulate = (request: SimulateRequest) => Promise<RunResponse>;

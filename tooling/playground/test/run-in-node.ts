@@ -1,9 +1,11 @@
 /** Runs workspaces as the worker does, but in the test's own process. */
+
+import type { FinishedRun, RunResponse } from "@gossip-glomers/report/play";
 import { vi } from "vitest";
 import { prepareRun } from "../src/editor/prepare-run.ts";
 import { getSolution, getStarterCode } from "../src/lessons/sources.ts";
 import { getStep } from "../src/lessons/steps.ts";
-import type { FinishedRun, RunResponse, SimulateRequest } from "../src/worker/messages.ts";
+import type { SimulateRequest } from "../src/worker/messages.ts";
 import { simulate } from "../src/worker/simulate.ts";
 import { createWorkspace, type Workspace } from "../src/workspace/workspace.ts";
 

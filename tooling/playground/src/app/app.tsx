@@ -1,15 +1,15 @@
 /** The page: a lesson and the editor on the left, and the run on the right. A phone shows one at a time. */
 import type { RunCode } from "@gossip-glomers/history";
 import { describeMisuse, findMarkedMisuse } from "@gossip-glomers/report";
+import type { LimitResult, LineNote, RunResponse } from "@gossip-glomers/report/play";
+import { listUnmeasuredLimits } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { documentParsed } from "../embedded.ts";
 import { describeFailure } from "../lessons/grading.ts";
-import { listUnmeasuredLimits } from "../lessons/limits.ts";
 import { createUncheckedRule, listRules } from "../lessons/rules.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
 import { WorkerRunner } from "../runner/worker-runner.ts";
-import type { LimitResult, LineNote, RunResponse } from "../worker/messages.ts";
 import { getPartition } from "../workspace/options.ts";
 import { loadCode } from "../workspace/storage.ts";
 import type { Workspace } from "../workspace/workspace.ts";

@@ -1,6 +1,6 @@
 /** A run as the page shows it: the response, its parsed trace, and the workspace that it came from. */
 import { parseTrace, type Run, runOfEvents } from "@gossip-glomers/history";
-import type { RunResponse } from "../worker/messages.ts";
+import type { RunResponse } from "@gossip-glomers/report/play";
 import { withPartition } from "../workspace/options.ts";
 import type { Workspace } from "../workspace/workspace.ts";
 

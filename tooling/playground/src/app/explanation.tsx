@@ -4,10 +4,11 @@ import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { Run, RunCode } from "@gossip-glomers/history";
 import { withRecording } from "@gossip-glomers/report";
 import { Page, type Selection } from "@gossip-glomers/report/page";
+import type { RunResponse } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { explainViolatedLimit } from "../lessons/grading.ts";
-import { getStepKey, type RunResponse } from "../worker/messages.ts";
+import { getStepKey } from "../worker/messages.ts";
 import { LogNotice } from "./log-notice.tsx";
 import { ValueChart } from "./value-chart.tsx";
 

@@ -1,8 +1,8 @@
 /** The page of `glomers play --bin` or `--module`. It has the same lessons and runs, but the node is a program on disk. */
 import { shellQuote } from "@gossip-glomers/engine";
+import { listUnmeasuredLimits } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { listUnmeasuredLimits } from "../lessons/limits.ts";
 import { findStep, getOfficialOptions, getStep, type Step } from "../lessons/steps.ts";
 import {
   FIRST_PROGRAM_VERSION,

@@ -1,8 +1,8 @@
 /** The text of a step, its limits and its hints. */
 import { getTask } from "@gossip-glomers/engine";
+import type { LimitResult } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
 import { FIRST_STEP, getStep, type Step } from "../lessons/steps.ts";
-import type { LimitResult } from "../worker/messages.ts";
 import { Hints } from "./hints.tsx";
 import { Markup } from "./markup.tsx";
 

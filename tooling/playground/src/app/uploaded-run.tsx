@@ -1,11 +1,11 @@
 /** Checks and explains a run that was made elsewhere, with menus for the run and its workload. */
 import { exampleNames, workloadNames } from "@gossip-glomers/engine";
+import { createStoppedRun, type RunResponse } from "@gossip-glomers/report/play";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { describeFailure } from "../lessons/grading.ts";
 import type { WorkerRunner } from "../runner/worker-runner.ts";
 import { listRuns, readStoredVerdict, type UploadedFiles } from "../upload/uploaded-files.ts";
-import { createStoppedRun, type RunResponse } from "../worker/messages.ts";
 import { parseRun } from "./displayed-run.ts";
 import { Explanation } from "./explanation.tsx";
 

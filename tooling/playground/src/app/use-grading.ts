@@ -1,9 +1,11 @@
 /** Runs the grading in the background, in a worker of its own, once the short run has passed. */
+
+import type { FinishedRun, LimitResult, RunResponse } from "@gossip-glomers/report/play";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { countGradingRuns, describeFailure, type GradingRun, gradeStep } from "../lessons/grading.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
 import type { Runner } from "../runner/runner.ts";
-import type { FinishedRun, LimitExplanation, LimitResult, RunResponse } from "../worker/messages.ts";
+import type { LimitExplanation } from "../worker/messages.ts";
 import { getDurationSeconds } from "../workspace/options.ts";
 import { loadCode, saveCode } from "../workspace/storage.ts";
 import type { Workspace } from "../workspace/workspace.ts";

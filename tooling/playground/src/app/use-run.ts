@@ -6,10 +6,11 @@
  * Half-written code usually fails, so a new error first appears as `pendingError` while the previous result
  * stays visible. The error replaces that result if the user stops typing for longer, or asks for a run.
  */
+
+import type { LineNote, RunResponse } from "@gossip-glomers/report/play";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { describeFailure } from "../lessons/grading.ts";
 import type { Runner } from "../runner/runner.ts";
-import type { LineNote, RunResponse } from "../worker/messages.ts";
 import { isSameWorkspace, type Workspace } from "../workspace/workspace.ts";
 import { createDisplayedRun, type DisplayedRun, getKeyIgnoringPartition } from "./displayed-run.ts";
 

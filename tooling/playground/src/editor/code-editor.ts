@@ -37,8 +37,8 @@ import {
   keymap,
   lineNumbers,
 } from "@codemirror/view";
+import type { LineNote } from "@gossip-glomers/report/play";
 import { tags } from "@lezer/highlight";
-import type { LineNote } from "../worker/messages.ts";
 import { complete } from "./completion.ts";
 
 export interface EditorMarks {

@@ -1,7 +1,8 @@
+import { createStoppedRun, type StoppedRun } from "@gossip-glomers/report/play";
 import { findBaselineSource } from "../lessons/baseline.ts";
 import { isStarterCode } from "../lessons/sources.ts";
 import { getStep } from "../lessons/steps.ts";
-import { createStoppedRun, type SimulateRequest, type StoppedRun } from "../worker/messages.ts";
+import type { SimulateRequest } from "../worker/messages.ts";
 import type { Workspace } from "../workspace/workspace.ts";
 import { type CompileResult, compile } from "./compile.ts";
 

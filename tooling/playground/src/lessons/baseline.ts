@@ -1,5 +1,5 @@
+import { getOfficialLimits } from "@gossip-glomers/report/play";
 import { loadCode } from "../workspace/storage.ts";
-import { getOfficialLimits } from "./limits.ts";
 import { getSolution, isSolution } from "./sources.ts";
 import { getStep } from "./steps.ts";
 

@@ -16,7 +16,8 @@ import {
   type Verdict,
 } from "@gossip-glomers/engine";
 import { describeCloseVerdict } from "@gossip-glomers/report";
-import type { LimitExplanation, RunResponse } from "../worker/messages.ts";
+import type { RunResponse } from "@gossip-glomers/report/play";
+import type { LimitExplanation } from "../worker/messages.ts";
 import { createWorkspace, type RunSettings } from "../workspace/workspace.ts";
 import { getPart, type Step } from "./steps.ts";
 

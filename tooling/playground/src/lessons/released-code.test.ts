@@ -1,10 +1,10 @@
 /** Links from earlier releases contain JavaScript. Their verdicts must not change. */
 
+import type { FinishedRun } from "@gossip-glomers/report/play";
 import { expect, test } from "vitest";
 import { matchNeverReceived } from "../../test/expected-failures.ts";
 import { RELEASED_LINKS } from "../../test/released-links.ts";
 import { assertFinished, runWorkspace } from "../../test/run-in-node.ts";
-import type { FinishedRun } from "../worker/messages.ts";
 import { loadWorkspace } from "../workspace/load-workspace.ts";
 import { describeFailure } from "./grading.ts";
 

@@ -5,7 +5,7 @@
  * Only requirements from the official challenge page can fail a step. The other rules are optional lesson
  * goals, and missing one gives a warning.
  */
-import type { LimitResult } from "../worker/messages.ts";
+import type { LimitResult } from "@gossip-glomers/report/play";
 
 const RULES = {
   "own-values": { text: "each node serves reads from its own memory, not from a store", isGoal: false },

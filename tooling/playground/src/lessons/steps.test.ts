@@ -2,10 +2,10 @@
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import { ANY_NUMBER, ANY_WORD, regex, toPattern } from "@gossip-glomers/diagnostics/testing";
+import type { RunResponse } from "@gossip-glomers/report/play";
 import { expect, test } from "vitest";
 import { FULL_MESH, STARTER_FAILURES } from "../../test/expected-failures.ts";
 import { editSolution, runStep } from "../../test/run-in-node.ts";
-import type { RunResponse } from "../worker/messages.ts";
 import { describeFailure, explainViolatedLimit } from "./grading.ts";
 import { getStarterCode } from "./sources.ts";
 import { STEPS } from "./steps.ts";

@@ -4,7 +4,7 @@
  * The page never sees the program's source. The workspace's `code` holds a version instead, which changes
  * whenever the program does, and so triggers a run just as an edit would.
  */
-import { createStoppedRun, type RunResponse } from "../worker/messages.ts";
+import { createStoppedRun, type RunResponse } from "@gossip-glomers/report/play";
 import type { Runner } from "./runner.ts";
 
 export interface Program {

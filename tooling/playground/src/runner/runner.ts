@@ -1,4 +1,5 @@
-import type { RunResponse, SimulateRequest, StoppedRun } from "../worker/messages.ts";
+import type { RunResponse, StoppedRun } from "@gossip-glomers/report/play";
+import type { SimulateRequest } from "../worker/messages.ts";
 import type { Workspace } from "../workspace/workspace.ts";
 
 /** Only grading runs report their progress. */

@@ -5,16 +5,15 @@
  * requests while the user drags a partition. We terminate a worker if it does not respond, or if its run was
  * cancelled, stopped or long. A spare worker starts in advance, so that the next run need not wait.
  */
+
+import { createStoppedRun, type RunResponse, type StoppedRun } from "@gossip-glomers/report/play";
 import { documentParsed, loadEditorBundle } from "../embedded.ts";
-import {
-  createStoppedRun,
-  type ProgressEnvelope,
-  type RequestEnvelope,
-  type ResponseEnvelope,
-  type RunRequest,
-  type RunResponse,
-  type SimulateRequest,
-  type StoppedRun,
+import type {
+  ProgressEnvelope,
+  RequestEnvelope,
+  ResponseEnvelope,
+  RunRequest,
+  SimulateRequest,
 } from "../worker/messages.ts";
 import type { Workspace } from "../workspace/workspace.ts";
 import type { ProgressListener, Runner } from "./runner.ts";

@@ -2,8 +2,9 @@
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import { isThrowStatement, toFailure } from "@gossip-glomers/report";
+import type { FinishedRun, LineNote } from "@gossip-glomers/report/play";
 import type { LineTracker } from "./line-tracker.ts";
-import { type FinishedRun, getStepKey, type LineNote } from "./messages.ts";
+import { getStepKey } from "./messages.ts";
 
 type StepLines = FinishedRun["stepLines"];
 

@@ -1,7 +1,7 @@
 import type { WorkloadName } from "@gossip-glomers/protocol";
+import type { RunResponse } from "@gossip-glomers/report/play";
 import { expect, test } from "vitest";
 import { checkUpload } from "./check-upload.ts";
-import type { RunResponse } from "./messages.ts";
 
 const HISTORY = `{:index 0, :type :invoke, :process 0, :f :read, :value [1 nil]}
 {:index 1, :type :ok, :process 0, :f :read, :value [1 7]}`;

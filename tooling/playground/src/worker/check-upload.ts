@@ -12,7 +12,8 @@ import {
 } from "@gossip-glomers/engine/stored";
 import { createMemoryFiles, StoreError } from "@gossip-glomers/history";
 import { buildPageData, leadWithPart, withRecording } from "@gossip-glomers/report";
-import { type CheckRequest, createStoppedRun, type RunResponse } from "./messages.ts";
+import { createStoppedRun, type RunResponse } from "@gossip-glomers/report/play";
+import type { CheckRequest } from "./messages.ts";
 
 export function checkUpload({ files, path, workload }: CheckRequest): RunResponse {
   try {

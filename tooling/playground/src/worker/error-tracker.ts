@@ -3,8 +3,8 @@
  * failure best, and prefers an uncaught error to a logged one.
  */
 import { isInvalidArgumentError } from "@gossip-glomers/protocol";
+import { createStoppedRun, type LineNote, type StoppedRun } from "@gossip-glomers/report/play";
 import { createCodeErrorRun, describeError } from "./explain-error.ts";
-import { createStoppedRun, type LineNote, type StoppedRun } from "./messages.ts";
 import { findSourceLines, replaceUselessStack } from "./stack.ts";
 
 /** Distinguishes a bug in the code from an expected failure, such as a timeout. */

@@ -6,6 +6,8 @@
  * sandbox for code from a shared link: it starts from a `data:` URL, whose opaque origin has no storage and
  * cannot reach other pages, and it inherits the page's Content Security Policy, which forbids connections.
  */
+
+import type { RunResponse, StoppedRun } from "@gossip-glomers/report/play";
 import { checkUpload } from "./check-upload.ts";
 import { explainCrash, explainUnhandledRejection } from "./explain-error.ts";
 import type {
@@ -13,9 +15,7 @@ import type {
   ReplayEnvelope,
   RequestEnvelope,
   ResponseEnvelope,
-  RunResponse,
   SimulateRequest,
-  StoppedRun,
 } from "./messages.ts";
 import { replay } from "./replay.ts";
 import { simulate } from "./simulate.ts";

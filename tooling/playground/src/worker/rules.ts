@@ -9,8 +9,9 @@ import {
   selectWorkload,
 } from "@gossip-glomers/engine";
 import { findPartitions, isClient, type Nanoseconds, type Run } from "@gossip-glomers/history";
+import type { LimitResult } from "@gossip-glomers/report/play";
 import { createUncheckedRule, listRules, type RuleId } from "../lessons/rules.ts";
-import type { LimitExplanation, LimitResult } from "./messages.ts";
+import type { LimitExplanation } from "./messages.ts";
 
 interface RuleContext {
   readonly stepId: string | null;

@@ -12,10 +12,11 @@ import {
   type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/history";
+import { createStoppedRun, type LineNote, type StoppedRun } from "@gossip-glomers/report/play";
 import type { ErrorTracker } from "./error-tracker.ts";
 import { createCodeErrorRun, explainMissingFeature } from "./explain-error.ts";
 import type { LineTracker } from "./line-tracker.ts";
-import { createStoppedRun, type LineNote, type SimulateRequest, type StoppedRun } from "./messages.ts";
+import type { SimulateRequest } from "./messages.ts";
 import { chooseWording } from "./wording.ts";
 
 /** No working node makes this many calls and loop iterations between two trace events. */

@@ -1,4 +1,5 @@
 /** Runs a user's node in the engine, and explains the result in terms of the node's source lines. */
+
 import {
   type Finding,
   isReasonForVerdict,
@@ -24,20 +25,21 @@ import {
 import { type SourceLocation, type TraceEvent, traceHeaderLine, traceLine } from "@gossip-glomers/history";
 import type { Node } from "@gossip-glomers/protocol";
 import { buildPageData } from "@gossip-glomers/report";
-import { blameFaultyLine, mapStepsToLines } from "./blame.ts";
-import { ErrorTracker, isProgrammingError } from "./error-tracker.ts";
-import { explainCrash } from "./explain-error.ts";
-import { evaluateLimits } from "./limits.ts";
-import { LineTracker } from "./line-tracker.ts";
-import { loadServer } from "./load-module.ts";
 import {
   createStoppedRun,
+  evaluateLimits,
   type FinishedRun,
   type LineNote,
   type RunResponse,
-  type SimulateRequest,
   type StoppedRun,
-} from "./messages.ts";
+} from "@gossip-glomers/report/play";
+import { blameFaultyLine, mapStepsToLines } from "./blame.ts";
+import { ErrorTracker, isProgrammingError } from "./error-tracker.ts";
+import { explainCrash } from "./explain-error.ts";
+import { LineTracker } from "./line-tracker.ts";
+import { loadServer } from "./load-module.ts";
+import { measureBaseline } from "./measure-baseline.ts";
+import type { SimulateRequest } from "./messages.ts";
 import type { CodeObserver } from "./observe-node.ts";
 import { evaluateRules } from "./rules.ts";
 import { RunGuard } from "./run-guard.ts";
@@ -177,7 +179,10 @@ async function explainRun(
   const wording = chooseWording(request);
   const findings = data.findings.map((finding) => renderFinding(limitCases(finding), wording));
 
-  const officialLimits = await evaluateLimits(request, result);
+  const officialLimits = await evaluateLimits(
+    { ...request, wording, measureBaseline: (metric) => measureBaseline(request, metric) },
+    result,
+  );
   const limits = [...officialLimits, ...evaluateRules(request.challengeId, result, wording)];
   const violations = limits.filter(({ violation }) => violation !== null);
   const error = isValid && violations.length === 0 ? errors.firstError : errors.failureNote;

@@ -9,9 +9,8 @@ import {
   type TestOptions,
 } from "@gossip-glomers/engine";
 import { printTrace } from "@gossip-glomers/engine/stored";
-import { evaluateLimits } from "@gossip-glomers/playground/limits";
-import { createStoppedRun, type RunResponse } from "@gossip-glomers/playground/messages";
 import { buildPageData } from "@gossip-glomers/report";
+import { createStoppedRun, evaluateLimits, type RunResponse } from "@gossip-glomers/report/play";
 import { getCliName } from "../cli/cli-name.ts";
 import { InputWatcher } from "../program/inputs/input-watcher.ts";
 import { findInputScope } from "../program/inputs/scope.ts";
@@ -114,10 +113,7 @@ export class ProgramRunner {
       trace: printTrace(judged),
       stepLines: {},
       // Skip limits that are relative to a reference node, because only the page has that node's code.
-      limits: await evaluateLimits(
-        { ...request, code: "", isStarterCode: false, baselineCode: null },
-        judged,
-      ),
+      limits: await evaluateLimits(request, judged),
       error: null,
       blame: null,
     };

@@ -2,8 +2,8 @@
 import { execFile } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import type { RunResponse } from "@gossip-glomers/report/play";
 import { expect } from "vitest";
-import type { RunResponse } from "../../../../playground/src/worker/messages.ts";
 import { bin, environment } from "../../utils/glomers.ts";
 import { createLibraryProject } from "../../utils/simulate-projects.ts";
 import type { Host } from "./probe.ts";

@@ -1,6 +1,6 @@
-/** The official limits of each step, in the lessons' words. `worker/limits.ts` measures them. */
+/** The official limits of each step, in the lessons' words. `evaluate-limits.ts` measures them. */
 import { formatMetric, type MetricName, PARTS, type Requirement } from "@gossip-glomers/engine";
-import type { LimitResult } from "../worker/messages.ts";
+import type { LimitResult } from "./response.ts";
 
 interface LimitWording {
   readonly describeLimit: (bound: string) => string;

@@ -1,33 +1,29 @@
 /** Compares a run with the official limits of its challenge. */
 
-import { explainLatency, explainMessageCost, render } from "@gossip-glomers/diagnostics";
+import { explainLatency, explainMessageCost, type RenderOptions, render } from "@gossip-glomers/diagnostics";
 import {
   formatMetric,
-  inVirtualTime,
   isWithinBound,
   type MetricName,
   type Metrics,
-  parseTestArguments,
   type Requirement,
   type RunResult,
   readReportedMetrics,
-  runAndJudge,
   splitShellWords,
-  withDefaultLatency,
 } from "@gossip-glomers/engine";
 import type { Run } from "@gossip-glomers/history";
-import { getOfficialLimits, LIMIT_WORDING } from "../lessons/limits.ts";
-import { getOption } from "../workspace/options.ts";
-import { loadServer } from "./load-module.ts";
-import type { LimitResult, SimulateRequest } from "./messages.ts";
-import { NULL_OBSERVER } from "./observe-node.ts";
-import { SOURCE_FILE } from "./stack.ts";
-import { chooseWording } from "./wording.ts";
+import { getOfficialLimits, LIMIT_WORDING } from "./limits.ts";
+import type { LimitResult } from "./response.ts";
 
-type LimitContext = Pick<
-  SimulateRequest,
-  "challengeId" | "options" | "seed" | "code" | "isStarterCode" | "baselineCode"
->;
+interface LimitContext {
+  /** The challenge whose limits apply, such as `3d`. */
+  readonly challengeId: string | null;
+  /** The run's arguments of `glomers test`. */
+  readonly options: string;
+  readonly wording?: RenderOptions;
+  /** Measures the node of an earlier step. Without it, limits that are relative to that node are skipped. */
+  readonly measureBaseline?: (metric: MetricName) => Promise<number | undefined>;
+}
 
 export async function evaluateLimits(
   context: LimitContext,
@@ -35,11 +31,11 @@ export async function evaluateLimits(
 ): Promise<readonly LimitResult[]> {
   const metrics: Metrics = readReportedMetrics(result.results);
   // A lost value has no latency, and the limits are meant for a network without partitions.
-  const limitsApply = result.valid === true && getOption(context.options, "--at") === null;
+  const limitsApply = result.valid === true && !splitShellWords(context.options).includes("--at");
   const limits: LimitResult[] = [];
   for (const requirement of getOfficialLimits(context.challengeId)) {
     const metric = requirement.measure;
-    const bound = "than" in requirement ? requirement.than : await measureBaseline(context, metric);
+    const bound = "than" in requirement ? requirement.than : await context.measureBaseline?.(metric);
     const value = metrics.get(metric);
     const wording = LIMIT_WORDING[metric];
     if (value == null || bound === undefined || wording === undefined) continue;
@@ -77,9 +73,8 @@ function describeRule(requirement: Requirement, boundText: string, isTie: boolea
 }
 
 /** Only broadcast runs can be analysed, by following their values from node to node. */
-function explainViolation(metric: MetricName, { run, header }: RunResult, context: LimitContext): string {
+function explainViolation(metric: MetricName, { run, header }: RunResult, { wording }: LimitContext): string {
   if (header.workload !== "broadcast") return "";
-  const wording = chooseWording(context);
   if (metric === "median latency") return render(explainLatency(run, header.nodes, "typical"), wording);
   if (metric === "max latency") return render(explainLatency(run, header.nodes, "slowest"), wording);
   const cost = explainMessageCost(run, header.nodes);
@@ -94,29 +89,4 @@ function describeBroadcastShare({ history }: Run): string {
   const requests = history.filter(({ type, process }) => type === "invoke" && process !== "nemesis");
   const broadcasts = requests.filter(({ f }) => f === "broadcast");
   return `${broadcasts.length} of the ${requests.length} operations added a value.`;
-}
-
-/**
- * Avoids measuring the baseline again after every edit. The result changes only when the options or the seed
- * change.
- */
-const baselineCache = new Map<string, number | undefined>();
-
-/** Measures the node of an earlier step, with the same options and seed. */
-async function measureBaseline(
-  { baselineCode, options, seed }: LimitContext,
-  metric: MetricName,
-): Promise<number | undefined> {
-  if (baselineCode === null) return undefined;
-  const cacheKey = JSON.stringify([baselineCode, options, seed, metric]);
-  if (!baselineCache.has(cacheKey)) {
-    const { results } = await runAndJudge({
-      options: withDefaultLatency(parseTestArguments([...splitShellWords(options), "--module", SOURCE_FILE])),
-      seed,
-      environment: inVirtualTime(loadServer(baselineCode, NULL_OBSERVER)),
-    });
-    const metrics: Metrics = readReportedMetrics(results);
-    baselineCache.set(cacheKey, metrics.get(metric) ?? undefined);
-  }
-  return baselineCache.get(cacheKey);
 }

@@ -1,0 +1,63 @@
+/**
+ * What the playground receives for a run. Its worker and the server of `glomers play --bin` both send these
+ * responses, so they must survive JSON.
+ */
+import type { Evidence, MetricName } from "@gossip-glomers/engine";
+import type { PageData } from "../page-data.ts";
+
+export type RunResponse = (FinishedRun | StoppedRun) & { readonly evidence?: Evidence };
+
+/** A run that reached its end and has a verdict. */
+export interface FinishedRun {
+  readonly kind: "finished";
+  readonly data: PageData;
+  /** The text of `trace.jsonl`. It is empty for a valid grading run, whose trace can be 20 MB. */
+  readonly trace: string;
+  /** The source line of each step of an explanation, by the playground's `getStepKey`. */
+  readonly stepLines: Readonly<Record<string, number>>;
+  readonly limits: readonly LimitResult[];
+  /**
+   * The first uncaught error, or else the first logged one. If the run failed, this may also be a likely
+   * mistake, such as a misspelt field.
+   */
+  readonly error: LineNote | null;
+  /** The line that the explanation blames. Null if it blames none, or the source is not available. */
+  readonly blame: LineNote | null;
+}
+
+/** A run without a verdict: a syntax error, an endless loop, a message storm, a node that does not start. */
+export interface StoppedRun {
+  readonly kind: "stopped";
+  readonly headline: string;
+  readonly because: string;
+  /** Null if the line is unknown. */
+  readonly line: number | null;
+  /** Whether the code failed to compile or threw, as half-written code does. */
+  readonly isCodeError: boolean;
+}
+
+/** How a run did against an official limit, or against a rule of the lesson. */
+export interface LimitResult {
+  /** Null for a rule of the lesson. */
+  readonly metric: MetricName | null;
+  /** The limit, in words. */
+  readonly text: string;
+  /** Whether this is only a goal of the lesson, which a node may miss and still solve the step. */
+  readonly isGoal?: boolean;
+  /** The measured value. Null if the limit does not apply, because the run is invalid or has a partition. */
+  readonly value: string | null;
+  /** A sentence that says how the limit was exceeded, or null if it was met. */
+  readonly violation: string | null;
+  /** The reason for the violation, or empty if the trace does not show one. */
+  readonly cause: string;
+}
+
+/** A text that the editor shows below a line of the source. */
+export interface LineNote {
+  readonly line: number;
+  readonly text: string;
+}
+
+export function createStoppedRun(headline: string, because: string, line: number | null = null): StoppedRun {
+  return { kind: "stopped", headline, because, line, isCodeError: false };
+}
