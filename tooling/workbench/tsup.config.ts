@@ -66,7 +66,7 @@ export const commandLine: Options = {
  * Maelstrom tests.
  */
 function readFontFaces(): string {
-  return readFileSync(new URL(import.meta.resolve("@gossip-glomers/playground/inter.css")), "utf8");
+  return readFileSync(new URL(import.meta.resolve("@gossip-glomers/report/inter.css")), "utf8");
 }
 
 /**

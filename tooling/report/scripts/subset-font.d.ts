@@ -1,5 +1,4 @@
 declare module "subset-font" {
-  // biome-ignore lint/style/noDefaultExport: the package has only a default export
   export default function subsetFont(
     font: Uint8Array,
     text: string,
