@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { root } from "../test/documents.ts";
 import { findGitInstall, findRegistryInstall, findTarballInstall } from "./documented-installs.ts";
 
 const readPage = (path: string): string => readFileSync(join(root, path), "utf8");

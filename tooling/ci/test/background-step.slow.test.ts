@@ -1,7 +1,7 @@
 /** A background step of `.ci/run` must neither hide a failure nor outlive the script. */
 import { spawnSync } from "node:child_process";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { root } from "./documents.ts";
 
 function runSteps(...lines: readonly string[]): { status: number | null; stdout: string } {
   const script = ["set -euo pipefail", "source .ci/steps.sh", ...lines].join("\n");

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { documents, root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { documents, root } from "./documents.ts";
 import { listPages, pages, REAL_TIME_TASK, VIRTUAL_TIME_TASKS } from "./page-tasks.ts";
 import { REGISTRY_COMMAND } from "./samples.ts";
 

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { publishedPackages } from "@gossip-glomers/release/published";
+import { documents, root, toAnchor } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { documents, root, toAnchor } from "./documents.ts";
 import { matchesExcerpt, parseExcerpts } from "./samples.ts";
 
 const listAnchors = (text: string): readonly string[] =>

@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { listSolutions } from "@gossip-glomers/release/published";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, onTestFinished, test } from "vitest";
 import { createMessageConnection } from "vscode-jsonrpc/node";
-import { root } from "./documents.ts";
 
 /** Returns the files that the server names for the first occurrence of a word, as paths from the root. */
 async function locate(method: "definition" | "references", file: string, word: string): Promise<string[]> {

@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, onTestFinished, test } from "vitest";
-import { root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 
 const PINNED_NODES = ["node_modules/.bin/node", "tooling/config/node_modules/.bin/node"];

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { documents, root } from "@gossip-glomers/site/documents";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
-import { documents, root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-examples-"));

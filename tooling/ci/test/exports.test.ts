@@ -5,8 +5,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { root } from "./documents.ts";
 
 const SOURCE_CONDITION = "@gossip-glomers/source";
 
@@ -35,8 +35,12 @@ test.each(workspaces)("each built export of $folder names its source first", ({ 
 
 test.each(workspaces.filter((workspace) => !workspace.private))(
   "$folder publishes all its exports, without their sources",
-  ({ exports, publishConfig }) => {
-    const withoutSources = JSON.stringify(exports, (key, value) =>
+  ({ exports = {}, publishConfig }) => {
+    // An export that names only a source file is for the tests of other packages.
+    const built = Object.entries(exports).filter(
+      ([, target]) => typeof target !== "string" || !target.endsWith(".ts"),
+    );
+    const withoutSources = JSON.stringify(Object.fromEntries(built), (key, value) =>
       key === SOURCE_CONDITION ? undefined : value,
     );
     // The order of conditions matters, and `toEqual` would ignore it.

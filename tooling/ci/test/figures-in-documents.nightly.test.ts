@@ -4,9 +4,9 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { root } from "@gossip-glomers/site/documents";
 import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { root } from "./documents.ts";
 import { BROADCAST, COMPARISONS, formatRow, KAFKA_LOAD } from "./figures/designs.ts";
 import { drawFailover } from "./figures/failover.ts";
 import { raftServer } from "./figures/raft.ts";

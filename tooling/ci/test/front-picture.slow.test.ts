@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { root } from "./documents.ts";
 import { drawTerminal } from "./figures/terminal.ts";
 import { createReadersProject } from "./run-pages.ts";
 import { runProgram } from "./run-program.ts";

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { root } from "./documents.ts";
 
 const dist = join(root, "tooling/glomers/dist");
 

@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { documents, root } from "@gossip-glomers/site/documents";
 import { afterAll, expect, test } from "vitest";
-import { documents, root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 import { listShellBlocks } from "./samples.ts";
 

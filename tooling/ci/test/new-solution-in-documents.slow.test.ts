@@ -5,9 +5,9 @@
 import { mkdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, delimiter, dirname, join } from "node:path";
 import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
+import { documents, root } from "@gossip-glomers/site/documents";
 import { createProject, writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { expect, test } from "vitest";
-import { documents, root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 
 const ORIGINAL = "packages/echo";

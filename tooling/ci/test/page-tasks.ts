@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
-import { type Document, documents } from "./documents.ts";
+import { type Document, documents } from "@gossip-glomers/site/documents";
 import { parseSteps, type Step } from "./samples.ts";
 
 interface Page extends Document {

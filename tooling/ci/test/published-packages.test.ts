@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { removeUnpublishedNote } from "@gossip-glomers/release/packed-pages";
 import { publishedPackages } from "@gossip-glomers/release/published";
+import { root } from "@gossip-glomers/site/documents";
 import { describe, expect, test } from "vitest";
 import { findRegistryInstall } from "../src/documented-installs.ts";
-import { root } from "./documents.ts";
 
 const packages = publishedPackages(root).map((published) => ({
   ...published,

@@ -5,8 +5,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { root } from "./documents.ts";
 
 const FIRST_LINE = /^\/\/ Holds since release [0-9a-f]{7,}\.\n/;
 

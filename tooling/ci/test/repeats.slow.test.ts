@@ -2,8 +2,8 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, onTestFinished, test } from "vitest";
-import { root } from "./documents.ts";
 import { type ProgramResult, runProgram } from "./run-program.ts";
 
 interface FakeNode {

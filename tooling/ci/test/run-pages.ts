@@ -13,13 +13,14 @@ import { CHECKER_CORPUS } from "@gossip-glomers/checkers/testing";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { canTest } from "@gossip-glomers/guests/testing/languages";
 import { listSolutions } from "@gossip-glomers/release/published";
+import { type Document, root } from "@gossip-glomers/site/documents";
+import { skipPagesOfValidRuns } from "@gossip-glomers/workbench/testing/skip-pages";
 import { afterAll, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
-import { type Document, root } from "./documents.ts";
 import { listPages } from "./page-tasks.ts";
 import { runProgram } from "./run-program.ts";
 import { acceptsExitCodes, matchesSample, parseSteps, REGISTRY_COMMAND, type Step } from "./samples.ts";
-import { serveGlomers, skipPagesOfValidRuns } from "./warm-glomers.ts";
+import { serveGlomers } from "./warm-glomers.ts";
 
 const hasPython = canTest("python3");
 

@@ -6,8 +6,8 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { documents } from "@gossip-glomers/site/documents";
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { documents } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 import { listShellBlocks } from "./samples.ts";
 

@@ -3,8 +3,8 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { root } from "@gossip-glomers/site/documents";
 import { afterAll, expect, test } from "vitest";
-import { root } from "./documents.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "sweep-action-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));

@@ -5,8 +5,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
-import { root } from "./documents.ts";
 
 const workspaces = ["packages", "tooling"].flatMap((group) =>
   listFolder(join(root, group)).map((name) => join(group, name)),

@@ -10,11 +10,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { root } from "@gossip-glomers/site/documents";
+import { runInProcess } from "@gossip-glomers/workbench/testing/in-process";
 import { vi } from "vitest";
-import * as parts from "../../workbench/src/challenges/run/run-part.ts";
-import * as runs from "../../workbench/src/run/run-test.ts";
-import { runInProcess } from "../../workbench/test/utils/in-process.ts";
-import { root } from "./documents.ts";
 
 const INSTALLATION = join(root, "tooling/glomers/dist");
 
@@ -53,27 +51,6 @@ export function serveGlomers(env: NodeJS.ProcessEnv): WarmGlomers {
       rmSync(folder, { recursive: true });
       vi.unstubAllEnvs();
     },
-  };
-}
-
-/**
- * For the rest of the current test, `challenges` does not store a pass, and no valid run is repeated to find the lines
- * that sent its messages. Together, those take longer than the run.
- */
-export function skipPagesOfValidRuns(): void {
-  const { runPart } = parts;
-  vi.spyOn(parts, "runPart").mockImplementation((task, ...rest) =>
-    runPart({ ...task, storesPassingRuns: false }, ...rest),
-  );
-  const { withSourceLines, repeatForSourceLines } = runs;
-  vi.spyOn(runs, "withSourceLines").mockImplementation(skipValidRuns(withSourceLines));
-  vi.spyOn(runs, "repeatForSourceLines").mockImplementation(skipValidRuns(repeatForSourceLines));
-}
-
-function skipValidRuns(addLines: typeof runs.repeatForSourceLines): typeof runs.repeatForSourceLines {
-  return async (run, ...rest) => {
-    const isValid = run.outcome.kind === "judged" && run.outcome.judged.valid === true;
-    return isValid ? run : addLines(run, ...rest);
   };
 }
 

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { root } from "@gossip-glomers/site/documents";
 import { describe, expect, test } from "vitest";
-import { root } from "./documents.ts";
 
 interface Manifest {
   readonly name: string;

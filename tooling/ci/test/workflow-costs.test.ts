@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { root } from "./documents.ts";
 
 interface Job {
   readonly if?: string;

@@ -3,9 +3,9 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { documents, root } from "@gossip-glomers/site/documents";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import { documents, root } from "./documents.ts";
 
 const page = documents.find(({ path }) => path === "docs/reference/ci.md")?.text ?? "";
 const steps: readonly { readonly run?: string }[] = parse(/```yaml\n(.*?)```/s.exec(page)?.[1] ?? "").jobs

@@ -7,9 +7,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { basename, join, matchesGlob } from "node:path";
 import { listSolutions } from "@gossip-glomers/release/published";
+import { root } from "@gossip-glomers/site/documents";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
-import { root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 
 const COPIED_FILES = ["{,packages/*/,tooling/*/}{package,turbo}.json", "pnpm-*.yaml", ".ci/solutions"];

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
-import { root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 import { parseSteps } from "./samples.ts";
 

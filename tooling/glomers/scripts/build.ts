@@ -23,7 +23,7 @@ const packages = Object.keys(glomersManifest.devDependencies)
     const folder = realpathSync(join(nodeModules, name));
     return { folder, manifest: JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) };
   })
-  .filter(({ manifest }) => manifest.exports?.["."]);
+  .filter(({ manifest }) => manifest.private !== true && manifest.exports["."]);
 const solutions = packages
   .filter(({ manifest }) => manifest.bin)
   .map((solution) => ({ ...solution, outputPath: `packages/${solution.manifest.name.split("/")[1]}` }));

@@ -9,7 +9,7 @@ import { listFolder } from "@gossip-glomers/config/stray-files";
 import { PARTS } from "@gossip-glomers/engine/data";
 import { workloadContracts } from "@gossip-glomers/protocol";
 
-const STARTERS_DIRECTORY = join(import.meta.dirname, "../starters");
+export const STARTERS_DIRECTORY: string = join(import.meta.dirname, "../starters");
 const TEMPLATES_DIRECTORY = join(import.meta.dirname, "../../workbench/templates");
 
 /** Matches a part's file name, but not the index and tests in the same folder. */

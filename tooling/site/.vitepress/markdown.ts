@@ -3,8 +3,8 @@ import { posix } from "node:path";
 import { flowchart } from "@mermaid-js/diagram-flowchart";
 import mermaid from "@mermaid-js/mermaid-base";
 import type { MarkdownOptions, MarkdownRenderer } from "vitepress";
-import { toAnchor } from "../../ci/test/documents.ts";
 import { findPage } from "../scripts/pages.ts";
+import { toAnchor } from "../src/documents.ts";
 
 /**
  * Matches any `<` that does not start a tag used in our pages. Unescaped, Vue would treat `<T>` as a

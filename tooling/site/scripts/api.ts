@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Application, Converter, PageEvent, ReflectionKind, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
-import { root } from "../../ci/test/documents.ts";
+import { root } from "../src/documents.ts";
 
 /** The order of the `@category` tags in the libraries' doc comments. */
 const CATEGORIES = [

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { dirname, join } from "node:path";
 import { copyFolder, listFolder } from "@gossip-glomers/config/stray-files";
 import { build } from "vitepress";
-import { root } from "../../ci/test/documents.ts";
+import { root } from "../src/documents.ts";
 import { writeApi } from "./api.ts";
 import { listDeadLinks } from "./dead-links.ts";
 import { pages } from "./pages.ts";

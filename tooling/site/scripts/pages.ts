@@ -1,7 +1,7 @@
 /** The repository's Markdown pages, with links rewritten for the site. */
 import { posix } from "node:path";
 import { relink } from "@gossip-glomers/release/relink";
-import { type Document, documents } from "../../ci/test/documents.ts";
+import { type Document, documents } from "../src/documents.ts";
 
 const { GITHUB_SERVER_URL = "https://github.com", GITHUB_REPOSITORY } = process.env;
 

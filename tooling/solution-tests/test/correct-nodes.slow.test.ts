@@ -11,11 +11,17 @@ import { server as kafka } from "@gossip-glomers/kafka";
 import type { Node } from "@gossip-glomers/protocol";
 import { server as txn } from "@gossip-glomers/txn";
 import { server as uniqueIds } from "@gossip-glomers/unique-ids";
+import {
+  createBuiltInTest,
+  failureCause,
+  notableWarnings,
+  OPT_IN_FAULTS,
+  runTest,
+  SWEEP_FAULTS,
+  Swarm,
+  type SweepFault,
+} from "@gossip-glomers/workbench/testing/internals";
 import { expect, test } from "vitest";
-import { failureCause, notableWarnings } from "../../workbench/src/run/cause.ts";
-import { runTest } from "../../workbench/src/run/run-test.ts";
-import { createBuiltInTest } from "../../workbench/src/run/test.ts";
-import { OPT_IN_FAULTS, SWEEP_FAULTS, Swarm, type SweepFault } from "../../workbench/src/sweep/swarm.ts";
 
 type Server = (node: Node) => void;
 

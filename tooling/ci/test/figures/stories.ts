@@ -1,8 +1,8 @@
 /** The space-time diagrams of scripted runs. Every arrow and number comes from its run. */
 import { createServer as createCounter } from "@gossip-glomers/g-counter";
+import { server as staleCounter } from "@gossip-glomers/g-counter/attempts/compare-and-set";
 import { server as kafka } from "@gossip-glomers/kafka";
 import type { Server, SimulatedMessage, SimulatedOperation } from "@gossip-glomers/workbench/simulate";
-import { server as staleCounter } from "../../../../packages/g-counter/attempts/compare-and-set.ts";
 import { listAtPath, readPath, runOnce } from "./run.ts";
 import { drawSpaceTime, type Label, type OperationLabel } from "./space-time.ts";
 import { drawPicture, drawText } from "./svg.ts";

@@ -2,8 +2,9 @@
  * Plots messages per operation against latency, with the limits of 3d and 3e in the background. Each
  * broadcast part is a dot. The final solution has two batching modes, and each is a curve.
  */
+
+import { createFinalServer, PROFILES } from "@gossip-glomers/broadcast/src/server";
 import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";
-import { createFinalServer, PROFILES } from "../../../../packages/broadcast/src/server.ts";
 import { BROADCAST } from "./designs.ts";
 import { runOnce } from "./run.ts";
 import { drawArea, drawDot, drawLine, drawPicture, drawRing, drawText, type Point } from "./svg.ts";

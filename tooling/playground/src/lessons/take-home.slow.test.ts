@@ -1,55 +1,21 @@
 import { execFileSync, execSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { strFromU8, unzipSync } from "fflate";
-import { expect, onTestFinished, test } from "vitest";
-import { findTemplateLanguage } from "../../../workbench/src/challenges/assign/folder-node.ts";
-import { planProject, resolveLanguage } from "../../../workbench/src/new/project.ts";
-import { collectProjectFiles } from "../../scripts/project-files.ts";
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { unzipProject, writeProject } from "../../test/download-project.ts";
 import { RELEASED_LINKS } from "../../test/released-links.ts";
 import { loadWorkspace } from "../workspace/load-workspace.ts";
 import { getSolution } from "./sources.ts";
 import { getStep } from "./steps.ts";
-import { zipProject } from "./take-home.ts";
 
 const TSC = join(import.meta.dirname, "../../../../node_modules/.bin/tsc");
 const ESBUILD = join(import.meta.dirname, "../../node_modules/esbuild");
 const TYPE_ROOTS = join(import.meta.dirname, "../../node_modules/@types");
 
-const commonFiles = await collectProjectFiles();
 const { code: javaScriptOf3c } = await loadWorkspace(RELEASED_LINKS.solutionOf3c);
 
-/** Texts by path. */
-type Project = ReadonlyMap<string, string>;
-
-function unzipProject(id: string, code = getSolution(getStep(id))): Project {
-  const files = Object.entries(unzipSync(zipProject(code, getStep(id), commonFiles)));
-  return new Map(files.map(([path, bytes]) => [path.replace(`glomers-${id}/`, ""), strFromU8(bytes)]));
-}
-
-function listOwnFiles(project: ReadonlyMap<string, unknown>): readonly string[] {
-  return [...project.keys()].filter((path) => !path.includes("/")).sort();
-}
-
-/** Writes a project to a folder outside the repository, where it finds only its own packages. */
-function writeProject(project: Project): string {
-  const directory = mkdtempSync(join(tmpdir(), "take-home-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  for (const [path, text] of project) {
-    mkdirSync(dirname(join(directory, path)), { recursive: true });
-    writeFileSync(join(directory, path), text);
-  }
-  return directory;
-}
-
-test("a project has the files of `glomers new --library`, with the learner's node", () => {
+test("a project has the learner's node, and says how to test it", () => {
   const project = unzipProject("3c");
-  const { files } = planProject("library", resolveLanguage("library", "24.0.0"), "broadcast", "glomers-3c", {
-    here: "npx glomers",
-    inFolder: "npx glomers",
-  });
-  expect(listOwnFiles(project)).toEqual(listOwnFiles(files));
   expect(project.get("server.ts")).toBe(getSolution(getStep("3c")));
   expect(/^ {4}(.*)/m.exec(project.get("README.md") ?? "")?.[1]).toBe("glomers challenges 3c --watch");
   expect(project.get("README.md")).toContain("kv.update");
@@ -58,10 +24,6 @@ test("a project has the files of `glomers new --library`, with the learner's nod
 test("a project needs only packages that are known to have no install script, which pnpm would reject", () => {
   const { devDependencies } = JSON.parse(unzipProject("3c").get("package.json") ?? "");
   expect(Object.keys(devDependencies)).toEqual(["@types/node", "esbuild-wasm", "typescript"]);
-});
-
-test("`glomers` recognizes a project as one of the library's template", () => {
-  expect(findTemplateLanguage(writeProject(unzipProject("3c")))).toBe("library");
 });
 
 test("a project runs with nothing installed", () => {

@@ -1,4 +1,6 @@
 /** Helpers for end-to-end tests, which run `glomers` as a user would, in a temporary directory. */
+// Declares the value that `inject` returns.
+
 import { execFile, spawn } from "node:child_process";
 import {
   existsSync,
@@ -20,6 +22,7 @@ import { afterAll, beforeAll, inject, onTestFinished, vi } from "vitest";
 import type { Context } from "../../src/cli/context.ts";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { Interruption } from "../../src/cli/interruption.ts";
+import type {} from "./copy-fixtures.ts";
 import { type CliResult, runInProcess } from "./in-process.ts";
 
 export const bin: string = fileURLToPath(new URL("../../dist/bin.js", import.meta.url));

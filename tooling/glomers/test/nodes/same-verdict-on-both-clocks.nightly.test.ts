@@ -9,17 +9,13 @@
 
 import { execFile } from "node:child_process";
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, parse } from "node:path";
+import { join, parse } from "node:path";
 import { promisify } from "node:util";
 import { workloadNames } from "@gossip-glomers/engine";
 import { GO_FIXTURES } from "@gossip-glomers/guests/testing/fixtures";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { canTest } from "@gossip-glomers/guests/testing/languages";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { resolveLanguage } from "../../src/new/project.ts";
-import type { TemplateName } from "../../src/new/template-names.ts";
 import {
   FIXTURE_CASES,
   type FixtureCase,
@@ -27,8 +23,18 @@ import {
   lockTwice,
   overlappingIds,
   type Scenario,
-} from "../utils/clock-comparisons.ts";
-import { createTempDirectory, environment, fixture, glomers, repeatWhileBusy } from "../utils/glomers.ts";
+} from "@gossip-glomers/workbench/testing/clock-comparisons";
+import {
+  createTempDirectory,
+  environment,
+  fixture,
+  glomers,
+  repeatWhileBusy,
+} from "@gossip-glomers/workbench/testing/glomers";
+import type { TemplateName } from "@gossip-glomers/workbench/testing/internals";
+import { exitCode, resolveLanguage } from "@gossip-glomers/workbench/testing/internals";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { findPackage } from "../find-package.ts";
 
 const GO_RACES = join(GO_FIXTURES, "go-races");
 const hasPython = canTest("python3");
@@ -42,7 +48,7 @@ interface Node {
 const directory = createTempDirectory();
 beforeAll(() =>
   copyFileSync(
-    join(import.meta.dirname, "../define-workloads/workloads/lock.ts"),
+    join(findPackage("workbench"), "test/define-workloads/workloads/lock.ts"),
     join(directory.path, "lock.ts"),
   ),
 );
@@ -120,9 +126,8 @@ describe.for<[name: string, workload: WorkloadName]>([
   ["kafka", "kafka"],
   ["txn", "txn-rw-register"],
 ])("the solution %s", ([name, workload]) => {
-  const sourceFolder = join(import.meta.dirname, `../../../../packages/${name}/src`);
-  const module = dirname(sourceFolder);
-  const partsFolder = join(sourceFolder, "parts");
+  const module = findPackage(name);
+  const partsFolder = join(module, "src/parts");
   const files = existsSync(partsFolder) ? readdirSync(partsFolder) : [];
   const parts = files
     .filter((file) => /^\d[a-z]\.ts$/.test(file))
@@ -189,7 +194,7 @@ describe.skipIf(!hasPython)("the test node in Python", () => {
 
 describe("the example", () => {
   it.concurrent("of echo's first attempt crashes both ways", async () => {
-    const module = join(import.meta.dirname, "../../../../packages/echo/attempts/swap.ts");
+    const module = join(findPackage("echo"), "attempts/swap.ts");
     await expectVerdict(
       { module, bin: `${process.execPath} ${module}` },
       inSequence("echo"),

@@ -1,12 +1,19 @@
 /** `glomers play`, and the agreement between the playground and `glomers test`. */
+
 import { chmodSync, copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { brotliDecompressSync } from "node:zlib";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
+import {
+  createTempDirectory,
+  fixture,
+  glomers,
+  spawnGlomers,
+} from "@gossip-glomers/workbench/testing/glomers";
 import type { BrowserContext } from "playwright-core";
 import { transform } from "sucrase";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { bin, createTempDirectory, glomers, spawnGlomers } from "../../workbench/test/utils/glomers.ts";
+import { findPackage } from "../find-package.ts";
+import { readPage } from "./read-page.ts";
 
 const directory = createTempDirectory();
 let context: BrowserContext;
@@ -19,7 +26,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-const solutionOf3b = join(import.meta.dirname, "../../../packages/broadcast/src/parts/3b.ts");
+const solutionOf3b = join(findPackage("broadcast"), "src/parts/3b.ts");
 
 test.skipIf(!hasBrowser)(
   "the playground and `glomers test` produce the same trace for the same options and seed",
@@ -28,10 +35,8 @@ test.skipIf(!hasBrowser)(
     const options = `${settings.join(" ")} --at '1-3s cut n0 n3'`;
     const words = [...settings, "--at", "1-3s cut n0 n3", "--seed", "7"];
     const { code: exitCode } = await glomers(directory.path, ...["test", "--module", solutionOf3b, ...words]);
-    // The build puts the whole playground, compressed, beside the executable.
-    const html = brotliDecompressSync(readFileSync(join(bin, "../playground.html.br"))).toString();
     const page = await context.newPage();
-    await page.setContent(html);
+    await page.setContent(readPage());
     const worker = page.workers()[0] ?? (await page.waitForEvent("worker"));
     // The worker loads its script after it has started. That script deletes the global `name`.
     await expect.poll(() => worker.evaluate("'name' in globalThis")).toBe(false);
@@ -64,7 +69,7 @@ test.skipIf(!hasBrowser)(
 
 test("without -w, the program's name chooses the challenge", async () => {
   const program = join(directory.path, "maelstrom-counter");
-  copyFileSync(join(import.meta.dirname, "../../workbench/test/fixtures/echo.py"), program);
+  copyFileSync(fixture("echo.py"), program);
   chmodSync(program, 0o755);
   const play = spawnGlomers(directory.path, ["play", "--bin", "./maelstrom-counter", "--port", "0"]);
   // Challenge 4 is the grow-only counter.

@@ -10,27 +10,34 @@ import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
 import { GO_FIXTURES } from "@gossip-glomers/guests/testing/fixtures";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { canTest } from "@gossip-glomers/guests/testing/languages";
+import { STARTERS_DIRECTORY } from "@gossip-glomers/playground/testing";
+import { fixture, glomers, useTempDirectories } from "@gossip-glomers/workbench/testing/glomers";
+import type { ResolvedSubject } from "@gossip-glomers/workbench/testing/internals";
+import {
+  type CompletedRun,
+  createBuiltInTest,
+  failureCause,
+  layOutNode,
+  plantBug,
+  RAFT_BUGS,
+  resolveSubject,
+  runTest,
+  SWEEP_FAULTS,
+  Swarm,
+  type SweepRange,
+  withExperiments,
+} from "@gossip-glomers/workbench/testing/internals";
+import { verifyExperiments } from "@gossip-glomers/workbench/testing/verify-experiments";
+import { verifyReport } from "@gossip-glomers/workbench/testing/verify-report";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { layOutNode } from "../../bench/node-project.ts";
-import { plantBug, RAFT_BUGS } from "../../bench/raft-bugs.ts";
-import { resolveSubject } from "../../src/program/resolve-subject.ts";
-import type { ResolvedSubject } from "../../src/program/resolved-subject.ts";
-import { failureCause } from "../../src/run/cause.ts";
-import { withExperiments } from "../../src/run/experiments.ts";
-import { type CompletedRun, runTest } from "../../src/run/run-test.ts";
-import { createBuiltInTest } from "../../src/run/test.ts";
-import { SWEEP_FAULTS, Swarm, type SweepRange } from "../../src/sweep/swarm.ts";
-import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
-import { verifyExperiments } from "../utils/verify-experiments.ts";
-import { verifyReport } from "../utils/verify-report.ts";
+import { findPackage } from "../find-package.ts";
 
 const createDirectory = useTempDirectories();
 const { signal } = new AbortController();
 
 const IS_THOROUGH = process.env.CLAIM_RUNS !== undefined;
 
-const TEMPLATES = join(import.meta.dirname, "../../templates");
-const STARTERS = join(import.meta.dirname, "../../../playground/starters");
+const TEMPLATES = join(findPackage("workbench"), "templates");
 
 const PARTITIONS =
   "--node-count 3 --concurrency 2n --rate 15 --time-limit 3 --recovery 3 --nemesis partition --nemesis-interval 1";
@@ -153,7 +160,11 @@ describe("all claims hold in JavaScript", () => {
     ["5a", "kafka"],
     ["6a", "txn-rw-register"],
   ])("about the playground's starter %s", (challenge, workload) =>
-    verifyRun("--module", join(STARTERS, `${challenge}.ts`), `-w ${workload} ${PARTITIONS} --latency 20`),
+    verifyRun(
+      "--module",
+      join(STARTERS_DIRECTORY, `${challenge}.ts`),
+      `-w ${workload} ${PARTITIONS} --latency 20`,
+    ),
   );
 
   test.each([

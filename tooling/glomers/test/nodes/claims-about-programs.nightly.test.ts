@@ -1,7 +1,12 @@
 import { join } from "node:path";
+import {
+  BROKEN_NODES,
+  verifiedCounts,
+  verifyProgram,
+} from "@gossip-glomers/workbench/testing/claims-about-programs";
+import { useTempDirectories } from "@gossip-glomers/workbench/testing/glomers";
 import { expect, test } from "vitest";
-import { BROKEN_NODES, verifiedCounts, verifyProgram } from "../utils/claims-about-programs.ts";
-import { useTempDirectories } from "../utils/glomers.ts";
+import { findPackage } from "../find-package.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -15,7 +20,7 @@ test.each([
   ["txn", "writes-first.ts", "txn-rw-register"],
   ["unique-ids", "count.ts", "unique-ids"],
 ] as const)("all claims hold about %s's attempt %s", async (solution, name, workload) => {
-  const file = join(import.meta.dirname, `../../../../packages/${solution}/attempts/${name}`);
+  const file = join(findPackage(solution), "attempts", name);
   await verifyProgram({ workload, file, args: [] }, createDirectory().path);
 });
 

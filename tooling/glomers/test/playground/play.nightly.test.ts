@@ -3,8 +3,8 @@ import { appendFileSync, chmodSync, copyFileSync } from "node:fs";
 import { request } from "node:http";
 import { join } from "node:path";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
+import { fixture, spawnGlomers, useTempDirectories } from "@gossip-glomers/workbench/testing/glomers";
 import { expect, onTestFinished, test } from "vitest";
-import { spawnGlomers, useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -13,7 +13,7 @@ test.skipIf(!hasBrowser)(
   async () => {
     const directory = createDirectory();
     const program = join(directory.path, "node.py");
-    copyFileSync(join(import.meta.dirname, "../fixtures/echo.py"), program);
+    copyFileSync(fixture("echo.py"), program);
     chmodSync(program, 0o755);
     const play = spawnGlomers(directory.path, ["play", "-w", "echo", "--bin", "./node.py", "--port", "0"]);
     // A link's fragment is the id of the challenge that it opens. Challenge 1 is echo.

@@ -2,16 +2,18 @@
  * A server must get the same verdict, marked line and log as a module, through its `bin.ts`, and in the
  * playground. The runs may differ, so the servers log only lines that do not depend on timing.
  */
+
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { parseTrace } from "@gossip-glomers/history";
+import { runCode } from "@gossip-glomers/playground/testing";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { glomers, readStoredText } from "@gossip-glomers/workbench/testing/glomers";
+import { exitCode } from "@gossip-glomers/workbench/testing/internals";
 import { afterAll, expect, test } from "vitest";
-import { runCode } from "../../../playground/test/run-code.ts";
-import { exitCode } from "../../src/cli/exit-code.ts";
-import { glomers, readStoredText } from "../utils/glomers.ts";
+import { findPackage } from "../find-package.ts";
 
-const BIN = readFileSync(join(import.meta.dirname, "../../templates/library/bin.ts"), "utf8");
+const BIN = readFileSync(join(findPackage("workbench"), "templates/library/bin.ts"), "utf8");
 
 const OPTIONS = "--node-count 2 --time-limit 2 --rate 20";
 

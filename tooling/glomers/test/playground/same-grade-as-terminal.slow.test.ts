@@ -2,18 +2,22 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import {
+  createWorkspace,
+  editSolution,
+  type GradingRun,
+  getPart,
+  getStep,
+  gradeStep,
+  loadServer,
+  NULL_OBSERVER,
+  prepareRun,
+  runWorkspace,
+  WRONG_SOLUTIONS,
+} from "@gossip-glomers/playground/testing";
+import type { PartTask } from "@gossip-glomers/workbench/testing/internals";
+import { Interruption, runPart } from "@gossip-glomers/workbench/testing/internals";
 import { afterAll, expect, test } from "vitest";
-import { runPart } from "../../../workbench/src/challenges/run/run-part.ts";
-import type { PartTask } from "../../../workbench/src/challenges/run/task.ts";
-import { Interruption } from "../../../workbench/src/cli/interruption.ts";
-import { WRONG_SOLUTIONS } from "../../test/expected-failures.ts";
-import { editSolution, runWorkspace } from "../../test/run-in-node.ts";
-import { prepareRun } from "../editor/prepare-run.ts";
-import { loadServer } from "../worker/load-module.ts";
-import { NULL_OBSERVER } from "../worker/observe-node.ts";
-import { createWorkspace } from "../workspace/workspace.ts";
-import { type GradingRun, gradeStep } from "./grading.ts";
-import { getPart, getStep } from "./steps.ts";
 
 /** The other steps' official tests take many seconds each. */
 const STEP_IDS = ["1", "3a", "3b", "3c", "4"];

@@ -1,0 +1,16 @@
+/** The playground must behave as the Node that runs these tests does, or refuse the call by name. */
+import { runCode } from "@gossip-glomers/playground/testing";
+import { listDifferences, runInPlayground } from "@gossip-glomers/workbench/testing/conformance";
+import { afterAll, expect, test } from "vitest";
+
+// The playground's worker raises this for its whole thread.
+const { stackTraceLimit } = Error;
+afterAll(() => {
+  Error.stackTraceLimit = stackTraceLimit;
+});
+
+test("the playground's evaluator matches Node", async () => {
+  expect(
+    await listDifferences(process.execPath, "playground", (codes) => runInPlayground(runCode, codes)),
+  ).toEqual([]);
+});

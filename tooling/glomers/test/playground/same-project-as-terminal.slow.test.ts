@@ -1,0 +1,24 @@
+/** The project that the playground lets a learner download is the one that `glomers new --library` creates. */
+import { unzipProject, writeProject } from "@gossip-glomers/playground/testing/download-project";
+import {
+  findTemplateLanguage,
+  planProject,
+  resolveLanguage,
+} from "@gossip-glomers/workbench/testing/internals";
+import { expect, test } from "vitest";
+
+function listOwnFiles(project: ReadonlyMap<string, unknown>): readonly string[] {
+  return [...project.keys()].filter((path) => !path.includes("/")).sort();
+}
+
+test("a project has the files of `glomers new --library`", () => {
+  const { files } = planProject("library", resolveLanguage("library", "24.0.0"), "broadcast", "glomers-3c", {
+    here: "npx glomers",
+    inFolder: "npx glomers",
+  });
+  expect(listOwnFiles(unzipProject("3c"))).toEqual(listOwnFiles(files));
+});
+
+test("`glomers` recognizes a project as one of the library's template", () => {
+  expect(findTemplateLanguage(writeProject(unzipProject("3c")))).toBe("library");
+});

@@ -1,0 +1,24 @@
+import { vi } from "vitest";
+import * as parts from "../../src/challenges/run/run-part.ts";
+import * as runs from "../../src/run/run-test.ts";
+
+/**
+ * For the rest of the current test, `challenges` does not store a pass, and no valid run is repeated to find the lines
+ * that sent its messages. Together, those take longer than the run.
+ */
+export function skipPagesOfValidRuns(): void {
+  const { runPart } = parts;
+  vi.spyOn(parts, "runPart").mockImplementation((task, ...rest) =>
+    runPart({ ...task, storesPassingRuns: false }, ...rest),
+  );
+  const { withSourceLines, repeatForSourceLines } = runs;
+  vi.spyOn(runs, "withSourceLines").mockImplementation(skipValidRuns(withSourceLines));
+  vi.spyOn(runs, "repeatForSourceLines").mockImplementation(skipValidRuns(repeatForSourceLines));
+}
+
+function skipValidRuns(addLines: typeof runs.repeatForSourceLines): typeof runs.repeatForSourceLines {
+  return async (run, ...rest) => {
+    const isValid = run.outcome.kind === "judged" && run.outcome.judged.valid === true;
+    return isValid ? run : addLines(run, ...rest);
+  };
+}
