@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 failed=0
 option=${1:-}
-templates=tooling/workbench/templates
+templates=tooling/templates/files
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 

@@ -2,15 +2,16 @@
  * Reads the files that the page embeds. The solutions are those of the packages, and the templates those of
  * `glomers new`, so that the page agrees with both. `turbo.json` lists these files as inputs of the build.
  */
+
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, extname, join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import { PARTS } from "@gossip-glomers/engine/data";
 import { workloadContracts } from "@gossip-glomers/protocol";
+import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 
 export const STARTERS_DIRECTORY: string = join(import.meta.dirname, "../starters");
-const TEMPLATES_DIRECTORY = join(import.meta.dirname, "../../workbench/templates");
 
 /** Matches a part's file name, but not the index and tests in the same folder. */
 const PART_ID = /^\d[a-z]?$/;

@@ -11,6 +11,7 @@ import { GO_FIXTURES } from "@gossip-glomers/guests/testing/fixtures";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { canTest } from "@gossip-glomers/guests/testing/languages";
 import { STARTERS_DIRECTORY } from "@gossip-glomers/playground/testing";
+import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { fixture, glomers, useTempDirectories } from "@gossip-glomers/workbench/testing/glomers";
 import type { ResolvedSubject } from "@gossip-glomers/workbench/testing/internals";
 import {
@@ -30,14 +31,11 @@ import {
 import { verifyExperiments } from "@gossip-glomers/workbench/testing/verify-experiments";
 import { verifyReport } from "@gossip-glomers/workbench/testing/verify-report";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { findPackage } from "../find-package.ts";
 
 const createDirectory = useTempDirectories();
 const { signal } = new AbortController();
 
 const IS_THOROUGH = process.env.CLAIM_RUNS !== undefined;
-
-const TEMPLATES = join(findPackage("workbench"), "templates");
 
 const PARTITIONS =
   "--node-count 3 --concurrency 2n --rate 15 --time-limit 3 --recovery 3 --nemesis partition --nemesis-interval 1";
@@ -148,7 +146,7 @@ describe("all claims hold in JavaScript", () => {
   ])("about the template %s", (pattern, workloads) => {
     test.each(workloads)("for %s", (workload) => {
       const file = pattern.replace("*", workload === "g-counter" ? "counter" : workload);
-      return verifyRun("--module", join(TEMPLATES, file), `-w ${workload} ${PARTITIONS}`);
+      return verifyRun("--module", join(TEMPLATES_DIRECTORY, file), `-w ${workload} ${PARTITIONS}`);
     });
   });
 

@@ -7,13 +7,13 @@ import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { parseTrace } from "@gossip-glomers/history";
 import { runCode } from "@gossip-glomers/playground/testing";
+import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { glomers, readStoredText } from "@gossip-glomers/workbench/testing/glomers";
 import { exitCode } from "@gossip-glomers/workbench/testing/internals";
 import { afterAll, expect, test } from "vitest";
-import { findPackage } from "../find-package.ts";
 
-const BIN = readFileSync(join(findPackage("workbench"), "templates/library/bin.ts"), "utf8");
+const BIN = readFileSync(join(TEMPLATES_DIRECTORY, "library/bin.ts"), "utf8");
 
 const OPTIONS = "--node-count 2 --time-limit 2 --rate 20";
 

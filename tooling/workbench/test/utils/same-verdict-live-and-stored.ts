@@ -1,10 +1,12 @@
 /** Two properties that all commands rest on: a stored run is judged like a live one, and a test repeats exactly. */
+
 import { join } from "node:path";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { getStatus, type Invariants, parseTestArguments, selectWorkload } from "@gossip-glomers/engine";
 import { checkRun, isAboutRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { traceLine } from "@gossip-glomers/history";
 import { disk } from "@gossip-glomers/history/store";
+import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
@@ -26,7 +28,7 @@ interface Host {
   readonly numRuns: number;
 }
 
-const JAVASCRIPT_TEMPLATES = join(import.meta.dirname, "../../templates/js");
+const JAVASCRIPT_TEMPLATES = join(TEMPLATES_DIRECTORY, "js");
 
 export const JAVASCRIPT_PROGRAMS: readonly Program[] = [
   { workload: "broadcast", file: join(JAVASCRIPT_TEMPLATES, "broadcast.mjs") },

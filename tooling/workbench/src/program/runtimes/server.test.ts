@@ -1,8 +1,9 @@
 import { join } from "node:path";
 import { buildServerGuest } from "@gossip-glomers/guests/node";
+import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
 import { expect, test } from "vitest";
 
-const directory = join(import.meta.dirname, "../../../templates/library");
+const directory = join(TEMPLATES_DIRECTORY, "library");
 
 test.each([
   "broadcast",

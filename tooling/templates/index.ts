@@ -1,0 +1,3 @@
+import { join } from "node:path";
+
+export const TEMPLATES_DIRECTORY: string = join(import.meta.dirname, "files");
