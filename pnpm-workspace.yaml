@@ -9,6 +9,7 @@ catalog:
   fast-check: ^4.11.0
   playwright-core: ^1.66.1
   tsup: 9.0.0
+  typescript: 7.1.2
   vitest: 5.1.2
 
 # The root has no dependencies: npm would fetch them all before it builds `glomers` from a git URL. Its tools come with

@@ -67,11 +67,11 @@ jobs:
           path: ~/.cache/glomers/maelstrom
           key: maelstrom-release-${{ hashFiles('tooling/maelstrom/src/release.ts') }}
       - run: pnpm install --frozen-lockfile
-      - run: pnpm exec turbo run judge
+      - run: pnpm exec turbo run build --filter=@gossip-glomers/workbench
       - name: Install Maelstrom, gnuplot and Graphviz
         run: |
           bash .github/actions/maelstrom/maelstrom.sh packages
-          node tooling/workbench/judge/bin.js maelstrom install
+          node tooling/workbench/dist/bin.js maelstrom install
       - name: Run the challenges
         env:
           # Nightly and manual runs ignore the cache: Maelstrom chooses other faults every time.

@@ -31,7 +31,7 @@ const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
   },
 };
 
-export const commandLine: Options = {
+const commandLine: Options = {
   // The command line, its threads and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
@@ -61,10 +61,7 @@ export const commandLine: Options = {
   },
 };
 
-/**
- * The fonts for HTML reports. The `judge` task omits them, so that changing a font does not rerun the
- * Maelstrom tests.
- */
+/** The fonts for HTML reports. */
 function readFontFaces(): string {
   return readFileSync(new URL(import.meta.resolve("@gossip-glomers/report/inter.css")), "utf8");
 }
@@ -85,8 +82,8 @@ const compiler: Options = {
 
 const configureMain = (): Options => ({
   ...commandLine,
-  // Keep the output of the concurrent compiler build, and the playground that the `build` task adds.
-  clean: ["!typescript-compiler.cjs", "!playground.html.br"],
+  // Keep the output of the concurrent compiler build.
+  clean: ["!typescript-compiler.cjs"],
   define: { BUILT_FONT_FACES: JSON.stringify(readFontFaces()) },
 });
 

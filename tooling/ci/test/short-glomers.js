@@ -1,5 +1,7 @@
 #!/usr/bin/env node
 /** Wraps `glomers` for the documentation tests, adding flags that make each command take a second or two. */
+import { createRequire } from "node:module";
+
 const [command, ...args] = process.argv.slice(2);
 const end = args.indexOf("--");
 const ownArguments = (end < 0 ? args : args.slice(0, end)).filter((argument) => argument !== "--watch");
@@ -33,4 +35,6 @@ process.argv.splice(
   ...shorteningFlags(),
   ...programArguments,
 );
-await import(new URL("../../workbench/dist/bin.js", import.meta.url).href);
+const MANIFEST = "@gossip-glomers/workbench/package.json";
+const { bin } = createRequire(import.meta.url)(MANIFEST);
+await import(new URL(bin.glomers, import.meta.resolve(MANIFEST)).href);

@@ -1,7 +1,7 @@
 /**
  * Assembles the package `glomers` in `dist`:
  *
- * - the command line, copied from the workbench's build;
+ * - the command line, copied from the workbench's build, and the playground's page;
  * - the solutions in `packages/<challenge>`, where `glomers challenges` looks for them;
  * - the libraries in `library`: `@gossip-glomers/protocol` becomes `glomers`, and any other
  *   `@gossip-glomers/x` becomes `glomers/x`.
@@ -66,6 +66,7 @@ const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
 const isManual = (path: string): boolean => /\/library\/vendor\/.*\.md$/.test(path);
 copyFolder(workbench, "dist", (path) => !isManual(path));
 copyTypes(workbench, "dist");
+cpSync(new URL(import.meta.resolve("@gossip-glomers/playground/page")), "dist/playground.html.br");
 for (const { folder, outputPath } of libraries) copyTypes(join(folder, "dist"), `dist/${outputPath}`);
 acceptServersOfProtocol("dist/simulate/api.d.ts");
 

@@ -1,15 +1,17 @@
 /**
  * Reads the files that the page embeds. The solutions are those of the packages, and the templates those of
- * `glomers new`, so that the page agrees with both. `turbo.json` lists these files as inputs of the build.
+ * `glomers new`, so that the page agrees with both.
  */
 
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { basename, extname, join } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import { PARTS } from "@gossip-glomers/engine/data";
 import { workloadContracts } from "@gossip-glomers/protocol";
 import { TEMPLATES_DIRECTORY } from "@gossip-glomers/templates";
+
+const require = createRequire(import.meta.url);
 
 export const STARTERS_DIRECTORY: string = join(import.meta.dirname, "../starters");
 
@@ -48,14 +50,19 @@ export const PROJECT_TEMPLATE: Readonly<Record<string, string>> = {
   "README.md": readTemplate("library/guide.md").replace(/\[vendor\/.*?\n\n/s, ""),
 };
 
+/** Returns the source folder of a dependency, such as `kafka`. */
+export function findSources(name: string): string {
+  return join(dirname(require.resolve(`@gossip-glomers/${name}/package.json`)), "src");
+}
+
 /** Returns the source of each part's solution, by the part's id. */
 function readSolutions(): Record<string, string> {
   // Echo has no folder of parts, because its only part is its final solution.
   const solutions: Record<string, string> = {
-    "1": readFileSync(join(import.meta.dirname, "../../../packages/echo/src/server.ts"), "utf8"),
+    "1": readFileSync(join(findSources("echo"), "server.ts"), "utf8"),
   };
   for (const name of new Set(PARTS.map(({ challenge }) => challenge))) {
-    const directory = join(import.meta.dirname, `../../../packages/${name}/src/parts`);
+    const directory = join(findSources(name), "parts");
     if (!existsSync(directory)) continue;
     for (const [id, source] of Object.entries(readDirectory(directory))) {
       if (PART_ID.test(id)) solutions[id] = source;
@@ -66,7 +73,6 @@ function readSolutions(): Record<string, string> {
 
 /** Returns the description of each field in the protocol's schemas, by workload and type: `kafka.send`. */
 function readRequestFields(): Record<string, Record<string, string>> {
-  const require = createRequire(import.meta.url);
   const fieldsByRequest: Record<string, Record<string, string>> = {};
   for (const [workload, contract] of Object.entries(workloadContracts)) {
     const { definitions } = require(`@gossip-glomers/protocol/schema/${workload}.json`);

@@ -2,10 +2,13 @@
  * Ten classic mistakes in Raft, as patches of the example in `protocol`. § and figures are those of the Raft
  * paper, and the "Students' Guide to Raft" is at https://thesquareplanet.com/blog/students-guide-to-raft/.
  */
-import { join } from "node:path";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
 import { type Patch, writePatchedCopy } from "./patched-copy.ts";
 
-export const RAFT_FOLDER = join(import.meta.dirname, "../../../packages/protocol/examples/raft");
+export const RAFT_FOLDER = dirname(
+  createRequire(import.meta.url).resolve("@gossip-glomers/protocol/examples/raft/main"),
+);
 
 export const RAFT_BUGS = {
   // §5.2. For other bugs that let a node vote twice, see https://github.com/camunda/camunda/issues/5356

@@ -1,8 +1,7 @@
 /** Sets up and checks a user's project, which installs our packages from the registry. */
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { type Place, run } from "./run.ts";
 
 export interface Project extends Place {
@@ -15,9 +14,8 @@ import type { Node } from "@gossip-glomers/protocol";
 export const store = (node: Node) => linKv<number>(node);
 `;
 
-const require = createRequire(import.meta.url);
 const TSC = join(import.meta.dirname, "../../../../node_modules/.bin/tsc");
-const TYPE_ROOT = dirname(dirname(require.resolve("@types/node/package.json")));
+const TYPE_ROOT = join(import.meta.dirname, "../../node_modules/@types");
 
 export async function installInNewProject(project: Project, names: readonly string[]): Promise<Project> {
   mkdirSync(project.cwd);

@@ -1,13 +1,15 @@
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import { expect, test } from "vitest";
+import { findSources } from "../../scripts/sources.ts";
 import { getSolution, getStarterCode, isSolution, isStarterCode } from "./sources.ts";
 import { CHALLENGE_STARTS, getPart, getStep, STEPS } from "./steps.ts";
 
 test.each(STEPS)("the solution of step $id is the file in its package", (step) => {
   const file = step.id === "1" ? "server.ts" : `parts/${step.id}.ts`;
-  const url = new URL(`../../../../packages/${getPart(step).challenge}/src/${file}`, import.meta.url);
-  expect(getSolution(step)).toBe(readFileSync(url, "utf8"));
+  const path = join(findSources(getPart(step).challenge), file);
+  expect(getSolution(step)).toBe(readFileSync(path, "utf8"));
 });
 
 test.each(STEPS)("the starter code of step $id names no part, and is no solution", (step) => {

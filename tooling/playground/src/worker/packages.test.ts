@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { findSources } from "../../scripts/sources.ts";
 import { findPackageExporting } from "./packages.ts";
 
 test("linKv is imported from kv-client, although protocol has a deprecated export of that name", () => {
@@ -12,7 +14,7 @@ test.each([
   ["@gossip-glomers/protocol/gossip", "gossip/deprecated.ts"],
   ["@gossip-glomers/protocol/topology", "topology/deprecated.ts"],
 ])("no deprecated export of %s is suggested", (packageName, file) => {
-  const source = readFileSync(new URL(`../../../../packages/protocol/src/${file}`, import.meta.url), "utf8");
+  const source = readFileSync(join(findSources("protocol"), file), "utf8");
   const declarations = [...source.matchAll(/^export (?:const|class|function) (\w+)/gm)];
   expect(declarations).not.toEqual([]);
   for (const [, name = ""] of declarations) expect(findPackageExporting(name), name).not.toBe(packageName);

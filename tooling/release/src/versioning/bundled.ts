@@ -6,7 +6,8 @@ const TOOL_PACKAGES = ["config", "release", "scenarios", "test-utils"].map(
   (name) => `@gossip-glomers/${name}`,
 );
 
-const PLAYGROUND_PACKAGE = "@gossip-glomers/playground";
+const WORKBENCH = "@gossip-glomers/workbench";
+const PLAYGROUND = "@gossip-glomers/playground";
 
 /** Lists a package itself, and the packages that it bundles, directly or through others. */
 export function listContents(published: Package, workspace: readonly Package[]): readonly Package[] {
@@ -15,30 +16,16 @@ export function listContents(published: Package, workspace: readonly Package[]):
   const contents = new Set([published]);
   // The iteration also visits the packages that it adds.
   for (const { packageJson, relativeDir } of contents) {
-    if (packageJson.name === PLAYGROUND_PACKAGE) {
-      for (const solution of listOfficialSolutions(workspace)) contents.add(solution);
-    }
     // The tooling bundles its development dependencies. In `packages/`, only tests import them.
     const bundledDevDependencies = relativeDir.startsWith("tooling") ? packageJson.devDependencies : {};
     const { dependencies, peerDependencies } = packageJson;
     const names = Object.keys({ ...dependencies, ...peerDependencies, ...bundledDevDependencies });
+    // The workbench's build does not need the playground, but its tarball contains the page.
+    if (packageJson.name === WORKBENCH) names.push(PLAYGROUND);
     for (const candidate of workspace) {
       const { name } = candidate.packageJson;
       if (names.includes(name) && !TOOL_PACKAGES.includes(name)) contents.add(candidate);
     }
   }
   return [...contents];
-}
-
-/**
- * Lists the solutions that `glomers` bundles. The playground embeds their sources too, but declares no
- * dependency on them, so that editing a solution does not rerun its browser tests.
- */
-function listOfficialSolutions(workspace: readonly Package[]): readonly Package[] {
-  const glomers = workspace.find(({ packageJson }) => packageJson.name === "glomers");
-  const names = Object.keys(glomers?.packageJson.devDependencies ?? {});
-  return workspace.filter(
-    ({ packageJson, relativeDir }) =>
-      relativeDir.startsWith("packages") && "bin" in packageJson && names.includes(packageJson.name),
-  );
 }

@@ -11,7 +11,7 @@ const FILE_NAME = "build-id.txt";
 const ID_DIGITS = 12;
 
 /**
- * Paths excluded from the hash. The manuals and the playground are written by later build tasks. Python
+ * Paths excluded from the hash. The manuals and the playground are added after the build. Python
  * caches and hidden Finder files may appear at any time.
  */
 const OMITTED_PATHS = /\.md$|^playground\.html\.br$|(^|\/)(__pycache__\/|\.)/;
@@ -27,9 +27,7 @@ export function writeBuildId(folder: string): void {
   writeFileSync(join(folder, FILE_NAME), `${hash.digest("hex").slice(0, ID_DIGITS)}\n`);
 }
 
-/**
- * Returns undefined if the bundle has no build id. For example, the `judge` build task does not write one.
- */
+/** Returns undefined if the folder has no build id. */
 export function readBuildId(folder: string): string | undefined {
   try {
     return readFileSync(join(folder, FILE_NAME), "utf8").trim();

@@ -1,12 +1,13 @@
 /** `glomers play`: serves the playground on localhost. With `--bin` or `--module`, the page runs a program on disk. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+
 import { oneOf, option, PARTS, readSubject, textOption } from "@gossip-glomers/engine";
 import { selectParts } from "../challenges/assign/solutions.ts";
 import { getTestArguments, getWorkload } from "../challenges/part-options.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { portOption, serveUntilAborted } from "../serve/http.ts";
+import { readPlaygroundPage } from "../serve/playground-page.ts";
+import { ProgramRunner } from "../serve/program-runner.ts";
 import { openBrowser } from "../store/browser.ts";
 
 export const play = defineCommand({
@@ -39,13 +40,10 @@ export const play = defineCommand({
   },
   async run({ subject, port, challengeId }, { output, directory, installDirectory, interruption }) {
     const { signal } = interruption;
-    // Import the runner lazily, because it depends on the playground, and the `judge` build omits the
-    // playground. No other module has that dependency.
-    const { ProgramRunner } = await import("../serve/program-runner.ts");
+    const page = readPlaygroundPage(installDirectory);
     const runner = subject === null ? null : await ProgramRunner.create(subject, directory, signal);
     // Import lazily, because Node's HTTP server is slow to load and most commands do not need it.
     const { createPlayServer } = await import("../serve/play-server.ts");
-    const page = readFileSync(join(installDirectory, "playground.html.br"));
     await serveUntilAborted(signal, createPlayServer({ page, runner }), "127.0.0.1", port, (baseUrl) => {
       const url = challengeId === null ? baseUrl : `${baseUrl}#${challengeId}`;
       const purpose = subject === null ? "is the playground" : `runs ${subject.file} whenever it changes`;
