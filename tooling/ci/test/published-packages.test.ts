@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { removeUnpublishedNote } from "@gossip-glomers/release/packed-pages";
-import { publishedPackages } from "@gossip-glomers/release/published";
+import { listSolutions, publishedPackages } from "@gossip-glomers/release/published";
 import { root } from "@gossip-glomers/site/documents";
 import { describe, expect, test } from "vitest";
 import { findRegistryInstall } from "../src/documented-installs.ts";
@@ -32,4 +32,11 @@ describe.each(packages)("$name", ({ name, manifest, folder }) => {
     const requiredPeers = peers.filter((peer) => manifest.peerDependenciesMeta?.[peer]?.optional !== true);
     expect(findRegistryInstall(page, name).split(" ")).toEqual(expect.arrayContaining(requiredPeers));
   });
+});
+
+test("every package of packages/ that has a bin is run on Maelstrom", () => {
+  const withBins = packages.filter(
+    ({ manifest, folder }) => manifest.bin !== undefined && folder.startsWith(join(root, "packages")),
+  );
+  expect(listSolutions(root).map(({ folder }) => folder)).toEqual(withBins.map(({ folder }) => folder));
 });
