@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { createBrowserContext, launchBrowser } from "@gossip-glomers/test-utils/browser";
 
-const STEP_URL = new URL("../../playground/dist/index.html#3c", import.meta.url);
+const STEP_URL = new URL("#3c", import.meta.resolve("@gossip-glomers/playground/index.html"));
 const PICTURE = join(import.meta.dirname, "../../../docs/pictures/playground.png");
 
 const browser = await launchBrowser();

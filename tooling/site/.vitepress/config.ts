@@ -1,5 +1,7 @@
 /** The site's menus. The sidebar is the manual's own index, `docs/README.md`. */
+
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { posix } from "node:path";
 import { type DefaultTheme, defineConfig } from "vitepress";
 import { findEditUrl, findPage, repositoryUrl } from "../scripts/pages.ts";
@@ -30,7 +32,8 @@ const manualSidebar = manualSections.map((section) => ({
 }));
 const apiEntries = listEntries(readFileSync("pages/api/README.md", "utf8"), (target) => `api/${target}`);
 
-const favicon = `data:image/svg+xml;base64,${readFileSync("../playground/src/favicon.svg", "base64")}`;
+const faviconPath = createRequire(import.meta.url).resolve("@gossip-glomers/playground/favicon.svg");
+const favicon = `data:image/svg+xml;base64,${readFileSync(faviconPath, "base64")}`;
 
 export default defineConfig({
   title: "Gossip Glomers",

@@ -24,7 +24,10 @@ await writeApi("pages/api");
 
 await build();
 // Add the link to the manual here, because `glomers play` serves the same page without a manual.
-const playground = readFileSync("../playground/dist/index.html", "utf8");
+const playground = readFileSync(
+  new URL(import.meta.resolve("@gossip-glomers/playground/index.html")),
+  "utf8",
+);
 writeFileSync(
   "dist/index.html",
   playground.replace("<title>", '<link rel="help" href="manual/index.html">$&'),
