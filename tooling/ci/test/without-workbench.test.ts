@@ -1,4 +1,4 @@
-/** Somebody who keeps only `tooling/config` of the tooling can still release all of `packages/`. */
+/** Somebody who keeps only three packages of the tooling can still release all of `packages/`. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
@@ -16,17 +16,17 @@ const readText = (path: string): string => readFileSync(join(root, path), "utf8"
 const readManifest = (folder: string): Manifest => JSON.parse(readText(`${folder}/package.json`));
 
 const packageFolders = listFolder(join(root, "packages")).map((name) => `packages/${name}`);
-const keptFolders = [...packageFolders, "tooling/config"];
+const keptFolders = [...packageFolders, "tooling/config", "tooling/release", "tooling/scenarios"];
 const keptNames = keptFolders.map((folder) => readManifest(folder).name);
 
-/** Lists a script's references to `tooling/`, except those to `tooling/config`. */
+/** Lists a script's references to `tooling/`, except those to the packages that are kept. */
 function listDeletedPaths(script: string): readonly string[] {
-  return script.match(/tooling\/(?!config\/|\*)[^\s"]+/g) ?? [];
+  return script.match(/tooling\/(?!config\/|release\/|\*)[^\s"]+/g) ?? [];
 }
 
-test("the tools for a release are installed with tooling/config", () => {
-  const { devDependencies = {} } = readManifest("tooling/config");
-  expect(Object.keys(devDependencies)).toEqual(expect.arrayContaining(["@changesets/cli", "publint"]));
+test("the tools for a release are installed with the packages that are kept", () => {
+  const tools = keptFolders.flatMap((folder) => Object.keys(readManifest(folder).devDependencies ?? {}));
+  expect(tools).toEqual(expect.arrayContaining(["@changesets/cli", "publint"]));
 });
 
 test.each([".ci/exec", ".ci/prepack", ".ci/postpack", ".ci/ready-to-publish"])(
