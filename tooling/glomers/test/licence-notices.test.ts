@@ -1,12 +1,12 @@
 /** The built scripts and pages carry the licences of the packages that are bundled into them. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { brotliDecompressSync } from "node:zlib";
 import { listFolder } from "@gossip-glomers/config/stray-files";
-import { root } from "@gossip-glomers/site/documents";
 import { expect, test } from "vitest";
+import { readPage } from "./playground/read-page.ts";
 
-const dist = join(root, "tooling/glomers/dist");
+const dist = join(import.meta.dirname, "../dist");
 
 test("the command line has the licence of its argument parser", () => {
   const scripts = listFolder(dist).filter((name) => name.endsWith(".js"));
@@ -28,7 +28,7 @@ test("the command line has the fonts of its pages, which carry their licence", (
 });
 
 test("the playground has the licences of its editor and its UI library", () => {
-  const page = brotliDecompressSync(readFileSync(join(dist, "playground.html.br"))).toString();
+  const page = readPage();
   expect(/@codemirror\/view.*:\n\nMIT License/.test(page)).toBe(true);
   expect(/^preact:\n\nThe MIT License/m.test(page)).toBe(true);
 });
