@@ -3,10 +3,11 @@
  * declare every import, so only files that code reads by path need a check here.
  */
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { listSolutions } from "@gossip-glomers/release/published";
 import { root } from "@gossip-glomers/site/documents";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { beforeAll, describe, expect, test } from "vitest";
 import { runProgram } from "./run-program.ts";
 
@@ -27,12 +28,15 @@ const solutions = listSolutions(root).map(({ folder }) => basename(folder));
 
 let tasks: readonly Task[] = [];
 beforeAll(async () => {
-  const turbo = join(root, "node_modules/.bin/turbo");
-  const args = ["run", ...TASK_NAMES, "--dry=json"];
-  const { code, stdout, output } = await runProgram(turbo, args, { cwd: root });
-  expect(code, output).toBe(0);
-  tasks = JSON.parse(stdout.slice(stdout.indexOf("{"))).tasks;
+  tasks = await planTasks(root, TASK_NAMES);
 });
+
+async function planTasks(cwd: string, names: readonly string[]): Promise<readonly Task[]> {
+  const turbo = join(root, "node_modules/.bin/turbo");
+  const { code, stdout, output } = await runProgram(turbo, ["run", ...names, "--dry=json"], { cwd });
+  expect(code, output).toBe(0);
+  return JSON.parse(stdout.slice(stdout.indexOf("{"))).tasks;
+}
 
 /** Lists the tasks that run again after an edit, by names such as `echo#test`. */
 function listReruns(file: string): string[] {
@@ -101,6 +105,24 @@ test.each([
   ["packages/kafka/README.md", ["ci#test:pages-kafka"]],
 ])("editing %s reruns only the checks of all pages, and %j", (page, ownTasks) => {
   expect(filterReruns(page, /^(?!kafka#test)/)).toEqual(["ci#test", "ci#test:docs", ...ownTasks]);
+});
+
+test("a build hashes its sources in a download that another repository ignores", async () => {
+  const outer = createProject({ ".gitignore": "download/" });
+  execFileSync("git", ["init", "--quiet"], { cwd: outer });
+  const download = join(outer, "download");
+  for (const file of tracked.filter((file) => !/\/(corpus|test)\//.test(file))) {
+    cpSync(join(root, file), join(download, file));
+  }
+  const listSources = (plan: readonly Task[]): string[] =>
+    plan
+      .filter(({ taskId, command }) => taskId.endsWith("#build") && command !== "<NONEXISTENT>")
+      .flatMap(({ directory, inputs }) => Object.keys(inputs).map((input) => join(directory, input)))
+      .filter((file) => /\.tsx?$/.test(file) && tracked.includes(file));
+
+  const hashed = listSources(await planTasks(download, ["build"]));
+  expect(hashed).toContain("packages/echo/src/server.ts");
+  expect(listSources(tasks).filter((file) => !hashed.includes(file))).toEqual([]);
 });
 
 test("a slow test of this package that reads the manual is in the task that hashes it", () => {
