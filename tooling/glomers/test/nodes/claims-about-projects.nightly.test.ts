@@ -246,7 +246,7 @@ describe.skipIf(!hasGo)("all claims hold in Go", { timeout: GO_BUILD_TIMEOUT_MS 
   test.each(faulty.match(/(?<=^\t")[\w-]+(?=": func)/gm) ?? expect.unreachable())(
     "about go-races %s",
     (mode) => {
-      const load = "-w unique-ids --node-count 1 --concurrency 4 --rate 300 --time-limit 1 --preempt 10";
+      const load = "-w unique-ids --node-count 1 --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
       return verifyRun("--module", join(GO_FIXTURES, "go-races"), load, mode);
     },
   );
