@@ -4,6 +4,7 @@ import { server as serveEcho } from "./server.ts";
 
 /** Registers the echo handler on a node. */
 export function server(node: Node): void {
-  node.refuseRoundedNumbers(echo);
+  // Released versions accept a stub with only `serve`, which a JavaScript test may pass.
+  if ("refuseRoundedNumbers" in node) node.refuseRoundedNumbers(echo);
   serveEcho(node);
 }
