@@ -4,9 +4,13 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import type { LanguageName } from "../../src/new/template-names.ts";
 import { glomers, type TempDirectory } from "./glomers.ts";
 
-/** TypeScript that calls a method of Node 20, and mentions newer ones without calling them. */
+/**
+ * TypeScript that calls a method of Node 20, and mentions newer ones without calling them. It also uses a type
+ * that only the `dom` library declares, which `tsc` includes unless a project sets `lib`.
+ */
 export const RECENT_METHODS = `
 [2, 1].toSorted();
+export const callbacks: VoidFunction[] = [];
 export const useNewerMethods = () => [Promise.withResolvers(), new Set([1]).difference(new Set([2]))];
 `;
 
