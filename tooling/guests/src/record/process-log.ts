@@ -25,6 +25,9 @@ import { Waits } from "./waits.ts";
  */
 const SETUP_TYPES: readonly string[] = ["init", "topology"];
 
+/** Bounds `RunRecords.texts`, which would otherwise keep the values of every pass that was dropped. */
+const MAX_SHARED_TEXTS = 10_000;
+
 const NONE: readonly never[] = [];
 
 export class ProcessLog {
@@ -187,8 +190,13 @@ export class ProcessLog {
   }
 
   addValue(line: DraftLine, value: DraftLine["values"][number]): void {
-    line.values = line.values.concat({ ...value, text: this.#intern(value.text) });
-    line.before &&= { name: line.before.name, text: this.#intern(line.before.text) };
+    if (line.isSurplus) {
+      // Saving memory here would only cost time, because the next visit usually replaces this one.
+      line.values = line.values.concat([value]);
+    } else {
+      line.values = line.values.concat([{ ...value, text: this.#intern(value.text) }]);
+      line.before &&= { name: line.before.name, text: this.#intern(line.before.text) };
+    }
     this.noteProgress(line);
     line.resumption?.values.push(value.name);
   }
@@ -197,12 +205,14 @@ export class ProcessLog {
     this.noteProgress(line);
     const steps = path.map((step) => this.#intern(step));
     const access = { kind, path: steps, line, order: ++this.run.lineCount, segment: this.#segment };
-    line.accesses = line.accesses?.concat(access) ?? [access];
+    line.accesses = line.accesses?.concat([access]) ?? [access];
     return access;
   }
 
   #intern(text: string): string {
-    return getOrAdd(this.run.texts, text, () => text);
+    const { texts } = this.run;
+    if (texts.size >= MAX_SHARED_TEXTS) texts.clear();
+    return getOrAdd(texts, text, () => text);
   }
 
   /** Records that a line is still running. If it started in an earlier segment, it has resumed. */
