@@ -11,13 +11,19 @@ import {
   type DraftLine,
   hasSubject,
   listCallers,
-  MAX_VISITS_PER_LINE,
   type RunRecords,
   type Stall,
   type Statement,
 } from "./drafts.ts";
 import { countSharedPass, dropPass, placeInTurn } from "./turns.ts";
 import { Waits } from "./waits.ts";
+
+/**
+ * The limit on recorded visits to one line in one execution. Past the limit, we keep only the latest visit
+ * and visits that send a message, with the rest of their pass. In a loop that waits, the limit applies to the
+ * number of passes, and then within each pass.
+ */
+const MAX_VISITS_PER_LINE = 30;
 
 /**
  * Messages that set up a node. Their handlers usually start goroutines and timers that run for the node's

@@ -240,6 +240,8 @@ export class ScriptRecorder implements ProcessObserver {
     this.#thread = thread;
     if (this.#isDispensable(this.#current, statement)) {
       this.#current.omittedLineCount += 1;
+      this.#current.skipped ??= new Set();
+      this.#current.skipped.add(statement);
       return undefined;
     }
     // Mark a read-only statement as `plumbing` if it runs for both `init` and other messages. Such code only
