@@ -61,12 +61,16 @@ for (const { folder, manifest, outputPath } of solutions) {
 }
 cpSync(join(import.meta.dirname, "../../../glomers.json"), "dist/glomers.json");
 const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
+// Add the page to the workbench's build, because users can install that package too.
+cpSync(
+  new URL(import.meta.resolve("@gossip-glomers/playground/page")),
+  join(workbench, "playground.html.br"),
+);
 // Skip the workbench's manuals, because the `manuals` task may be rewriting them. This build takes them from
 // the source.
 const isManual = (path: string): boolean => /\/library\/vendor\/.*\.md$/.test(path);
 copyFolder(workbench, "dist", (path) => !isManual(path));
 copyTypes(workbench, "dist");
-cpSync(new URL(import.meta.resolve("@gossip-glomers/playground/page")), "dist/playground.html.br");
 for (const { folder, outputPath } of libraries) copyTypes(join(folder, "dist"), `dist/${outputPath}`);
 acceptServersOfProtocol("dist/simulate/api.d.ts");
 

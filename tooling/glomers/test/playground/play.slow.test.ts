@@ -7,6 +7,7 @@ import {
   createTempDirectory,
   fixture,
   glomers,
+  glomersInstalledIn,
   spawnGlomers,
 } from "@gossip-glomers/workbench/testing/glomers";
 import type { BrowserContext } from "playwright-core";
@@ -76,6 +77,11 @@ test("without -w, the program's name chooses the challenge", async () => {
   expect(await play.waitForOutput("Ctrl-C")).toContain("#4");
   play.kill("SIGINT");
   await play.finished;
+});
+
+test("without the page, the error says how to build it", async () => {
+  const { err } = await glomersInstalledIn(directory.path, directory.path, "play", "--port", "0");
+  expect(err).toContain("pnpm@12 build");
 });
 
 test("-w opens the workload's challenge with partitions", async () => {

@@ -1,12 +1,13 @@
 /** `glomers play`: serves the playground on localhost. With `--bin` or `--module`, the page runs a program on disk. */
 
-import { oneOf, option, PARTS, readSubject, textOption } from "@gossip-glomers/engine";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { OptionError, oneOf, option, PARTS, readSubject, textOption } from "@gossip-glomers/engine";
 import { selectParts } from "../challenges/assign/solutions.ts";
 import { getTestArguments, getWorkload } from "../challenges/part-options.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { portOption, serveUntilAborted } from "../serve/http.ts";
-import { readPlaygroundPage } from "../serve/playground-page.ts";
 import { ProgramRunner } from "../serve/program-runner.ts";
 import { openBrowser } from "../store/browser.ts";
 
@@ -53,6 +54,13 @@ export const play = defineCommand({
     return exitCode.valid;
   },
 });
+
+/** The workbench's build lacks the page until `glomers` has been assembled. */
+function readPlaygroundPage(installDirectory: string): Buffer<ArrayBuffer> {
+  const path = join(installDirectory, "playground.html.br");
+  if (existsSync(path)) return readFileSync(path);
+  throw new OptionError("the playground is not built. In the clone's root, run: npx -y pnpm@12 build");
+}
 
 /** Words that suggest a workload in a program's path, as in `~/go/bin/maelstrom-broadcast`. */
 const WORKLOAD_BY_KEYWORD: Readonly<Record<string, string>> = {
