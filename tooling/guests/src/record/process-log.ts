@@ -198,7 +198,7 @@ export class ProcessLog {
   addValue(line: DraftLine, value: DraftLine["values"][number]): void {
     if (line.isSurplus) {
       // Saving memory here would only cost time, because the next visit usually replaces this one.
-      line.values = line.values.concat([value]);
+      line.values.push(value);
     } else {
       line.values = line.values.concat([{ ...value, text: this.#intern(value.text) }]);
       line.before &&= { name: line.before.name, text: this.#intern(line.before.text) };
@@ -209,7 +209,7 @@ export class ProcessLog {
 
   addAccess(line: DraftLine, { kind, path }: Pick<Access, "kind" | "path">): Access {
     this.noteProgress(line);
-    const steps = path.map((step) => this.#intern(step));
+    const steps = line.isSurplus ? path : path.map((step) => this.#intern(step));
     const access = { kind, path: steps, line, order: ++this.run.lineCount, segment: this.#segment };
     line.accesses = line.accesses?.concat([access]) ?? [access];
     return access;
@@ -355,9 +355,9 @@ function replaceSurplusVisit(line: DraftLine, call: RunningCall | undefined, run
   }
   // If the loop has started again, the lines in between are not part of the pass.
   const isNextPass = call?.passes?.get(statement)?.headers[0] === previous;
-  const dropped = new Set(isNextPass ? pass : [previous]);
   for (const each of draft.lines.splice(start)) {
-    if (each.thread === thread && dropped.has(each)) {
+    const isDropped = isNextPass ? each !== line && each.thread === thread : each === previous;
+    if (isDropped) {
       exemptFromReplacement(each);
       draft.omittedLineCount += 1;
     } else draft.lines.push(each);
