@@ -246,7 +246,9 @@ describe.skipIf(!hasGo)("all claims hold in Go", { timeout: GO_BUILD_TIMEOUT_MS 
   test.each(faulty.match(/(?<=^\t")[\w-]+(?=": func)/gm) ?? expect.unreachable())(
     "about go-races %s",
     (mode) => {
-      const load = "-w unique-ids --node-count 1 --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
+      // Sorting two elements is so brief that some seeds need more than a second to preempt it.
+      const seconds = mode === "unlocked-sort" ? 2 : 1;
+      const load = `-w unique-ids --node-count 1 --concurrency 4 --rate 300 --time-limit ${seconds} --preempt 10`;
       return verifyRun("--module", join(GO_FIXTURES, "go-races"), load, mode);
     },
   );
