@@ -1,5 +1,5 @@
 /**
- * Checks which tasks an edit reruns, by Turborepo's own plan. `turbo boundaries` checks that the manifests
+ * Uses Turborepo's dry run to check which tasks an edit reruns. `turbo boundaries` checks that the manifests
  * declare every import, so only files that code reads by path need a check here.
  */
 import { execFileSync } from "node:child_process";
@@ -136,8 +136,7 @@ test("a slow test of this package that reads the manual is in the task that hash
 
 describe("a relative path that leaves its package", () => {
   const RELATIVE_PATH = /(?<=["`])(?:\.\.\/)+\.?\w[^"`\s]*/g;
-  // This package's tasks hash the whole repository, and the site's hash all pages. No cached task runs the
-  // other files.
+  // Skip `ci` and `site`, whose tasks hash everything that they read, and files that no cached task runs.
   const EXEMPT_FILES = /^tooling\/(ci|site|templates)\/|\/(bench|fixtures)\/|\.nightly\.test\.ts$/;
 
   const references = tracked

@@ -21,7 +21,7 @@ interface LimitContext {
   /** The run's arguments of `glomers test`. */
   readonly options: string;
   readonly wording?: RenderOptions;
-  /** Measures the node of an earlier step. Without it, limits that are relative to that node are skipped. */
+  /** Measures an earlier step's solution. Without it, limits that are relative to that step are skipped. */
   readonly measureBaseline?: (metric: MetricName) => Promise<number | undefined>;
 }
 
@@ -30,7 +30,8 @@ export async function evaluateLimits(
   result: RunResult,
 ): Promise<readonly LimitResult[]> {
   const metrics: Metrics = readReportedMetrics(result.results);
-  // A lost value has no latency, and the limits are meant for a network without partitions.
+  // Skip invalid runs, because a lost value has no latency. Skip runs with scripted faults (`--at`), because
+  // the limits are meant for a network without partitions.
   const limitsApply = result.valid === true && !splitShellWords(context.options).includes("--at");
   const limits: LimitResult[] = [];
   for (const requirement of getOfficialLimits(context.challengeId)) {
@@ -68,7 +69,7 @@ function chooseDigits(metric: MetricName, value: number, bound: number): number 
 
 function describeRule(requirement: Requirement, boundText: string, isTie: boolean): string {
   const bound = "than" in requirement ? boundText : `the ${boundText} of step ${requirement.lessThanPart}`;
-  // "30; the limit is 30" would sound like a pass.
+  // A tie fails, but "30; the limit is 30" would sound like a pass.
   return isTie ? `you need less than ${bound}` : `the limit is ${bound}`;
 }
 

@@ -11,7 +11,7 @@ interface LimitWording {
  * The text that a lesson shows for each limit and its measured value.
  *
  * Maelstrom's "stable latency" ends at the last read that missed a value. That read can be well before or
- * after the value reached the last node. Elsewhere on this page, plain "latency" means the network's delay.
+ * after the value reached the last node. Elsewhere in the playground, plain "latency" means the network's delay.
  */
 export const LIMIT_WORDING: { readonly [Metric in MetricName]?: LimitWording } = {
   "msgs/op": {
@@ -33,9 +33,9 @@ export function getOfficialLimits(challengeId: string | null): readonly Requirem
 }
 
 /** Lists the limits to show before the first run. Skips limits that depend on another step's result. */
-export function listUnmeasuredLimits(stepId: string): readonly LimitResult[] {
+export function listUnmeasuredLimits(challengeId: string): readonly LimitResult[] {
   const limits: LimitResult[] = [];
-  for (const requirement of getOfficialLimits(stepId)) {
+  for (const requirement of getOfficialLimits(challengeId)) {
     const metric = requirement.measure;
     const wording = LIMIT_WORDING[metric];
     if (wording === undefined || !("than" in requirement)) continue;

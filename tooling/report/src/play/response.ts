@@ -1,6 +1,6 @@
 /**
- * What the playground receives for a run. Its worker and the server of `glomers play --bin` both send these
- * responses, so they must survive JSON.
+ * The response to a run request. The server of `glomers play --bin` sends it over HTTP, so it must be
+ * serialisable as JSON.
  */
 import type { Evidence, MetricName } from "@gossip-glomers/engine";
 import type { PageData } from "../page-data.ts";
@@ -13,7 +13,7 @@ export interface FinishedRun {
   readonly data: PageData;
   /** The text of `trace.jsonl`. It is empty for a valid grading run, whose trace can be 20 MB. */
   readonly trace: string;
-  /** The source line of each step of an explanation, by the playground's `getStepKey`. */
+  /** The source line of each step of an explanation, keyed by the playground's `getStepKey`. */
   readonly stepLines: Readonly<Record<string, number>>;
   readonly limits: readonly LimitResult[];
   /**
@@ -46,7 +46,7 @@ export interface LimitResult {
   readonly isGoal?: boolean;
   /** The measured value. Null if the limit does not apply, because the run is invalid or has a partition. */
   readonly value: string | null;
-  /** A sentence that says how the limit was exceeded, or null if it was met. */
+  /** A sentence that says how the limit was exceeded, or null if it was met or not measured. */
   readonly violation: string | null;
   /** The reason for the violation, or empty if the trace does not show one. */
   readonly cause: string;
