@@ -4,7 +4,7 @@ import { server as serveEcho } from "./server.ts";
 
 /** Registers the echo handler on a node. */
 export function server(node: Node): void {
-  // Released versions accept a stub with only `serve`, which a JavaScript test may pass.
-  if ("refuseRoundedNumbers" in node) node.refuseRoundedNumbers(echo);
+  // The call is optional because released versions accept a test double that has only `serve`.
+  node.refuseRoundedNumbers?.(echo);
   serveEcho(node);
 }

@@ -3,8 +3,11 @@
 import { server } from "@gossip-glomers/echo";
 import { expect, test, vi } from "vitest";
 
-test("the server accepts a stub that has only serve", () => {
-  const serve = vi.fn();
-  Reflect.apply(server, undefined, [{ serve }]);
-  expect(serve).toHaveBeenCalledOnce();
-});
+test.each([{}, { refuseRoundedNumbers: undefined }])(
+  "the server accepts a test double with serve and %o",
+  (rest) => {
+    const serve = vi.fn();
+    Reflect.apply(server, undefined, [{ serve, ...rest }]);
+    expect(serve).toHaveBeenCalledOnce();
+  },
+);
