@@ -11,7 +11,8 @@ interface LimitWording {
  * The text that a lesson shows for each limit and its measured value.
  *
  * Maelstrom's "stable latency" ends at the last read that missed a value. That read can be well before or
- * after the value reached the last node. Elsewhere in the playground, plain "latency" means the network's delay.
+ * after the value reached the last node. Elsewhere in the playground, plain "latency" means the network's
+ * delay.
  */
 export const LIMIT_WORDING: { readonly [Metric in MetricName]?: LimitWording } = {
   "msgs/op": {
