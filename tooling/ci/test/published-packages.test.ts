@@ -40,3 +40,9 @@ test("every package of packages/ that has a bin is run on Maelstrom", () => {
   );
   expect(listSolutions(root).map(({ folder }) => folder)).toEqual(withBins.map(({ folder }) => folder));
 });
+
+// A project from `glomers new --library` keeps its copy of the library when the CLI is upgraded.
+test("the workbench installs beside any version of the library", () => {
+  const workbench = packages.find(({ name }) => name === "@gossip-glomers/workbench");
+  expect(workbench?.manifest.peerDependencies).toEqual({ "@gossip-glomers/protocol": "*" });
+});
