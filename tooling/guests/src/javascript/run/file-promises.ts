@@ -19,6 +19,7 @@ interface Parts {
   readonly calls: Readonly<Record<string, AsyncCall>>;
   readonly unsupported: Unsupported;
   readonly runtime: ProcessParts["runtime"];
+  readonly realHandleMethods: ProcessParts["realHandleMethods"];
   createReadStream(path: string, options: object): Readable;
   createWriteStream(path: string, options: object): unknown;
 }
@@ -37,8 +38,11 @@ const HANDLE_METHODS = {
 } as const;
 
 /** Node does not export the class, so only an instance reveals its methods. This file is certain to exist. */
-const realHandle = await realPromises.open(fileURLToPath(import.meta.url));
-await realHandle.close();
+export async function listRealHandleMethods(): Promise<readonly string[]> {
+  const handle = await realPromises.open(fileURLToPath(import.meta.url));
+  await handle.close();
+  return Object.getOwnPropertyNames(Object.getPrototypeOf(handle));
+}
 
 export function createFilePromises(parts: Parts): object {
   const open = async (...args: unknown[]) => new FileHandle(Number(await parts.calls.open?.(...args)), parts);
@@ -83,7 +87,7 @@ export class FileHandle extends EventEmitter {
         return call.finally(() => this.#pending.delete(call));
       });
     }
-    parts.unsupported.completeObject("FileHandle", this, realHandle);
+    parts.unsupported.completeObject("FileHandle", this, parts.realHandleMethods);
   }
 
   /** Creates a stream on the handle's descriptor. Closing either of them closes the other, as in Node. */

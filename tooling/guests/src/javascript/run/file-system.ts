@@ -106,6 +106,7 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
     ...fileStreams,
     unsupported,
     runtime: parts.runtime,
+    realHandleMethods: parts.realHandleMethods,
   });
   const fs = unsupported.completeModule("fs", REASONS.missing, {
     ...functions,

@@ -23,6 +23,8 @@ export interface ProcessParts {
   readonly loop: EventLoop;
   readonly streams: StandardStreams;
   readonly unsupported: Unsupported;
+  /** The methods of `FileHandle` in the Node that is running. */
+  readonly realHandleMethods: readonly string[];
   readonly packageFolders: JavaScriptProgram["packageFolders"];
   /** Access to the real disk. Set only if the program exports a `server` function. */
   readonly machineFiles: MachineFiles | undefined;

@@ -93,9 +93,9 @@ export class Unsupported {
     return new Proxy({}, { get: (_, key) => this.refuse(`${name}.${String(key)}`, reason) });
   }
 
-  /** Gives `simulated` a stub for every method of the real object's class that it lacks. */
-  completeObject(name: string, simulated: object, real: object): void {
-    for (const key of Object.getOwnPropertyNames(Object.getPrototypeOf(real))) {
+  /** Gives `simulated` a stub for every method of the real class that it lacks. */
+  completeObject(name: string, simulated: object, realMethods: readonly string[]): void {
+    for (const key of realMethods) {
       if (!(key in simulated))
         Reflect.set(simulated, key, this.createFunction(`${name}.${key}`, REASONS.missing));
     }
