@@ -7,10 +7,12 @@
 import {
   type Fault,
   findDisturbance,
+  getOrAdd,
   groupBy,
   involvesClient,
   listTouchedMessages,
   type Nanoseconds,
+  perRun,
   type Run,
   type SendEvent,
   senderOf,
@@ -60,8 +62,10 @@ function listUndrawn(
   span: Span,
 ): readonly SendEvent[] {
   const shown = new Set(steps.map(({ message }) => message));
-  const touched = new Set(faults.filter(isScripted).flatMap((fault) => listCandidates(run, fault, span)));
-  return [...touched].filter(({ id }) => !shown.has(id));
+  const lists = faults.filter(isScripted).map((fault) => listCandidates(run, fault, span));
+  // Two faults may affect the same message.
+  const touched = lists.length > 1 ? [...new Set(lists.flat())] : (lists[0] ?? []);
+  return touched.filter(({ id }) => !shown.has(id));
 }
 
 /** Returns Infinity if the message was never received. */
@@ -109,12 +113,23 @@ export function quoteTouchedMessages(
 function listCandidates(run: Run, fault: Fault, span: Span): readonly SendEvent[] {
   const isFromScript = isScripted(fault);
   if (!isFromScript && fault.kind !== "straggle") return [];
-  return listTouchedMessages(run, fault).filter((message) => {
-    const disturbance = involvesClient(message) ? undefined : findDisturbance(run, message);
-    if (disturbance === undefined || message.at > span.to) return false;
-    const { receivedAt } = disturbance;
-    return isFromScript || (receivedAt !== null && span.from <= receivedAt && receivedAt <= span.to);
+  return listDisturbed(run, fault).filter((message) => {
+    if (message.at > span.to) return false;
+    if (isFromScript) return true;
+    const receivedAt = findReceiptTime(run, message);
+    return span.from <= receivedAt && receivedAt <= span.to;
   });
+}
+
+/** Cached, because every finding of a run asks about the same faults. */
+const disturbedByFault = perRun(() => new Map<Fault, readonly SendEvent[]>());
+
+function listDisturbed(run: Run, fault: Fault): readonly SendEvent[] {
+  return getOrAdd(disturbedByFault(run), fault, () =>
+    listTouchedMessages(run, fault).filter(
+      (message) => !involvesClient(message) && findDisturbance(run, message) !== undefined,
+    ),
+  );
 }
 
 /** Returns 0 if the message was never received. */
