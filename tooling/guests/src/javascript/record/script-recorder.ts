@@ -6,13 +6,7 @@
  * takes a message as an argument belongs to that message. A function keeps its message across an `await`. And
  * a timer callback inherits the message of its enclosing function.
  */
-import {
-  getOrAdd,
-  printExactJson,
-  type SendEvent,
-  type SourceLocation,
-  typeOf,
-} from "@gossip-glomers/history";
+import { printExactJson, type SendEvent, type SourceLocation, typeOf } from "@gossip-glomers/history";
 import type { RunningCall } from "../../record/calls.ts";
 import {
   type AccessKind,
@@ -53,13 +47,20 @@ export interface ScriptStatement extends Statement {
   readonly isReturn: boolean;
 }
 
+interface KnownStatement {
+  readonly statement: ScriptStatement;
+  /** The execution in which the statement was last skipped, and the run's `lineCount` at that time. */
+  skippedIn: Draft | undefined;
+  skippedAt: number;
+}
+
 export class ScriptRecorder implements ProcessObserver {
   /** The innermost call on the stack. */
   running: RunningCall | undefined;
   readonly #identities = new Identities();
   readonly #log: ProcessLog;
   readonly #locator: Pick<SourceLocator, "listStack">;
-  readonly #statements = new Map<string, ScriptStatement>();
+  readonly #statements = new Map<string, KnownStatement>();
   /** Functions that have forwarded a message for their caller, keyed by `toFunctionKey`. */
   readonly #helpers = new Set<string>();
   /** The sending lines that `#noteHelpers` has already processed, keyed by `toLineKey`. */
@@ -224,10 +225,25 @@ export class ScriptRecorder implements ProcessObserver {
   }
 
   addLine(description: string, thread: number, call: RunningCall): DraftLine | undefined {
-    const statement = getOrAdd(this.#statements, description, () => this.#parseStatement(description));
+    // This runs for every statement, so avoid `getOrAdd`, which needs a new closure each time.
+    const known = this.#statements.get(description) ?? this.#addStatement(description);
+    const { statement, skippedIn } = known;
     const { latest } = call;
-    const { segment } = this.#log;
-    const hasWoken = latest !== undefined && latest.segment !== segment && this.#cause?.segment !== segment;
+    const { segment, run } = this.#log;
+    const hasResumed = latest !== undefined && latest.segment !== segment;
+    this.running = call;
+    this.#thread = thread;
+    // If nothing was recorded since the statement was last skipped, the decision still holds.
+    if (
+      skippedIn !== undefined &&
+      skippedIn === this.#current &&
+      known.skippedAt === run.lineCount &&
+      !hasResumed
+    ) {
+      skippedIn.omittedLineCount += 1;
+      return undefined;
+    }
+    const hasWoken = hasResumed && this.#cause?.segment !== segment;
     const turn =
       this.#cause?.segment === segment && !call.isWorker
         ? undefined
@@ -235,13 +251,13 @@ export class ScriptRecorder implements ProcessObserver {
     if (turn !== undefined) this.#current = turn;
     else if (hasWoken && !keepsExecution(latest))
       this.#current = this.#log.findOngoing(call, statement, this.#cause === undefined) ?? this.#cause?.draft;
-    this.running = call;
     this.#current ??= this.#log.createDraft();
-    this.#thread = thread;
     if (this.#isDispensable(this.#current, statement)) {
       this.#current.omittedLineCount += 1;
       this.#current.skipped ??= new Set();
       this.#current.skipped.add(statement);
+      known.skippedIn = this.#current;
+      known.skippedAt = run.lineCount;
       return undefined;
     }
     // Mark a read-only statement as `plumbing` if it runs for both `init` and other messages. Such code only
@@ -346,7 +362,7 @@ export class ScriptRecorder implements ProcessObserver {
     if (this.#senders.has(toLineKey(sender))) return;
     this.#senders.add(toLineKey(sender));
     const later = new Set(draft.lines.filter((line) => line.order > order).map(({ statement }) => statement));
-    const statements = [...this.#statements.values()];
+    const statements = [...this.#statements.values()].map(({ statement }) => statement);
     const stack = this.#locator.listStack();
     for (const statement of statements) {
       const isOnStack = stack.some((location) => covers(statement, location));
@@ -362,10 +378,11 @@ export class ScriptRecorder implements ProcessObserver {
     for (const statement of statements) this.#markIfInHelper(statement);
   }
 
-  #parseStatement(description: string): ScriptStatement {
-    const statement: ScriptStatement = JSON.parse(description);
-    this.#markIfInHelper(statement);
-    return statement;
+  #addStatement(description: string): KnownStatement {
+    const known: KnownStatement = { statement: JSON.parse(description), skippedIn: undefined, skippedAt: 0 };
+    this.#statements.set(description, known);
+    this.#markIfInHelper(known.statement);
+    return known;
   }
 
   #markIfInHelper(statement: ScriptStatement): void {
