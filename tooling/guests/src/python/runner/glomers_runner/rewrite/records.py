@@ -10,7 +10,7 @@ import json
 from typing import TYPE_CHECKING
 
 from .accesses import list_accesses
-from .statements import Description, Scope, describe, list_operands, list_targets
+from .statements import Description, Scope, describe, list_operands, list_queued, list_targets
 from .syntax import (
     FUNCTIONS,
     JUMPS,
@@ -77,7 +77,7 @@ class _Records:
         description = self._encode(statement, fields)
         targets = self._show(list_targets(statement))
         accesses = list_accesses(statement, self._scope)
-        operands: Shown = ()
+        operands = self._show(list_queued(statement))
         after: list[ast.stmt] = []
         if isinstance(statement, ast.If):
             operands = self._show(list_operands(statement.test))

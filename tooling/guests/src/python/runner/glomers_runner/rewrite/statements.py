@@ -105,6 +105,12 @@ def list_operands(condition: ast.expr) -> list[ast.expr]:
     return [*receivers, *condition.args]
 
 
+def list_queued(statement: ast.stmt) -> list[ast.expr]:
+    """Returns the items that a statement puts into a queue. They stand in for the queue, which has no printed form."""
+    calls = [node for node in walk_scope(list_head(statement)) if isinstance(node, ast.Call)]
+    return [call.args[0] for call in calls if get_method_name(call) in ("put", "put_nowait") and call.args]
+
+
 def describe(statement: ast.stmt, text: str, scope: Scope) -> Description:
     nodes = list(walk_scope(list_head(statement)))
     is_update = isinstance(statement, ast.AugAssign)
