@@ -18,6 +18,12 @@ interface Turn {
   hasWork: boolean;
 }
 
+/** The headers of a loop's latest two passes, and the number of its passes that waited. */
+export interface Passes {
+  headers: readonly DraftLine[];
+  waitCount: number;
+}
+
 /** The calls that have an open-ended loop, and those that descend from one. */
 const callsInLoops = new WeakMap<DraftCall, RunningCall>();
 
@@ -29,8 +35,7 @@ export class RunningCall {
   isWorker = false;
   /** The execution in which the call began. */
   origin: Draft | undefined;
-  /** For each loop, the headers of its latest passes, and the number of its passes that waited. */
-  passes: Map<Statement, { readonly headers: DraftLine[]; waitCount: number }> | undefined;
+  passes: Map<Statement, Passes> | undefined;
   #record: DraftCall;
   /** Whether the call works for the whole node: it began during setup, or it repeats by calling itself. */
   #servesNode = false;

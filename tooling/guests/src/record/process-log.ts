@@ -3,18 +3,18 @@
  * belongs to.
  */
 import { bodyField, getOrAdd, NO_PLACE, type SendEvent, typeOf } from "@gossip-glomers/history";
-import type { RunningCall } from "./calls.ts";
+import type { Passes, RunningCall } from "./calls.ts";
 import {
   type Access,
   createSendStatement,
   type Draft,
   type DraftLine,
-  hasSubject,
   listCallers,
   type RunRecords,
   type Stall,
   type Statement,
 } from "./drafts.ts";
+import { replaceSurplusVisit } from "./surplus-visits.ts";
 import { countSharedPass, dropPass, placeInTurn } from "./turns.ts";
 import { Waits } from "./waits.ts";
 
@@ -282,8 +282,8 @@ export class ProcessLog {
    * handled.
    */
   isDispensable({ message, counts }: Draft, statement: Statement): boolean {
-    const isCited = message !== null && this.run.cited.has(message);
-    return !isCited && (counts.get(statement) ?? 0) >= MAX_VISITS_PER_LINE;
+    if ((counts.get(statement) ?? 0) < MAX_VISITS_PER_LINE) return false;
+    return message === null || !this.run.cited.has(message);
   }
 
   addLine(draft: Draft, statement: Statement, thread: number, call?: RunningCall): DraftLine {
@@ -298,6 +298,7 @@ export class ProcessLog {
       order: ++this.run.lineCount,
       at: this.run.now(),
       isSurplus: count > MAX_VISITS_PER_LINE,
+      isReplaceable: true,
       values: [],
       messages: NONE,
       facts: [],
@@ -314,13 +315,14 @@ export class ProcessLog {
   /** Limits a loop that waits by whole passes, so that the lines that remain ran together. */
   #beginPass(header: DraftLine, call: RunningCall): void {
     call.passes ??= new Map();
-    const passes = getOrAdd(call.passes, header.statement, () => ({ headers: [], waitCount: 0 }));
+    const passes = getOrAdd(call.passes, header.statement, createPasses);
     const { draft } = header;
     const previous = passes.headers.at(-1);
     // An inner loop starts afresh. Otherwise its last pass would seem to last into this pass of the outer loop.
-    for (const [loop, { headers }] of call.passes) {
-      const isInner = previous !== undefined && headers.some(({ order }) => order > previous.order);
-      if (isInner) call.passes.delete(loop);
+    if (previous !== undefined && call.passes.size > 1) {
+      for (const [loop, { headers }] of call.passes) {
+        if (headers.some(({ order }) => order > previous.order)) call.passes.delete(loop);
+      }
     }
     if (previous?.draft === draft && previous.segment < this.#firstSegmentOfTurn) {
       for (const statement of draft.counts.keys()) draft.counts.set(statement, 1);
@@ -329,42 +331,10 @@ export class ProcessLog {
       if (count > MAX_VISITS_PER_LINE) dropPass(passes.headers, this.run);
     }
     if (previous?.draft !== draft) passes.waitCount = 0;
-    if (passes.headers.push(header) > 2) passes.headers.shift();
+    passes.headers = previous === undefined ? [header] : [previous, header];
   }
 }
 
-/**
- * Keeps only the latest visit once a line exceeds `MAX_VISITS_PER_LINE`. The latest matters most, because a
- * loop panics, blocks or returns in its last iteration. A loop's header decides for its whole pass, because a
- * line that outlived its header would seem to belong to an earlier pass.
- */
-function replaceSurplusVisit(line: DraftLine, call: RunningCall | undefined, run: RunRecords): void {
-  const { draft, thread, statement } = line;
-  draft.latestSurplus ??= new Map();
-  const latestByThread = getOrAdd(draft.latestSurplus, statement, () => new Map<number, DraftLine>());
-  const previous = latestByThread.get(thread);
-  latestByThread.set(thread, line);
-  const start = previous === undefined ? -1 : draft.lines.lastIndexOf(previous);
-  if (previous === undefined || start === -1) return;
-  const pass = statement.action === "pass" ? draft.lines.slice(start, -1) : [previous];
-  if (pass.some((each) => !each.isSurplus || each.messages.length > 0 || hasSubject(each, run))) {
-    for (const each of pass) {
-      if (!run.plumbing.has(each.statement)) exemptFromReplacement(each);
-    }
-    return;
-  }
-  // If the loop has started again, the lines in between are not part of the pass.
-  const isNextPass = call?.passes?.get(statement)?.headers[0] === previous;
-  for (const each of draft.lines.splice(start)) {
-    const isDropped = isNextPass ? each !== line && each.thread === thread : each === previous;
-    if (isDropped) {
-      exemptFromReplacement(each);
-      draft.omittedLineCount += 1;
-    } else draft.lines.push(each);
-  }
-}
-
-function exemptFromReplacement(line: DraftLine): void {
-  const latestByThread = line.draft.latestSurplus?.get(line.statement);
-  if (latestByThread?.get(line.thread) === line) latestByThread.delete(line.thread);
+function createPasses(): Passes {
+  return { headers: [], waitCount: 0 };
 }
