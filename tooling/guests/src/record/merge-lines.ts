@@ -66,7 +66,7 @@ export function mergeLines(first: ExecutedLine, second: ExecutedLine): ExecutedL
   if (second.printsText) merged.printsText = true;
   if (second.escapesCatch) merged.escapesCatch = true;
   if (second.isWaiting) merged.isWaiting = true;
-  if (second.effect !== undefined && first.effect !== "erases") merged.effect = second.effect;
+  if (second.effect !== undefined && (first.effect ?? "keeps") === "keeps") merged.effect = second.effect;
   if (second.stopsResending) merged.stopsResending = true;
   if (second.returnsReply) merged.returnsReply = true;
   if (isFalse && second.isFalse) merged.isFalse = true;

@@ -14,6 +14,7 @@ import {
   exchangesData,
   getStart,
   isAcknowledgement,
+  isInSuspectTurn,
   isSetup,
   listState,
   listStatements,
@@ -92,7 +93,7 @@ function listForwarders(writer: Execution, { executions, run, goal }: Search): E
   const local = executions.filter((other) => other.node === writer.node && other !== writer);
   const retry = writer.lines.find((line) => line.retry !== undefined)?.retry;
   if (retry !== undefined) return local.filter(({ lines }) => lines.some(({ order }) => order === retry));
-  const suspect = local.find(({ lines }) => lines.some(({ isInSuspectTurn }) => isInSuspectTurn));
+  const suspect = local.find(({ lines }) => lines.some(isInSuspectTurn));
   if (suspect !== undefined) return [suspect];
   const timers = local.filter((other) => other.message === null && !isSetup(other, run));
   const isReader = (other: Execution): boolean => listStatements(other).some(readsStored);

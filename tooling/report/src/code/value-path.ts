@@ -9,7 +9,15 @@ import { findActors, listBlamed } from "./blame.ts";
 import { extendPath, listCallees, mayCarry, type Search } from "./extend-path.ts";
 import { listFailedWriters } from "./failed-write.ts";
 import { type Failure, findWrongStep } from "./failure.ts";
-import { erasesValue, getStart, keepsValue, listState, stopsResending } from "./lines.ts";
+import {
+  erasesValue,
+  getStart,
+  isInSuspectTurn,
+  keepsValue,
+  listState,
+  lowersCount,
+  stopsResending,
+} from "./lines.ts";
 import type { Links } from "./links.ts";
 
 export interface ValuePath {
@@ -67,7 +75,11 @@ export function followValue(
   const arrival = witnesses.find(
     (execution) => execution.node === search.goal && wasGiven(execution, search),
   );
-  if (arrival !== undefined) return { carriers: [arrival], repliers, receiver: arrival, hasArrived: true };
+  if (arrival !== undefined) {
+    // The handler may have queued the value for a worker, which took it in a later turn.
+    const turns = extendPath([arrival], search, false).filter(({ lines }) => lines.some(isInSuspectTurn));
+    return { carriers: [...new Set([...turns, arrival])], repliers, receiver: arrival, hasArrived: true };
+  }
   return followFromWrite(witnesses, repliers, search);
 }
 
@@ -94,7 +106,9 @@ function followFromWrite(
   const write = findWrite(witnesses, search) ?? findWrite(earlier, search);
   const senders = witnesses.flatMap(({ message }) => links.listSenders(message ?? -1));
   const inStory = [...senders.map(({ execution }) => execution), ...witnesses].reverse();
-  const path = extendPath(write === undefined ? inStory : [write, ...inStory], search, true);
+  // These go first, so that they take the place of harmless executions of the same lines.
+  const lowering = executions.filter(({ lines }) => lines.some(lowersCount));
+  const path = extendPath([...lowering, ...(write === undefined ? [] : [write]), ...inStory], search, true);
   const carriers = path.filter((carrier) => !repliers.includes(carrier));
   if (subject.key === undefined || write?.isWitness !== true)
     return { carriers, repliers, hasArrived: false };

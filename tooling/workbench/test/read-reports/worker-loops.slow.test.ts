@@ -39,6 +39,79 @@ test.for(["queue_worker.py", "mailbox-worker.mjs"])(
   },
 );
 
+test.skipIf(!hasPython)("a line that puts an item into a Python queue shows the item", async () => {
+  const { out, passages } = await report("queue_worker.py", ["challenges", "3c"]);
+  expect(passages.join("\n"), out).toMatch(/put_nowait\(first\).*first = 9/);
+});
+
+test("the turn that rejected a value is listed, if the value had to wait in the queue", async () => {
+  const source = `import { node, send, serve } from "./maelstrom.mjs";
+const seen = [];
+const inbox = [];
+let wake = () => {};
+async function work() {
+  let highest = -1;
+  for (;;) {
+    while (inbox.length === 0) await new Promise((resolve) => (wake = resolve));
+    const update = inbox.shift();
+    if (update.value <= highest) continue;
+    highest = update.value;
+    seen.push(update.value);
+    await new Promise((resolve) => setTimeout(resolve, 200));
+  }
+}
+work();
+function enqueue(value) {
+  inbox.push({ value });
+  wake();
+}
+serve({
+  topology: () => ({ type: "topology_ok" }),
+  broadcast({ message }) {
+    enqueue(message);
+    for (const peer of node.peers) send(peer, { type: "gossip", message });
+    return { type: "broadcast_ok" };
+  },
+  gossip({ message }) {
+    enqueue(message);
+  },
+  read: () => ({ type: "read_ok", messages: seen }),
+});`;
+  const args = script("broadcast", 2, "0.5s n0 broadcast 20", "0.6s n0 broadcast 10");
+  const { out, passages } = await report("endless-retry.mjs", ["test", ...args], () => source);
+  expect(passages, out).toContainEqual(
+    expect.stringMatching(/<= highest\) continue.*value = 10, highest = 20/s),
+  );
+});
+
+test.for([
+  ["one entry", "for (const id in theirs) counts[id] = theirs[id];", /counts\[id\] = 2 \(was 7\)/],
+  ["the whole map", "counts = { ...counts, ...theirs };", /counts = \{.*n1: 2.*\(was \{.*n1: 7/],
+] as const)(
+  "for a wrong total, the merge that lowered %s is listed, without a mark",
+  async ([, merge, row]) => {
+    const source = `import { every, node, send, serve } from "./maelstrom.mjs";
+let counts = {};
+every(500, () => {
+  if (node.id === "n0" || counts.n1 === 2) send(node.peers[0], { type: "gossip", theirs: counts });
+});
+serve({
+  add({ delta }) {
+    counts[node.id] = (counts[node.id] ?? 0) + delta;
+    return { type: "add_ok" };
+  },
+  gossip({ theirs }) {
+    ${merge}
+  },
+  read: () => ({ type: "read_ok", value: Object.values(counts).reduce((a, b) => a + b, 0) }),
+});`;
+    const args = ["test", ...script("g-counter", 2, "0.2s n1 add 2", "0.7s n1 add 5")];
+    const { out, passages, marked } = await report("endless-retry.mjs", args, () => source);
+    expect(passages.join("\n"), out).toMatch(row);
+    expect(marked, out).toEqual([]);
+  },
+);
+
 test("the turn that took a value and never sent it is listed", async () => {
   const writes = [10, 20, 30, 40].map((value, index) => `0.5${index}s n0 broadcast ${value}`);
   const args = ["test", ...script("broadcast", 2, ...writes), "--latency", "100"];
