@@ -112,6 +112,30 @@ serve({
   },
 );
 
+test("a reply is not attributed to the line at which a worker waits for its next job", async () => {
+  const source = `import { serve } from "./maelstrom.mjs";
+const jobs = [];
+let wake = () => {};
+async function work() {
+  for (;;) {
+    while (jobs.length === 0) await new Promise((resolve) => (wake = resolve));
+    const job = jobs.shift();
+    job.resolve({ type: "echo_ok", echo: "wrong" });
+  }
+}
+work();
+function ask(body) {
+  return new Promise((resolve) => {
+    jobs.push({ body, resolve });
+    wake();
+  });
+}
+serve({ echo: ask });`;
+  const { out, passages } = await report("endless-retry.mjs", ["challenges", "1"], () => source);
+  expect(passages.join("\n"), out).toMatch(/job\.resolve/);
+  expect(passages.join("\n"), out).not.toMatch(/wake = resolve.*echo_ok \{/);
+});
+
 test("the turn that took a value and never sent it is listed", async () => {
   const writes = [10, 20, 30, 40].map((value, index) => `0.5${index}s n0 broadcast ${value}`);
   const args = ["test", ...script("broadcast", 2, ...writes), "--latency", "100"];

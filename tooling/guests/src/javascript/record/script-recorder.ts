@@ -340,7 +340,10 @@ export class ScriptRecorder implements ProcessObserver {
   #findEndOfHandler(draft: Draft, message: SendEvent): DraftLine | undefined {
     const { source } = message;
     const { lines } = draft;
-    const lastOwn = lines.findLast(({ statement }) => !this.#log.run.plumbing.has(statement));
+    const isOwn = ({ statement }: DraftLine): boolean => !this.#log.run.plumbing.has(statement);
+    // Skip the lines of a worker that the handler woke. Its last line usually just waits for more work.
+    const handlerTurn = lines.find(isOwn)?.turn;
+    const lastOwn = lines.findLast((line) => isOwn(line) && line.turn === handlerTurn);
     // Attribute an error without a stack trace, such as a thrown string or a timeout, to the last line that
     // ran.
     const throwing = typeOf(message) === "error" ? lastOwn : undefined;
