@@ -106,9 +106,12 @@ def list_operands(condition: ast.expr) -> list[ast.expr]:
 
 
 def list_queued(statement: ast.stmt) -> list[ast.expr]:
-    """Returns the items that a statement puts into a queue. They stand in for the queue, which has no printed form."""
-    calls = [node for node in walk_scope(list_head(statement)) if isinstance(node, ast.Call)]
-    return [call.args[0] for call in calls if get_method_name(call) in ("put", "put_nowait") and call.args]
+    """Returns the item that a statement puts into a queue. It stands in for the queue, which has no printed form."""
+    value = statement.value if isinstance(statement, ast.Expr) else None
+    call = value.value if isinstance(value, ast.Await) else value
+    if isinstance(call, ast.Call) and get_method_name(call) in ("put", "put_nowait"):
+        return call.args[:1]
+    return []
 
 
 def describe(statement: ast.stmt, text: str, scope: Scope) -> Description:
