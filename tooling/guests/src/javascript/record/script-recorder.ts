@@ -345,8 +345,9 @@ export class ScriptRecorder implements ProcessObserver {
     const handlerTurn = lines.find(isOwn)?.turn;
     const lastOwn = lines.findLast((line) => isOwn(line) && line.turn === handlerTurn);
     // Attribute an error without a stack trace, such as a thrown string or a timeout, to the last line that
-    // ran.
-    const throwing = typeOf(message) === "error" ? lastOwn : undefined;
+    // ran. If a worker ran afterwards, the error may be the worker's.
+    const mayHaveThrown = lastOwn === lines.findLast(isOwn) || lastOwn?.statement.action === "jump";
+    const throwing = typeOf(message) === "error" && mayHaveThrown ? lastOwn : undefined;
     if (source === undefined)
       return lastOwn !== undefined && isReturn(lastOwn.statement) ? lastOwn : throwing;
     // If a handler replies by returning a value, `source` points to the start of the handler. Use the
