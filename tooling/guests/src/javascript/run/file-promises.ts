@@ -37,7 +37,10 @@ const HANDLE_METHODS = {
   datasync: "fdatasync",
 } as const;
 
-/** Node does not export the class, so only an instance reveals its methods. This file is certain to exist. */
+/**
+ * Node does not export the class, so only an instance reveals its methods. This file is certain to exist. Do not
+ * await this at the top level: V8 can abort the process if the thread is then terminated while it starts.
+ */
 export async function listRealHandleMethods(): Promise<readonly string[]> {
   const handle = await realPromises.open(fileURLToPath(import.meta.url));
   await handle.close();
