@@ -1,6 +1,6 @@
-/** Finds the write that removed something from the state that a wrong reply to `read` was built from. */
-import { typeOf } from "@gossip-glomers/history";
-import { type DraftLine, findEffect, isTruncated, type RunRecords } from "./drafts.ts";
+/** Finds the write that erased a value, or lowered a count, in the state behind a wrong reply to `read`. */
+import { isClient, isNode, typeOf } from "@gossip-glomers/history";
+import { type Draft, type DraftLine, findEffect, isTruncated, type RunRecords } from "./drafts.ts";
 import { type Origins, selectState } from "./origins.ts";
 
 /** Matches an entry of a printed map, in any of the languages: `"n1":2`, `n1: 2` or `"n1" => 2`. */
@@ -40,23 +40,33 @@ function findErasure(
   return stores.some(isBack) ? undefined : erasure;
 }
 
-/** Searches all nodes, because a node passes its lowered count on, and the others then merge it faithfully. */
+/**
+ * Finds the last merge that lowered a count. Searches all nodes, because a node passes its lowered count on, and
+ * the others then merge it faithfully.
+ */
 function findDecrease(
   sender: DraftLine,
   readers: readonly DraftLine[],
   run: RunRecords,
 ): DraftLine | undefined {
   const state = new Set(readers.flatMap(({ statement, draft }) => selectState(statement.reads, draft)));
+  const getSender = ({ message }: Draft): string => run.messages.get(message ?? -1)?.src ?? "";
+  // Skip timers and the lines that apply a client's delta, which may flush a total or subtract from it.
+  const forClients = run.drafts.filter((draft) => isClient(getSender(draft)));
+  const clientStatements = new Set(forClients.flatMap(({ counts }) => [...counts.keys()]));
   const isDecrease = (line: DraftLine): boolean =>
     line.order < sender.order &&
+    !clientStatements.has(line.statement) &&
     lowersNumber(line) &&
     selectState(line.statement.writes, line.draft).some((name) => state.has(name));
-  return run.drafts
+  const forPeers = run.drafts.filter((draft) => draft.message !== null && isNode(getSender(draft)));
+  return forPeers
     .flatMap(({ lines }) => lines.filter(isDecrease))
     .sort(byOrder)
     .at(-1);
 }
 
+/** A recording keeps only the printed form of a value, so this compares the numbers in that. */
 function lowersNumber({ before, values }: DraftLine): boolean {
   const after = values.find(({ name }) => name === before?.name)?.text;
   if (before === undefined || after === undefined || after === before.text) return false;

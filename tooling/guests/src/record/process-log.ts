@@ -298,7 +298,7 @@ export class ProcessLog {
       order: ++this.run.lineCount,
       at: this.run.now(),
       isSurplus: count > MAX_VISITS_PER_LINE,
-      isReplaceable: true,
+      isReplaceable: count > MAX_VISITS_PER_LINE,
       values: [],
       messages: NONE,
       facts: [],

@@ -106,9 +106,9 @@ function followFromWrite(
   const write = findWrite(witnesses, search) ?? findWrite(earlier, search);
   const senders = witnesses.flatMap(({ message }) => links.listSenders(message ?? -1));
   const inStory = [...senders.map(({ execution }) => execution), ...witnesses].reverse();
-  // These go first, so that they take the place of harmless executions of the same lines.
+  // A merge that lowered a count precedes the story's merges, which often changed nothing, and so replaces them.
   const lowering = executions.filter(({ lines }) => lines.some(lowersCount));
-  const path = extendPath([...lowering, ...(write === undefined ? [] : [write]), ...inStory], search, true);
+  const path = extendPath([...(write === undefined ? [] : [write]), ...lowering, ...inStory], search, true);
   const carriers = path.filter((carrier) => !repliers.includes(carrier));
   if (subject.key === undefined || write?.isWitness !== true)
     return { carriers, repliers, hasArrived: false };

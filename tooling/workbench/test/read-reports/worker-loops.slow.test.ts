@@ -27,7 +27,7 @@ async function report(file: string, args: readonly string[], edit = (source: str
   const passages = [...new Set(rows.map(({ passage }) => passage))].map((number) =>
     rows.flatMap(({ passage, text }) => (passage === number ? text : [])).join("\n"),
   );
-  return { out, marked, passages };
+  return { folder, out, marked, passages };
 }
 
 test.for(["queue_worker.py", "mailbox-worker.mjs"])(
@@ -112,7 +112,10 @@ serve({
   },
 );
 
-test("a reply is not attributed to the line at which a worker waits for its next job", async () => {
+test.for([
+  ["a reply", 'job.resolve({ type: "echo_ok", echo: "wrong" });'],
+  ["an error", 'job.reject("wrong");'],
+])("%s from a worker is not attributed to a line that waits for it or wakes it", async ([, settle]) => {
   const source = `import { serve } from "./maelstrom.mjs";
 const jobs = [];
 let wake = () => {};
@@ -120,20 +123,67 @@ async function work() {
   for (;;) {
     while (jobs.length === 0) await new Promise((resolve) => (wake = resolve));
     const job = jobs.shift();
-    job.resolve({ type: "echo_ok", echo: "wrong" });
+    ${settle}
   }
 }
 work();
 function ask(body) {
-  return new Promise((resolve) => {
-    jobs.push({ body, resolve });
+  return new Promise((resolve, reject) => {
+    jobs.push({ body, resolve, reject });
     wake();
   });
 }
 serve({ echo: ask });`;
-  const { out, passages } = await report("endless-retry.mjs", ["challenges", "1"], () => source);
-  expect(passages.join("\n"), out).toMatch(/job\.resolve/);
-  expect(passages.join("\n"), out).not.toMatch(/wake = resolve.*echo_ok \{/);
+  const { out, passages } = await report("endless-retry.mjs", ["challenges", "1", "--virtual"], () => source);
+  expect(passages.join("\n"), out).toMatch(/job\.re(solve|ject)/);
+  expect(passages.join("\n"), out).not.toMatch(/wake.*→ c\d/);
+});
+
+test("a timer that flushes a pending total is not taken for a merge that lowered it", async () => {
+  const source = `import { every, node, send, serve } from "./maelstrom.mjs";
+let total = 0;
+let unsent = 0;
+every(300, () => {
+  if (unsent === 0) return;
+  total += unsent;
+  for (const peer of node.peers) send(peer, { type: "news", delta: unsent });
+  unsent = 0;
+});
+serve({
+  add({ delta }) {
+    unsent += Math.min(delta, 3);
+    return { type: "add_ok" };
+  },
+  news({ delta }) {
+    total += delta;
+  },
+  read: () => ({ type: "read_ok", value: total + unsent }),
+});`;
+  const args = ["test", ...script("g-counter", 2, "0.2s n0 add 5")];
+  const { folder, out } = await report("endless-retry.mjs", args, () => source);
+  expect(readFileSync(join(folder, "store/latest/code.json"), "utf8"), out).not.toContain('"lowers"');
+});
+
+test("a negative delta does not take the place of the add that went wrong", async () => {
+  const source = `import { node, send, serve } from "./maelstrom.mjs";
+let total = 0;
+function apply(delta) {
+  total += Math.min(delta, 3);
+}
+serve({
+  add({ delta }) {
+    apply(delta);
+    for (const peer of node.peers) send(peer, { type: "news", delta });
+    return { type: "add_ok" };
+  },
+  news({ delta }) {
+    apply(delta);
+  },
+  read: () => ({ type: "read_ok", value: total }),
+});`;
+  const args = ["test", ...script("pn-counter", 2, "0.2s n0 add 3", "0.3s n0 add -1", "0.7s n1 add 5")];
+  const { out, passages } = await report("endless-retry.mjs", args, () => source);
+  expect(passages.join("\n"), out).toContain("total = 5 (was 2)");
 });
 
 test("the turn that took a value and never sent it is listed", async () => {
