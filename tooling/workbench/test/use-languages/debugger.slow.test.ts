@@ -71,6 +71,8 @@ async function debug(folder: string, args: readonly string[], lineNumber: number
   socket.onmessage = ({ data }: { data: string }) => {
     const { method, params } = JSON.parse(data);
     if (method === "Debugger.scriptParsed" && params.url === url) mapUrl = params.sourceMapURL;
+    // Node prints its address before it waits, and ignores this command until then.
+    if (method === "NodeRuntime.waitingForDebugger") send("Runtime.runIfWaitingForDebugger");
     if (method === "NodeRuntime.waitingForDisconnect") socket.close();
     if (method !== "Debugger.paused") return;
     const [{ functionName, location }] = params.callFrames;
@@ -80,7 +82,7 @@ async function debug(folder: string, args: readonly string[], lineNumber: number
   send("NodeRuntime.notifyWhenWaitingForDisconnect", { enabled: true });
   send("Debugger.enable");
   send("Debugger.setBreakpointByUrl", { url, lineNumber });
-  send("Runtime.runIfWaitingForDebugger");
+  send("NodeRuntime.enable");
   const [code] = await once(child, "exit");
   return { code, stops, mapUrl };
 }
