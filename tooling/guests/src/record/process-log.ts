@@ -48,7 +48,7 @@ export class ProcessLog {
   #stalls: Stall[] = [];
   #hasReceived = false;
   #segment = 0;
-  #firstSegmentOfTurn = 0;
+  #firstSegmentOfWakeup = 0;
   #thread: number | undefined;
   /** The line whose reply is being handled. */
   #request: DraftLine | undefined;
@@ -70,7 +70,7 @@ export class ProcessLog {
 
   /** Called before a timer fires, or input arrives. */
   beginTurn(): void {
-    this.#firstSegmentOfTurn = ++this.#segment;
+    this.#firstSegmentOfWakeup = ++this.#segment;
     this.#request = undefined;
   }
 
@@ -100,8 +100,8 @@ export class ProcessLog {
     if (loop?.turn === undefined || loop.origin?.owesReply) return undefined;
     const { turn } = loop;
     const place = placeInTurn(call, loop, statement, {
-      hasWaited: latest.segment < this.#firstSegmentOfTurn,
-      hasTurnWaited: turn.segment < this.#firstSegmentOfTurn,
+      hasWaited: latest.segment < this.#firstSegmentOfWakeup,
+      hasTurnWaited: turn.segment < this.#firstSegmentOfWakeup,
       cause,
       isReply: this.#request !== undefined,
     });
@@ -145,7 +145,7 @@ export class ProcessLog {
   findOngoing(call: RunningCall, statement: Statement, isWokenByTimer: boolean): Draft | undefined {
     const previous = call.latest ?? call.caller;
     if (previous === undefined) return undefined;
-    const isSameTurn = previous.segment >= this.#firstSegmentOfTurn;
+    const isSameTurn = previous.segment >= this.#firstSegmentOfWakeup;
     const hasStayed =
       previous.segment === this.#segment || (isSameTurn && isWokenByTimer && previous.draft.message === null);
     const isCalled = call.latest === undefined && (isSameTurn || previous.thread === this.#thread);
@@ -324,7 +324,7 @@ export class ProcessLog {
         if (headers.some(({ order }) => order > previous.order)) call.passes.delete(loop);
       }
     }
-    if (previous?.draft === draft && previous.segment < this.#firstSegmentOfTurn) {
+    if (previous?.draft === draft && previous.segment < this.#firstSegmentOfWakeup) {
       for (const statement of draft.counts.keys()) draft.counts.set(statement, 1);
       draft.latestSurplus?.clear();
       const count = Math.max(++passes.waitCount, countSharedPass(header));

@@ -1,4 +1,4 @@
-/** Chooses the turn in which a worker may have lost its work. A listing shows that turn, but never marks it. */
+/** Chooses the turn in which a worker may have lost its work. A listing includes it, but does not blame it. */
 import { bodyField, groupBy, isClient, typeOf } from "@gossip-glomers/history";
 import { type Draft, type DraftLine, holdsMissingValue, type RunRecords } from "./drafts.ts";
 import { hasInPayload } from "./interference/relevance.ts";

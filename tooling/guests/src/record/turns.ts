@@ -1,7 +1,7 @@
 /**
- * Keeps the turns of a loop that waits whole. A *worker* is such a loop that messages feed, through a queue, a
- * channel or a mailbox. A turn that a message wakes belongs to that message's execution. Any other turn is an
- * execution of its own, as a timer's tick is.
+ * Keeps each iteration of a waiting loop in one execution. A *worker* is a loop that messages feed, through a
+ * queue, a channel or a mailbox, and a *turn* is one of its iterations. A turn that a message wakes belongs to
+ * that message's execution. Any other turn is an execution of its own, as a timer's tick is.
  */
 import type { RunningCall } from "./calls.ts";
 import {
@@ -45,7 +45,8 @@ export function placeInTurn(
   // An idle worker has run only its loop's header, and the statement that waits for work.
   const hasWork = turn.hasWork || turn.header.statement.isOverChannel || turn.header.values.length > 0;
   const isBusy = hasWork || (isOwn && turn.draft.lines.length > 2);
-  // A function that the loop calls may have an event loop of its own, so it always follows its messages.
+  // A function that the loop calls may have an event loop of its own, so a new request can wake it
+  // even while the turn is busy.
   const isIdle = isNewTurn || (!isBlocked && (!isBusy || (call !== loop && !isReply && !isOwn)));
   const isWoken = hasWaited && cause !== undefined && cause !== turn.draft;
   if (isWoken && isIdle && (loop.isWorker || !isReply)) return "cause";
