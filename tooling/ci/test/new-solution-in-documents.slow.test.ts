@@ -1,5 +1,5 @@
 /**
- * Follows steps 1 to 4 of "Add a solution" in CONTRIBUTING.md. The commands come from the page. They run in a
+ * Follows steps 1 to 4 of "Add a solution" in development.md. The commands come from the page. They run in a
  * temporary workspace whose only package is the new one, so that they cannot change the checkout.
  */
 import { mkdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -68,7 +68,7 @@ const EDITS = [
   { file: "tsup.config.ts", code: "challenge()", from: /challenge\(\{.*\}\)/, to: "challenge()" },
 ];
 
-const page = documents.find(({ path }) => path === "CONTRIBUTING.md")?.text ?? "";
+const page = documents.find(({ path }) => path === "docs/internals/development.md")?.text ?? "";
 const recipe = page.split(/^#+ /m).find((section) => section.startsWith("Add a solution\n")) ?? "";
 const [, copyStep = "", manifestStep = "", sourceStep = "", checkStep = ""] = recipe.split(/^\d\. /m);
 
