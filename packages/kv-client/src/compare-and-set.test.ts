@@ -15,6 +15,13 @@ import { seqKv } from "./seq-kv.ts";
 const DISTINCT = { distinct: true };
 const UNKNOWN_OUTCOME = { code: 0, definite: false };
 
+type Tagged = { readonly ids: readonly string[]; readonly note?: string };
+
+/** Returns a value whose optional field is present, but undefined. */
+function tag(ids: readonly string[]): Tagged {
+  return Object.defineProperty({ ids }, "note", { value: undefined, enumerable: true });
+}
+
 /** A store in which key "k" holds 1. */
 function createFilledStore(): ReturnType<typeof createStore> {
   const store = createStore();
@@ -58,6 +65,25 @@ describe("with distinct", () => {
     const { node, requests, resultAfter } = await setUp(dropFirstCasReply());
     expect(await resultAfter(10_000, linKv(node).cas("k", 1, 2, DISTINCT))).toBeUndefined();
     expect(requests.map(({ type }) => type)).toEqual(["cas", "read"]);
+  });
+
+  test("a duplicated cas applies an update once, even if the value has an undefined field", async () => {
+    const store = createStore();
+    const { node, resultAfter } = await setUp((request, count) => {
+      if (count === 2) store(request);
+      return store(request);
+    });
+    const kv = linKv<Tagged>(node);
+    const update = kv.update("k", (current) => tag([...(current?.ids ?? []), "a"]), DISTINCT);
+    expect(await resultAfter(10_000, update)).toEqual({ ids: ["a"] });
+  });
+
+  test("after a lost request, a cas is resent even if `from` has an undefined field", async () => {
+    const store = createStore();
+    store({ type: "write", key: "k", value: { ids: [] } });
+    const { node, resultAfter } = await setUp((request, count) => (count === 1 ? undefined : store(request)));
+    const cas = linKv<Tagged>(node).cas("k", tag([]), tag(["a"]), DISTINCT);
+    expect(await resultAfter(10_000, cas)).toBeUndefined();
   });
 
   test("after a lost request, a read shows that the cas must be resent", async () => {

@@ -1,12 +1,12 @@
 /** Behaviour on the in-memory services that the scenarios of `model.test.ts` reach seldom, or do not check. */
 import type { Json } from "@gossip-glomers/protocol";
 import { TestRuntime, type WorldOptions } from "@gossip-glomers/protocol/testing";
+import { anySeed } from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type LinKv, linKv, lwwKv, type SeqKv, seqKv } from "../src/index.ts";
 import { setUp } from "./cluster.ts";
 
-const anySeed = fc.nat({ max: 1_000_000 });
 /** Each run simulates a whole cluster, so there are only a few. */
 const FEW_RUNS = { numRuns: 15 };
 

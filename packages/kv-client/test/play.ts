@@ -129,14 +129,17 @@ export async function play(scenario: KvScenario): Promise<History> {
   return history;
 }
 
-function connect(node: Node, { store, options, hasSchema }: KvScenario): Invoke {
+function connect(node: Node, { store, options, hasSchema, hasUndefinedFields }: KvScenario): Invoke {
   const kvOptions = { ...options, schema: hasSchema ? SCHEMA : undefined };
   const sequential = seqKv(node, kvOptions);
   const atomic = store === "seq-kv" ? sequential : linKv(node, kvOptions);
   const kv = store === "lww-kv" ? lwwKv(node, kvOptions) : atomic;
   const oracle = linTso(node, options);
+  const toArgument = (value: Json): Json => (hasUndefinedFields ? addUndefinedFields(value) : value);
   return (call, callOptions) => {
-    const { key, value, retry, distinct } = call;
+    const { retry, distinct } = call;
+    const key = toArgument(call.key);
+    const value = toArgument(call.value);
     // Leaving an option out tests its default.
     const casOptions = distinct ? { ...callOptions, distinct } : callOptions;
     function change(current: Json | undefined): Json {
@@ -151,17 +154,25 @@ function connect(node: Node, { store, options, hasSchema }: KvScenario): Invoke 
       case "write":
         return kv.write(key, value, retry ? { ...callOptions, retry } : callOptions);
       case "cas":
-        return kv.cas(key, call.expected ?? null, value, casOptions);
+        return kv.cas(key, toArgument(call.expected ?? null), value, casOptions);
       case "createIfAbsent":
         return atomic.createIfAbsent(key, value, casOptions);
       case "update":
-        return atomic.update(key, change, casOptions);
+        return atomic.update(key, change, casOptions).then((result) => JSON.parse(JSON.stringify(result)));
       case "sync":
         return sequential.sync(callOptions);
       case "timestamp":
         return oracle.timestamp(callOptions);
     }
   };
+}
+
+/** Returns a copy in which every object has one more field, which is undefined. */
+function addUndefinedFields(value: Json): Json {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(addUndefinedFields);
+  const fields = Object.entries(value).map(([name, field]) => [name, addUndefinedFields(field)]);
+  return Object.fromEntries([["note", undefined], ...fields]);
 }
 
 function classifyError(error: unknown): Outcome {

@@ -1,7 +1,14 @@
 /** Draws the scenarios of `model.test.ts`: a store, options, a faulty network, and a sequence of calls. */
 import { isDeepStrictEqual } from "node:util";
 import type { Json } from "@gossip-glomers/protocol";
-import { anyJson, drawScenario, type Fault, listNodeIds, type Scenario } from "@gossip-glomers/scenarios";
+import {
+  anyJson,
+  anySeed,
+  drawScenario,
+  type Fault,
+  listNodeIds,
+  type Scenario,
+} from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import type { ClientOptions } from "../src/index.ts";
 import type { LostStates } from "../src/testing/index.ts";
@@ -35,6 +42,8 @@ export interface KvScenario extends Scenario<Request> {
   readonly store: StoreName;
   readonly options: ClientOptions;
   readonly hasSchema: boolean;
+  /** Whether every object that a call passes has an optional field that is undefined, which JSON drops. */
+  readonly hasUndefinedFields: boolean;
   /**
    * If true, values never repeat, as `distinct` requires. If false, a few values are reused (the ABA
    * problem).
@@ -51,11 +60,12 @@ const anySettings = fc.record({
       deadlineMs: fc.constantFrom(300, 1_500, 10_000),
       attemptMs: fc.constantFrom(10, 50, 200),
       pauseMs: fc.constantFrom(0, 10, 200),
-      longestPauseMs: fc.constantFrom(5, 100, 3_000),
+      longestPauseMs: fc.constantFrom(1, 5, 100, 3_000),
     },
     { requiredKeys: [] },
   ),
   hasSchema: fc.boolean(),
+  hasUndefinedFields: fc.boolean(),
   areValuesUnique: fc.boolean(),
   errorRate: fc.constantFrom(0, 0.1, 0.5),
   lostStates: fc.constantFrom("wrapping", "clamped"),
@@ -94,7 +104,7 @@ export function drawResendingScenario(store: StoreName): fc.Arbitrary<KvScenario
     nodeId: fc.constantFrom(...nodeIds),
     method: fc.constantFrom("cas", "cas", "cas", "update"),
     key: fc.constant("key"),
-    value: fc.nat(),
+    value: fc.record({ id: fc.nat() }, { noNullPrototype: true }),
     from: fc.constant(undefined),
     mayResend: fc.constant(true),
     deadlineMs: fc.constant(undefined),
@@ -103,14 +113,16 @@ export function drawResendingScenario(store: StoreName): fc.Arbitrary<KvScenario
   const pauseMs = fc.constantFrom(1, 5, 20);
   return fc.record({
     nodeIds: fc.constant(nodeIds),
-    seed: fc.nat(1_000),
+    seed: anySeed,
     lossRate: fc.constant(0),
     slowRate: fc.constant(0.1),
+    maxFastLatencyMs: fc.constant(5),
     maxSlowLatencyMs: fc.constant(30),
     steps: fc.array(fc.record({ event, pauseMs }), { maxLength: 60, size: "max" }),
     store: fc.constant(store),
     options: fc.constant({ attemptMs: 2, pauseMs: 0 }),
     hasSchema: fc.constant(false),
+    hasUndefinedFields: fc.boolean(),
     areValuesUnique: fc.constant(true),
     errorRate: fc.constant(0),
     lostStates: fc.constant("clamped"),
@@ -141,14 +153,16 @@ export function drawBarrierScenario(): fc.Arbitrary<KvScenario> {
 
   return fc.record({
     nodeIds: fc.constant(listNodeIds(2)),
-    seed: fc.nat(1_000),
+    seed: anySeed,
     lossRate: fc.constant(0),
     slowRate: fc.constant(0),
+    maxFastLatencyMs: fc.constant(5),
     maxSlowLatencyMs: fc.constant(0),
     steps: fc.array(fc.constantFrom(true, true, false), { maxLength: 20, size: "max" }).map(listSteps),
     store: fc.constant("seq-kv"),
     options: fc.constant({}),
     hasSchema: fc.constant(false),
+    hasUndefinedFields: fc.boolean(),
     areValuesUnique: fc.constant(true),
     errorRate: fc.constant(0),
     lostStates: fc.constantFrom("wrapping", "clamped"),

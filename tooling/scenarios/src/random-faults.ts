@@ -7,6 +7,7 @@
  * Set `FAULT_RUNS=10000` to test more histories, or `FC_SEED` to test different ones.
  */
 import fc from "fast-check";
+import { anySeed } from "./scenarios.ts";
 
 const DEFAULT_RUNS = 100;
 const MAX_STEPS = 10;
@@ -88,7 +89,7 @@ function drawHistory(nodeCount: number): fc.Arbitrary<History> {
   // makes it race with timeouts.
   const pauseMs = fc.oneof(fc.nat(MAX_PAUSE_MS / 10), fc.nat(MAX_PAUSE_MS));
   const steps = fc.array(fc.record({ event, pauseMs }), { maxLength: MAX_STEPS });
-  return fc.record({ nodeIds: fc.constant(nodeIds), seed: fc.nat(1_000), steps, nodeId });
+  return fc.record({ nodeIds: fc.constant(nodeIds), seed: anySeed, steps, nodeId });
 }
 
 async function play<C extends Cluster>(subject: Subject<C>, history: History): Promise<Aftermath<C>> {

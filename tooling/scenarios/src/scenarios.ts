@@ -28,6 +28,7 @@ export interface Scenario<Event> {
   readonly lossRate: number;
   /** The share of messages that are slow, so that whole operations overtake them. */
   readonly slowRate: number;
+  readonly maxFastLatencyMs: number;
   readonly maxSlowLatencyMs: number;
   readonly steps: readonly Step<Event>[];
 }
@@ -52,7 +53,8 @@ interface Shape<Event> {
 /** A calm period must include a heartbeat, because heartbeats tell a node that a partition has healed. */
 export const CALM_MS = 15_000;
 
-const MAX_FAST_LATENCY_MS = 5;
+/** Without latency, whole operations start and end at one instant, so code cannot order them by time. */
+const anyMaxFastLatencyMs = fc.constantFrom(0, 5, 5);
 
 /**
  * Limits shrinking, which would take minutes, because removing a step changes how all later messages are
@@ -83,6 +85,13 @@ export const anyJson: fc.Arbitrary<Json> = fc.oneof(
   fc.jsonValue({ maxDepth: 2 }).map((value): Json => JSON.parse(JSON.stringify(value))),
 );
 
+/** Seeds as users choose them: a small number, a value of `Date.now()`, or any safe integer. */
+export const anySeed: fc.Arbitrary<number> = fc.oneof(
+  fc.nat(1_000),
+  fc.integer({ min: Date.UTC(2020, 0), max: Date.UTC(2040, 0) }),
+  fc.maxSafeInteger(),
+);
+
 export function listNodeIds(count: number): string[] {
   return Array.from({ length: count }, (_, index) => `n${index}`);
 }
@@ -108,9 +117,10 @@ export function drawScenario<Event>(shape: Shape<Event>): fc.Arbitrary<Scenario<
   const { nodeIds, event, maxSteps, pauseMs, maxSlowLatencyMs } = shape;
   return fc.record({
     nodeIds: fc.constant(nodeIds),
-    seed: fc.nat(1_000),
+    seed: anySeed,
     lossRate: fc.constantFrom(0, 0, 0.05, 0.2, 0.3),
-    slowRate: fc.constantFrom(0, 0.1, 0.3, 0.6),
+    slowRate: fc.constantFrom(0, 0, 0.1, 0.3, 0.6, 1),
+    maxFastLatencyMs: anyMaxFastLatencyMs,
     maxSlowLatencyMs,
     steps: fc.array(fc.record({ event, pauseMs }), { maxLength: maxSteps, size: "max" }),
   });
@@ -134,9 +144,10 @@ export function drawLastCopyScenario<Event>(shape: LastCopyShape<Event>): fc.Arb
   const episode = shuffledIds.chain((roles) => drawLastCopyEpisode({ ...shape, nodeIds: roles }));
   return fc.record({
     nodeIds: fc.constant(nodeIds),
-    seed: fc.nat(1_000),
+    seed: anySeed,
     lossRate: fc.constantFrom(0, 0, 0, 0.1),
     slowRate: fc.constantFrom(0, 0, 0.2),
+    maxFastLatencyMs: anyMaxFastLatencyMs,
     maxSlowLatencyMs: fc.constant(600),
     steps: fc.array(episode, { minLength: 1, maxLength: 2 }).map((episodes) => episodes.flat()),
   });
@@ -219,9 +230,9 @@ export class FaultyNetwork {
   };
 
   readonly latencyMs = (): number => {
-    const { slowRate, maxSlowLatencyMs } = this.#scenario;
+    const { slowRate, maxFastLatencyMs, maxSlowLatencyMs } = this.#scenario;
     const isSlow = !this.isCalm && this.#dice.random() < slowRate;
-    return this.#dice.random() * (isSlow ? maxSlowLatencyMs : MAX_FAST_LATENCY_MS);
+    return this.#dice.random() * (isSlow ? maxSlowLatencyMs : maxFastLatencyMs);
   };
 
   duplicates(route: Route, duplicateRate: number): boolean {

@@ -1,3 +1,4 @@
+import { anySeed } from "@gossip-glomers/scenarios";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { message } from "../definition.ts";
@@ -120,7 +121,7 @@ test("a NaN delay throws, and does not corrupt the clock", async () => {
 
 test("jitter varies the intervals within its bounds", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.nat(1000), fc.double({ min: 0, max: 1, noNaN: true }), async (seed, jitter) => {
+    fc.asyncProperty(anySeed, fc.double({ min: 0, max: 1, noNaN: true }), async (seed, jitter) => {
       const { node, world } = await probe(() => {}, { seed });
       const times = [0];
       node.every(100, () => void times.push(world.now), { jitter });

@@ -1,3 +1,4 @@
+import { anySeed } from "@gossip-glomers/scenarios";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type CreateService, connect, type ServiceClient } from "../../test/service-client.ts";
@@ -140,8 +141,6 @@ describe("seq-kv", () => {
   function drawsForWrites(count: number): readonly number[] {
     return Array.from({ length: count }, () => 0);
   }
-
-  const anySeed = fc.integer({ min: 0, max: 2 ** 31 });
 
   describe("for any seed", () => {
     const step = fc.record({ src: fc.constantFrom("n0", "n1", "n2"), reads: fc.boolean() });

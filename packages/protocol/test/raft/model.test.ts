@@ -105,7 +105,7 @@ class Run {
     });
     for (const [index, id] of nodeIds.entries()) {
       const disk = new Disk();
-      const nodeSeed = seed * nodeIds.length + index;
+      const nodeSeed = (seed % 2 ** 32) * nodeIds.length + index;
       const node = new TestNode(this.#world, id, (self) => this.#setUp(self, id, disk), nodeSeed, {
         logLevel: "error",
       });
