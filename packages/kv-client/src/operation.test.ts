@@ -1,4 +1,6 @@
 import type { Json } from "@gossip-glomers/protocol";
+import { anySeed, checkScenarios } from "@gossip-glomers/scenarios";
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   alwaysCrash,
@@ -139,6 +141,19 @@ describe("backoff", () => {
       expect(pause).toBeLessThanOrEqual(Math.min(50 * 2 ** index, 1_000));
     }
     expect(Math.max(...pauses)).toBeGreaterThan(500);
+  });
+
+  test("no pause exceeds longestPauseMs, even if that is below pauseMs or its default", async () => {
+    const anyOptions = fc.record(
+      { pauseMs: fc.constantFrom(5, 500), longestPauseMs: fc.constantFrom(1, 20, 200) },
+      { requiredKeys: ["longestPauseMs"] },
+    );
+    await checkScenarios(fc.tuple(anySeed, anyOptions), 20, async ([seed, options]) => {
+      const { node, arrivalTimes, resultAfter } = await setUp(alwaysCrash, { seed });
+      await resultAfter(10 * options.longestPauseMs, linKv(node, options).read("k"));
+      expect(arrivalTimes.length).toBeGreaterThan(1);
+      expect(Math.max(...intervalsBetween(arrivalTimes))).toBeLessThanOrEqual(options.longestPauseMs);
+    });
   });
 
   test("a long pause is shortened to leave time for the next attempt", async () => {
