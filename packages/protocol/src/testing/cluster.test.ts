@@ -1,3 +1,5 @@
+import { anySeed } from "@gossip-glomers/scenarios";
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Definition, message } from "../definition.ts";
 import { broadcast } from "../generated/contracts.ts";
@@ -56,6 +58,15 @@ describe("a cluster", () => {
     };
     expect(await run(1)).toBe(await run(1));
     expect(await run(1)).not.toBe(await run(2));
+  });
+
+  test("gives each node its own random numbers, for any seed", async () => {
+    await fc.assert(
+      fc.asyncProperty(anySeed, async (seed) => {
+        const { nodes } = await cluster(() => {}, { seed });
+        expect(new Set(nodes.map(({ runtime }) => runtime.random())).size).toBe(nodes.length);
+      }),
+    );
   });
 
   test("lists its nodes in the error for an unknown ID", async () => {

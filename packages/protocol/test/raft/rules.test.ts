@@ -1,6 +1,8 @@
 /** The rules of the example Raft that the random faults of `model.test.ts` seldom reach. */
 import { kafka, linKvWorkload, type Node, txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
+import { anySeed, checkScenarios } from "@gossip-glomers/scenarios";
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { serveKafka } from "../../examples/raft/kafka.ts";
 import { serveLinKv } from "../../examples/raft/lin-kv.ts";
@@ -390,6 +392,18 @@ test("a committed offset never decreases", async () => {
   await node.request("c2", kafka.commit_offsets, { offsets: { k: 3 } });
   const listed = await node.request("c2", kafka.list_committed_offsets, { keys: ["k", "other"] });
   expect(listed).toEqual({ offsets: { k: 5 } });
+});
+
+test("a cluster elects a leader, whatever its seed and with or without latency", async () => {
+  await checkScenarios(
+    fc.record({ seed: anySeed, latencyMs: fc.constantFrom(0, 5, 50) }),
+    20,
+    async (options) => {
+      const { node, advance } = await cluster((self) => serve(self), options);
+      await advance(5000);
+      expect(await node("n0").request("c1", write, { key: "x", value: 1 })).toEqual({});
+    },
+  );
 });
 
 test("a transaction sees the one that another node has just acknowledged", async () => {
