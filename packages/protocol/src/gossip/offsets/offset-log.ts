@@ -8,7 +8,8 @@
  * Neither has messages of its own: both read the version vectors that the gossip carries anyway.
  */
 import { checkOptions, type OptionRules } from "../../check-options.ts";
-import { RpcError } from "../../error/rpc-error.ts";
+import { isRpcError, RpcError } from "../../error/rpc-error.ts";
+import { toText } from "../../log/describe-error.ts";
 import type { Json } from "../../message.ts";
 import type { Node } from "../../node/node.ts";
 import type { Delta, StateMachine } from "../anti-entropy.ts";
@@ -24,6 +25,8 @@ export interface OffsetLogOptions extends GossipLogOptions {
    * Reports whether this node is starting for the first time. If so, the node can append without hearing from
    * its peers. The log calls this function once, and allows no append until it resolves. Across all restarts
    * of a node, only the first call to resolve may return true.
+   *
+   * The function must retry without a deadline. If it rejects, the node cannot append until it restarts.
    */
   readonly isFirstStart?: (() => Promise<boolean>) | undefined;
 }
@@ -61,6 +64,7 @@ export class OffsetLog<T extends Json> extends GossipLog<T> {
 
   /**
    * Appends an entry, applies it locally, and returns its offset. It is replicated in the background.
+   * The log does not copy `value`, so neither the caller nor `apply` may change it: replicas would diverge.
    * @throws {RpcError} `temporarily-unavailable` (11) unless `canAppend`
    */
   override append(value: T): number {
@@ -102,7 +106,22 @@ export class OffsetLog<T extends Json> extends GossipLog<T> {
     super.beginGossip();
     const isFirstStart = this.#isFirstStart;
     if (isFirstStart === undefined || this.peers.length === 0) this.recovery.begin(false);
-    else this.node.after(0, async () => this.recovery.begin(await isFirstStart()));
+    else this.node.after(0, () => this.#beginRecovery(isFirstStart));
+  }
+
+  async #beginRecovery(isFirstStart: () => Promise<boolean>): Promise<void> {
+    try {
+      this.recovery.begin(await isFirstStart());
+    } catch (error) {
+      // Do not treat a failure as false. The node would append without a record of this start, so its next
+      // start would count as the first.
+      this.node.log.error(
+        `isFirstStart failed, so this node can no longer append: ${toText(error)}. ` +
+          "Make isFirstStart retry without a deadline.",
+      );
+      // Any error other than a failed call is a bug, which the node reports with its stack.
+      if (!isRpcError(error)) throw error;
+    }
   }
 
   /** A push makes a peer report its version vector, which recovery waits for. */

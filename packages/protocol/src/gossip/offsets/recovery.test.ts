@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createOffsetLogCluster, type LogCluster, type LogNode } from "../../../test/log-cluster.ts";
+import { RpcError } from "../../error/rpc-error.ts";
 import { seededRandom } from "../../testing/seeded-random.ts";
 import { Replica } from "../anti-entropy.ts";
 import { Clock } from "../clock.ts";
@@ -95,6 +96,20 @@ test.each([
     expect(node("n1").log.canAppend).toBe(canAppend);
   },
 );
+
+test.each([
+  { failure: "times out", error: RpcError.timeout("no reply"), isBug: false },
+  { failure: "has a bug", error: new TypeError("no such function"), isBug: true },
+])("if isFirstStart $failure, the node logs that it can no longer append", async ({ error, isBug }) => {
+  const isFirstStart = (): Promise<boolean> => Promise.reject(error);
+  const { node, advance } = await createOffsetLogCluster(2, { ...OPTIONS, isFirstStart });
+  await advance(5_000);
+  const { log, testNode } = node("n1");
+  const logged = testNode.logged.map(({ line }) => line).join("\n");
+  expect(log.canAppend).toBe(false);
+  expect(logged).toContain(`this node can no longer append: ${error.message}`);
+  expect(logged.includes("A timer's task failed")).toBe(isBug);
+});
 
 test("a node without peers does not wait for isFirstStart", async () => {
   const isFirstStart = (): Promise<boolean> => new Promise(() => {});
