@@ -5,7 +5,7 @@ import { cluster, type SentMessage, TestRuntime } from "@gossip-glomers/protocol
 import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/scenarios";
 import { test } from "vitest";
 import { checkHistory, chooseDelta, type Operation } from "../test/model.ts";
-import { type CounterScenario, type Request, scenarios } from "../test/scenario.ts";
+import { type CounterScenario, instantScenarios, type Request, scenarios } from "../test/scenario.ts";
 import { createServer } from "./index.ts";
 
 /** The timeout of Maelstrom's clients. */
@@ -13,6 +13,12 @@ const CLIENT_TIMEOUT_MS = 5_000;
 
 test("every reply keeps the guarantees, under any delays, losses, duplicates and restarts", async () => {
   await checkScenarios(scenarios, 60, async (scenario) => {
+    checkHistory(await play(scenario), scenario.options.maxStale);
+  });
+});
+
+test("every reply keeps the guarantees if many requests start and end at the same instant", async () => {
+  await checkScenarios(instantScenarios, 20, async (scenario) => {
     checkHistory(await play(scenario), scenario.options.maxStale);
   });
 });
@@ -70,7 +76,8 @@ async function play(scenario: CounterScenario): Promise<Operation[]> {
   world.attach("c1", ({ body }) => {
     const op = history[Number(body.in_reply_to)];
     const error = body.type === "error" ? Number(body.code) : undefined;
-    if (op !== undefined) op.reply = { at: world.now, error, value: Number(body.value) };
+    if (op !== undefined)
+      op.reply = { at: world.now, startedCount: history.length, error, value: Number(body.value) };
   });
 
   function send(request: Request): void {

@@ -27,7 +27,15 @@ export interface Operation {
   isUndisturbed: boolean;
   /** Whether the node was restarted before it replied. */
   isInterrupted: boolean;
-  reply?: { readonly at: number; readonly error: number | undefined; readonly value: number };
+  reply?: Reply;
+}
+
+interface Reply {
+  readonly at: number;
+  /** How many operations had started before this reply. It orders events that have the same time. */
+  readonly startedCount: number;
+  readonly error: number | undefined;
+  readonly value: number;
 }
 
 /** Returns the next add's delta: the next power of three, or 0 after `MAX_ADDS` adds. */
@@ -42,6 +50,13 @@ export function checkHistory(history: readonly Operation[], maxStaleMs: number):
   const reads = history.filter((op) => op.kind === "read" && hasSucceeded(op));
 
   for (const read of reads) {
+    const index = history.indexOf(read);
+    function isDue({ nodeId, reply }: Operation): boolean {
+      if (reply === undefined) return false;
+      if (nodeId === read.nodeId || maxStaleMs === 0) return reply.startedCount <= index;
+      return reply.at + maxStaleMs < read.startedAt;
+    }
+
     let sum = 0;
     for (const add of adds) {
       const count = countIn(read, add);
@@ -51,8 +66,6 @@ export function checkHistory(history: readonly Operation[], maxStaleMs: number):
         ensure(add.startedAt <= getEnd(read) && !wasRefused(add), "only a requested add counts", add, read);
         continue;
       }
-      const isDue = (earlier: Operation): boolean =>
-        getEnd(earlier) + (earlier.nodeId === read.nodeId ? 0 : maxStaleMs) < read.startedAt;
       ensure(
         !(hasSucceeded(add) && isDue(add)),
         "a read has its node's adds, and all older than maxStale",

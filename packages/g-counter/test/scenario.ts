@@ -61,6 +61,14 @@ export const scenarios: fc.Arbitrary<CounterScenario> = fc
     return fc.tuple(scenario, anySettings).map(([drawn, settings]) => ({ ...drawn, ...settings }));
   });
 
+/** Scenarios without latency or pauses, in which the clock stands still until a fault delays a request. */
+export const instantScenarios: fc.Arbitrary<CounterScenario> = scenarios.map((scenario) => ({
+  ...scenario,
+  slowRate: 0,
+  maxFastLatencyMs: 0,
+  steps: scenario.steps.map(({ event }) => ({ event, pauseMs: 0 })),
+}));
+
 function drawEvent(nodeIds: readonly string[]): fc.Arbitrary<Request | Fault> {
   const nodeId = fc.constantFrom(...nodeIds);
   return fc.oneof(
