@@ -57,12 +57,13 @@ const EFFICIENT_BROADCAST: Pick<Task, "details" | "conditions"> = {
 };
 
 const LOG_RULES = [
-  "Within a log, a later message gets a higher offset. Offsets may have gaps. A `poll` request has a starting offset for each key, and returns `[offset, message]` pairs in order, from that offset on. The reply may stop before the end of a log, and may omit a key that has no messages.",
+  "Within a log, a later message should get a higher offset, but the test checks this only among the sends of one client. Offsets may have gaps. A `poll` request has a starting offset for each key, and returns `[offset, message]` pairs in order, from that offset on. The reply may stop before the end of a log, and may omit a key that has no messages.",
   "To *commit* an offset is to record that a client has processed the log up to that offset. `list_committed_offsets` returns the committed offset for each key that has one.",
 ];
 
 const LOG_CONDITIONS = [
   "No two messages in a log get the same offset, and all replies agree on which message is at each offset.",
+  "When one client sends two messages to a log, the later one gets a higher offset.",
   "A poll never skips a message, and every node eventually returns every acknowledged message.",
   "Once a node has acknowledged a commit for a key, its `list_committed_offsets` replies include an offset for that key.",
 ];
