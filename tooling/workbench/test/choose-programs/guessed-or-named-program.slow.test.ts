@@ -304,3 +304,39 @@ it.each([["challenges", "1"], ["test"], ["sweep", "-w", "echo"]])(
     expect(code).toBe(254);
   },
 );
+
+describe("in a workspace of solutions, challenges", () => {
+  function createWorkspace(packageName: string): string {
+    return createProject({
+      "glomers.json": JSON.stringify({ solutions: true, parts: { 1: { module: "packages/echo" } } }),
+      "packages/echo/package.json": JSON.stringify({ name: packageName, exports: "./server.mjs" }),
+      "packages/echo/server.mjs": writeServer("echo"),
+      "packages/echo/attempts/wrong.mjs": writeServer('"wrong"'),
+      "mine.mjs": writeServer('"wrong"'),
+    });
+  }
+
+  function writeServer(reply: string): string {
+    return `export const server = (node) => node.on("echo", ({ echo }) => ({ echo: ${reply} }));`;
+  }
+
+  async function findDefaultOrigin(path: string): Promise<string> {
+    const { out } = await glomers(path, "challenges", "1", "--virtual", "--json");
+    return JSON.parse(out).tests[0].program.origin;
+  }
+
+  const ATTEMPT = "packages/echo/attempts/wrong.mjs";
+
+  it.each([
+    ["forgets our attempt", "@gossip-glomers/echo", [ATTEMPT], "solutions"],
+    ["remembers a user's program", "@gossip-glomers/echo", ["mine.mjs"], "remembered"],
+    ["keeps a user's program after our attempt", "@gossip-glomers/echo", ["mine.mjs", ATTEMPT], "remembered"],
+    ["remembers an attempt in a user's own package", "my-echo", [ATTEMPT], "remembered"],
+  ])("%s", async (_, packageName, modules, origin) => {
+    const path = createWorkspace(packageName);
+    for (const module of modules) {
+      expect((await glomers(path, "challenges", "1", "--module", module)).code).toBe(1);
+    }
+    expect(await findDefaultOrigin(path)).toBe(origin);
+  });
+});

@@ -7,6 +7,7 @@ import { printChoice } from "../../program/describe-program.ts";
 import { isWithin } from "../../program/files/project-files.ts";
 import { guessProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
+import { isInOurSolution } from "../../program/find/our-solutions.ts";
 import { rememberPrograms } from "../../program/find/remembered.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { getGoal } from "../part-options.ts";
@@ -21,6 +22,8 @@ export async function rememberIfNamed(
 ): Promise<void> {
   const hasNewBuild = context.argv.some((word) => /^--build(=|$)/.test(word));
   if (program.origin !== "named" && !hasNewBuild) return;
+  // The write-ups run attempts that fail on purpose. A later command without a flag must not pick one of them.
+  if (isInOurSolution(program.path)) return;
   // Do not remember a program that fails to load. The next command would pick it by default and fail too.
   if (program.language !== null && !(await canLoad(program))) return;
   await rememberProgram({ program, parts: selectPartsToRemember(program, parts, context) }, context);

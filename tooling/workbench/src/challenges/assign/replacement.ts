@@ -13,6 +13,7 @@ import type { Context } from "../../cli/context.ts";
 import { formatSubject } from "../../program/describe-program.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
+import { isInOurSolution } from "../../program/find/our-solutions.ts";
 import { addToRecord, locateRecord, type RememberedProgram } from "../../program/find/remembered.ts";
 import { findModulePath } from "../../program/resolve-subject.ts";
 import { detectLanguage } from "../../program/runtimes/detect.ts";
@@ -90,7 +91,8 @@ async function compareChoices({ program, parts }: Naming, place: Place): Promise
   if (subject === undefined) return null;
 
   const undone = after.withRemembered(addToRecord(listRecordEntries(parts, subject), record));
-  const isRestored = (await listReplaced(undone)).length === 0;
+  const canRemember = !isInOurSolution(resolve(place.directory, subject.file));
+  const isRestored = canRemember && (await listReplaced(undone)).length === 0;
   const undo: Undo = isRestored ? { by: "naming", ids, subject } : deletion;
   return { ids: replaced.map(({ id }) => id), kind, undo };
 }

@@ -56,6 +56,10 @@ export function isSolutionManifest(text: string): boolean {
   return hasOurScope || getField(manifest, "glomers") !== undefined;
 }
 
+export function readPackageName(text: string): unknown {
+  return getField(parseOrNull(text), "name");
+}
+
 function parseOrNull(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -7,9 +7,10 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { dirname, isAbsolute, join } from "node:path";
+import { dirname, isAbsolute, join, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
+import { isInOurSolution } from "./our-solutions.ts";
 
 type Place = Pick<Context, "directory" | "env">;
 
@@ -20,11 +21,17 @@ export interface RememberedProgram {
   readonly subject: Subject;
 }
 
-/** Returns the programs newest first, or none if the file is missing or corrupt. */
+/**
+ * Returns the programs newest first, or none if the file is missing or corrupt. Skips our own solutions, which
+ * a file from an older release may list.
+ */
 export function listRememberedPrograms(place: Place): readonly RememberedProgram[] {
   try {
     const programs: unknown = JSON.parse(readFileSync(locateRecord(place), "utf8")).programs;
-    return Array.isArray(programs) ? programs.filter(isRememberedProgram) : [];
+    if (!Array.isArray(programs)) return [];
+    return programs
+      .filter(isRememberedProgram)
+      .filter(({ subject }) => !isInOurSolution(resolve(place.directory, subject.file)));
   } catch {
     return [];
   }

@@ -1,0 +1,23 @@
+import { join } from "node:path";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { expect, it } from "vitest";
+import { listRememberedPrograms, type RememberedProgram, rememberPrograms } from "./remembered.ts";
+
+function createEntry(row: string, file: string): RememberedProgram {
+  return { row, workload: "broadcast", subject: { kind: "module", file, args: [] } };
+}
+
+it("a stored choice of one of our solutions is ignored, and a user's is not", () => {
+  const directory = createProject({
+    "packages/broadcast/package.json": JSON.stringify({ name: "@gossip-glomers/broadcast" }),
+    "packages/mine/package.json": JSON.stringify({ name: "mine" }),
+  });
+  const place = { directory, env: { XDG_STATE_HOME: join(directory, ".state") } };
+  const own = createEntry("3a", "packages/mine");
+  const ours = [
+    createEntry("3b", "packages/broadcast"),
+    createEntry("3c", "packages/broadcast/src/parts/3c.ts"),
+  ];
+  rememberPrograms([own, ...ours], place);
+  expect(listRememberedPrograms(place)).toEqual([own]);
+});
