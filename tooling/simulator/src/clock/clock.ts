@@ -10,6 +10,8 @@ export interface Scheduled {
 }
 
 export interface Clock {
+  /** Whether time passes while callbacks run, so that they can be late. */
+  readonly isRealTime?: boolean;
   /** The time since the run began. Monotonic. */
   now(): Nanoseconds;
 

@@ -16,6 +16,7 @@ const realClearTimeout = clearTimeout;
 const MAX_DELAY_MS = 2 ** 31 - 1;
 
 export class WallClock implements Clock {
+  readonly isRealTime = true;
   readonly #origin = performanceNow();
   readonly #timers = new TimerQueue(() => this.#disarm());
   #timeout: ReturnType<typeof setTimeout> | null = null;

@@ -70,8 +70,21 @@ export class Mailbox {
       const { at, message } = queued;
       if (this.#handler.shouldDrop(message)) continue;
       this.#inFlight = queued;
-      this.#deliveryTimer = this.#clock.schedule(at, () => this.#deliver(message));
+      this.#deliveryTimer = this.#clock.schedule(at, () => this.#deliverBacklog(message));
       return;
+    }
+  }
+
+  /**
+   * In real time, also delivers the messages that are overdue. One turn of the event loop can read many
+   * messages from the nodes. If it delivered only one, the queue would grow for as long as we are busy.
+   */
+  #deliverBacklog(first: Envelope): void {
+    const now = this.#clock.now();
+    this.#deliver(first);
+    while (this.#clock.isRealTime && this.#inFlight !== null && this.#inFlight.at < now) {
+      this.#deliveryTimer?.cancel();
+      this.#deliver(this.#inFlight.message);
     }
   }
 
