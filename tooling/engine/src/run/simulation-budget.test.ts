@@ -64,6 +64,16 @@ describe("an official test", () => {
     expect(findEnd(OFFICIAL_TEST, { perSecond })?.second).toBe(8);
   });
 
+  it("ends before it reaches the output limit, although the rest is within the budget", () => {
+    const meter = new BudgetMeter({ ...BUDGET, megabytes: 250 }, OFFICIAL_TEST);
+    const message = { id: 0, src: "n0", dest: "n1", body: "x".repeat(13 * 2 ** 20) };
+    const reasons = [0, 1e9].map((at) => meter.record(createSendEvent(at, message, undefined)));
+    expect(reasons).toEqual([
+      null,
+      "At this rate the run sends 261 MB, and virtual time can hold only 256 MB.",
+    ]);
+  });
+
   it("stays if what grows is the retries during a partition", () => {
     const perSecond = (second: number) => (second < 12 ? 30 * (second + 1) : 0);
     expect(findEnd(OFFICIAL_TEST, { perSecond, isDropped: true })).toBeNull();

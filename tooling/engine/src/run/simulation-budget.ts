@@ -38,6 +38,9 @@ export interface SimulationBudget {
   readonly timersPerSecond?: number;
 }
 
+/** A run in virtual time ends when its nodes have printed this much, because the trace is kept in memory. */
+export const MAX_MEGABYTES_PER_RUN = 256;
+
 /** The run length that gets the full budget. A shorter run gets a proportional share. */
 const BUDGET_SECONDS = 30;
 
@@ -166,9 +169,11 @@ export class BudgetMeter {
     const messagesUntilEnd = (maxMessages ?? Number.POSITIVE_INFINITY) - this.#serverMessages;
     const reachedShare = messages > messagesUntilEnd ? messagesUntilEnd / messages : 1;
     const megabytes = (this.#projectRest("bytes", now) * reachedShare) / BYTES_PER_MEGABYTE;
-    return megabytes > this.#budget.megabytes
-      ? describeExcess(megabytes, this.#budget.megabytes, "MB")
-      : null;
+    if (megabytes > this.#budget.megabytes) return describeExcess(megabytes, this.#budget.megabytes, "MB");
+    // Do not wait for the run to reach the output limit, where its trace takes the most memory.
+    const totalMegabytes = this.#total.bytes / BYTES_PER_MEGABYTE + megabytes;
+    if (totalMegabytes <= MAX_MEGABYTES_PER_RUN) return null;
+    return `At this rate the run sends ${format(totalMegabytes)} MB, and virtual time can hold only ${MAX_MEGABYTES_PER_RUN} MB.`;
   }
 
   #projectRest(measure: Measure, now: number): number {

@@ -1,4 +1,5 @@
 /** One output stream of a guest: splits it into lines, and detects a flood. */
+import { MAX_MEGABYTES_PER_RUN } from "@gossip-glomers/engine/data";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { DEFAULT_RATE_LIMIT, LineSplitter, quoteLine, RateLimiter } from "@gossip-glomers/simulator/host";
 
@@ -13,7 +14,6 @@ export const MAX_LINE_LENGTH: number = 2 ** 25;
  * Too much stderr only causes a warning.
  */
 const MAX_LINES_PER_RUN = 1_500_000;
-const MAX_MEGABYTES_PER_RUN = 256;
 
 export class OutputQuota {
   #lines = 0;
