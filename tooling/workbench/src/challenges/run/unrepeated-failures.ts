@@ -43,9 +43,11 @@ export function keepReplacedRuns(
     }));
   });
   if (replaced.length === 0) return [];
-  function describeFailure({ run, evidence }: MadeAttempt): Failure {
+  function describeFailure({ run, evidence, firstFinding }: MadeAttempt): Failure {
     const isOwnFinding = evidence.problem !== null && evidence.violation === undefined;
-    const finding = isOwnFinding ? describeRun(run, null, directory).findings[0] : undefined;
+    const finding = isOwnFinding
+      ? (firstFinding ?? describeRun(run, null, directory).findings[0])
+      : undefined;
     return finding ?? describeShortfall(part, evidence);
   }
   const failures = replaced.map(({ failed, cause, isUnsettled }) => ({
