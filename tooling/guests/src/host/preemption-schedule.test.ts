@@ -47,3 +47,9 @@ test("a node that spins is not preempted until it idles, so that its storm stays
   for (let trip = 1; trip <= 50; trip++) expect(schedule.plan(trip * 0.2 * NS_PER_MS, SITE_COUNT)).toBeNull();
   expect(schedule.plan(12 * NS_PER_MS, SITE_COUNT)).not.toBeNull();
 });
+
+test("a program gets an extra pause while it rests from a random one, but not from an extra one", () => {
+  const schedule = createSchedule(20);
+  schedule.notePause(NS_PER_MS, 10);
+  expect([20, 100, 101].map((ms) => schedule.planExtra(ms * NS_PER_MS))).toEqual([20, null, 20]);
+});

@@ -48,6 +48,7 @@ export class PreemptionSchedule {
    * during setup would delay all operations.
    */
   #restsUntil: Nanoseconds = 0;
+  #extraRestsUntil: Nanoseconds = 0;
   #lastResumedAt: Nanoseconds = 0;
   #resumesInSeries = 0;
 
@@ -68,6 +69,16 @@ export class PreemptionSchedule {
     do steps = random.integer(Math.max(siteCount, 1));
     while (random.integer(steps + STEP_BIAS) >= STEP_BIAS);
     return { steps, locks: random.integer(LOCK_CHOICES), pauseMs: 1 + random.integer(this.#maxPauseMs) };
+  }
+
+  /**
+   * Plans a pause that the program asks for, and returns its length, or null if it is not allowed now. Such
+   * pauses have their own cooldown, because a busy node spends most of its time in that of the random pauses.
+   */
+  planExtra(now: Nanoseconds): number | null {
+    if (this.#isSpinning || now <= this.#extraRestsUntil) return null;
+    this.#extraRestsUntil = now + (1 + REST_PER_PAUSE) * this.#maxPauseMs * NS_PER_MS;
+    return this.#maxPauseMs;
   }
 
   get #isSpinning(): boolean {

@@ -18,6 +18,7 @@ const CALLS = {
   reportPreemption: FIRST_INSTRUMENTATION_CALL + 4,
   findCaller: FIRST_INSTRUMENTATION_CALL + 5,
   record: FIRST_INSTRUMENTATION_CALL + 6,
+  planExtraPause: FIRST_INSTRUMENTATION_CALL + 7,
 } as const;
 
 /** The byte offsets of the fields of `Host` in hooks.go. */
@@ -106,6 +107,11 @@ class HooksHost implements Instrumentation {
         this.#process.memory.writeInt64(this.#address + FIELDS.now, Math.floor(system.now()));
         buffer[FIELDS.isRecording] = this.#recorder === undefined ? 0 : 1;
         break;
+      case CALLS.planExtraPause: {
+        const pauseMs = this.#schedule.planExtra(system.now());
+        this.#plannedPauseMs = pauseMs ?? this.#plannedPauseMs;
+        return pauseMs === null ? 0 : 1;
+      }
       case CALLS.beginPause:
         this.#isPausing = true;
         this.#recorder?.notePreemption();

@@ -24,6 +24,7 @@ const (
 	callReportPreemption = 20 // Likewise.
 	callFindCaller       = 21 // Returns the author's line on the stack, or 0. The buffer gets its file's path.
 	callRecord           = 22 // The buffer is a record; see recording.go.
+	callPlanExtraPause   = 23 // Returns 1 if the host allows a pause now, although it has planned none.
 )
 
 const noMessage = -1
@@ -66,6 +67,8 @@ type Site struct {
 	visits visitCounter
 	// The visits that were points of preemption, in all rounds.
 	totalVisits uint
+	// The writes to a map that IsRareWrite has counted.
+	mapWrites uint
 	// The goroutine that is listing its accesses, or nil if they are only sampled.
 	visitor *goroutine
 	loop    loopState

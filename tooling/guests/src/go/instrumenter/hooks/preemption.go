@@ -53,6 +53,30 @@ func At(index int, listAccesses func(*Site)) bool {
 	return false
 }
 
+const maxRareWrites = 16
+
+// IsRareWrite precedes At where a statement writes to a map. It makes At pause at the site's 1st, 2nd, 4th… write,
+// because a random pause seldom hits a line that runs only a few times, such as one that registers a new key.
+func IsRareWrite(index int) bool {
+	site := &sites[index]
+	// No round ever begins if preemption is off.
+	if site.mapWrites == maxRareWrites || preempted != nil || Host.round == 0 {
+		return false
+	}
+	isDue := site.mapWrites&(site.mapWrites+1) == 0
+	// If the host refuses, leave this write uncounted, so that the next one gets the pause.
+	if isDue && js.CallHost(callPlanExtraPause, nil) == 0 {
+		return false
+	}
+	site.mapWrites++
+	if isDue {
+		site.visits = visitCounter{}
+		Host.siteCountdown = 0
+		Host.IsWatching = true
+	}
+	return isDue
+}
+
 // visitCounter counts how often goroutines have come to a place in the current round.
 type visitCounter struct {
 	round  uint32

@@ -16,8 +16,9 @@ import (
 
 // accessList builds the body of the function that names a statement's accesses to the hooks.
 type accessList struct {
-	file  *sourceFile
-	calls []string
+	file            *sourceFile
+	calls           []string
+	writesSharedMap bool
 }
 
 // isEvent reports whether evaluating the node itself may synchronize: it is a call or a receive.
@@ -290,6 +291,11 @@ func (l *accessList) accessDirectly(kind string, expr ast.Expr) {
 func (l *accessList) accessMap(method string, expr ast.Expr) {
 	if isMap(l.file.underlyingType(expr)) {
 		l.add(method, "", expr)
+		// A map in a local variable is usually a message body, on which a pause would be wasted.
+		_, isVariable := unparen(expr).(*ast.Ident)
+		if method != "ReadMap" && (!isVariable || l.file.isShared(unparen(expr))) {
+			l.writesSharedMap = true
+		}
 	}
 }
 

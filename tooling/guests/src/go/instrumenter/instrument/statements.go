@@ -120,7 +120,11 @@ func (p *point) renderCalls(pos token.Pos) []string {
 			listAccesses = fmt.Sprintf("func(%s *%s.Site) { %s }", siteName, hooksName, strings.Join(p.calls, "; "))
 		}
 		site := p.file.addSite(pos)
-		hooks = append(hooks, fmt.Sprintf("%s.Host.IsWatching && %[1]s.At(%d, %s)", hooksName, site, listAccesses))
+		condition := hooksName + ".Host.IsWatching"
+		if p.writesSharedMap {
+			condition = fmt.Sprintf("(%s.IsRareWrite(%d) || %s)", hooksName, site, condition)
+		}
+		hooks = append(hooks, fmt.Sprintf("%s && %s.At(%d, %s)", condition, hooksName, site, listAccesses))
 	}
 	if p.mark != "" {
 		hooks = append(hooks, hooksName+"."+p.mark+"()")
