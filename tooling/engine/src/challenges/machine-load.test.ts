@@ -8,7 +8,14 @@ import {
 } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
 import type { Requirement } from "./challenges.ts";
-import { ANY_NODE, examineLoad, excuseMisses, excuseStart, wasStartCrowded } from "./machine-load.ts";
+import {
+  ANY_NODE,
+  describeOverload,
+  examineLoad,
+  excuseMisses,
+  excuseStart,
+  wasStartCrowded,
+} from "./machine-load.ts";
 import type { MetricName } from "./metrics.ts";
 
 /**
@@ -111,6 +118,50 @@ describe("a node that falls silent for good", () => {
       return examineLoad(measure(35), { valid: false, run, findings }).hasFallenSilent === true;
     });
     expect(verdicts).toEqual([false, true]);
+  });
+});
+
+describe("our own overload", () => {
+  const saturatedFrom = (start: number, end = 40) =>
+    measure(40, (second) => ({ isSaturated: start <= second && second < end }));
+
+  /** n1 has not replied since second 15. n0 sends until the run ends at second 40. */
+  function examineOverload(load: MachineLoad, kind: FindingKind, lastSendSecond = 39) {
+    const send = (id: number, src: string, second: number) =>
+      ({
+        kind: "send",
+        at: second * NS_PER_SECOND,
+        id,
+        src,
+        dest: "n2",
+        body: "x".repeat(2 ** 20 - 2),
+      }) as const;
+    const run = runOfEvents([...createRun(15).events, send(0, "n1", lastSendSecond), send(1, "n0", 40)]);
+    const findings = [{ kind, severity: "error", node: "n1", at: 15 * NS_PER_SECOND }] as const;
+    return examineLoad(load, { valid: false, run, findings });
+  }
+
+  it.each<FindingKind>(["unresponsive", "no-final-answer", "lost-element"])(
+    "explains the finding %s, and says how much the nodes sent",
+    (kind) => {
+      const { overload, hasFallenSilent } = examineOverload(saturatedFrom(15), kind);
+      expect(hasFallenSilent).toBeUndefined();
+      expect(overload && describeOverload(overload)).toBe(
+        "glomers could not keep up with the nodes, which sent 2 messages (2 MB) in 40 s",
+      );
+    },
+  );
+
+  it.each<[what: string, load: MachineLoad, kind: FindingKind, lastSendSecond?: number]>([
+    ["a wrong answer", saturatedFrom(15), "duplicate-id"],
+    ["a node that has stopped sending", saturatedFrom(15), "unresponsive", 21],
+    ["such a node in the final phase", saturatedFrom(15), "no-final-answer", 21],
+    ["a node that stays silent after we have caught up", saturatedFrom(15, 30), "unresponsive"],
+    ["a failure that came later", saturatedFrom(0, 15), "lost-element"],
+    ["a failure, if it is brief", saturatedFrom(20, 22), "lost-element"],
+  ])("does not explain %s", (_, load, kind, lastSendSecond) => {
+    const { overload, hasFallenSilent = false } = examineOverload(load, kind, lastSendSecond);
+    expect([overload, hasFallenSilent]).toEqual([undefined, kind === "unresponsive"]);
   });
 });
 

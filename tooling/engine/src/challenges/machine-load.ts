@@ -2,12 +2,17 @@
  * Decides which failures CPU load can excuse. Load is the measured time that a node or the workbench waited
  * for a CPU because of other programs. It can only cause delays, so it excuses only lateness, and only if the
  * wait occurred at the relevant time. A sleeping node has no excuse, however busy the machine was.
+ *
+ * Overload is the measured time in which the workbench could not keep up with the nodes' messages. It too
+ * excuses only lateness.
  */
 import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
 import {
   hasTimedOut,
+  isNode,
   type LoadSample,
   type MachineLoad,
+  measureJson,
   type Nanoseconds,
   NS_PER_MS,
   type OperationEvent,
@@ -23,6 +28,12 @@ export interface Wait {
   readonly withinMs: number;
 }
 
+interface Traffic {
+  readonly messages: number;
+  readonly bytes: number;
+  readonly seconds: number;
+}
+
 export interface LoadEvidence {
   /** The wait that can explain why the run went wrong. */
   readonly excusingWait?: Wait | null;
@@ -31,6 +42,8 @@ export interface LoadEvidence {
    * help.
    */
   readonly hasFallenSilent?: boolean;
+  /** What the nodes sent. Set only if our overload can explain why the run went wrong. */
+  readonly overload?: Traffic;
 }
 
 type Symptom = Pick<Finding, "kind" | "severity" | "traits" | "node" | "at">;
@@ -69,6 +82,10 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
   const samplesSince = (at: Nanoseconds) => listSamples(load, (at - (operations[0]?.at ?? 0)) / NS_PER_MS);
   const mainPhaseEnd = operations.findLast(isMainRequest)?.at ?? 0;
 
+  // Start counting delays at the first failed request or the end of the main phase, whichever comes first.
+  // Earlier ones were harmless: requests succeeded, and updates had the whole recovery period to spread.
+  const samples = samplesSince(Math.min(mainPhaseEnd, findFirstFailedRequest(run)));
+
   const silences = findings.filter(({ kind }) => kind === "unresponsive");
   function isSilentForGood({ node, at = 0 }: Symptom): boolean {
     const mayHaveBacklog = at > mainPhaseEnd;
@@ -76,15 +93,41 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
     if (mayHaveBacklog && sendsAfter(run, node, at + CLIENT_TIMEOUT_MS * NS_PER_MS)) return false;
     return couldHaveReplied(samplesSince(at), node, mayHaveBacklog);
   }
+  // A node that waits for us to read its output keeps sending, and catches up once we do. Any other hangs.
+  function hangs({ kind, node, at = 0 }: Symptom): boolean {
+    if (kind !== "unresponsive" && kind !== "no-final-answer") return false;
+    const isSending = sendsAfter(run, node, (run.events.at(-1)?.at ?? 0) - CLIENT_TIMEOUT_MS * NS_PER_MS);
+    const calmMs = sumDurations(samplesSince(at).filter(({ isSaturated }) => !isSaturated));
+    return !isSending || calmMs >= CLIENT_TIMEOUT_MS;
+  }
+  const isOverloaded = hasFallenBehind(samples) && !findings.some(hangs);
   // If one silent node has an excuse, excuse them all, because the others may be waiting for it.
-  const hasFallenSilent = silences.length > 0 && silences.every(isSilentForGood);
+  const hasFallenSilent = !isOverloaded && silences.length > 0 && silences.every(isSilentForGood);
   if (hasFallenSilent) return { hasFallenSilent };
   if (findings.some(isNoDelay) || (valid === true && !operations.some(hasTimedOut))) return {};
 
-  // Start counting CPU waits at the first failed request or the end of the main phase, whichever comes first.
-  // Earlier waits were harmless: requests succeeded, and updates had the whole recovery period to spread.
-  const samples = samplesSince(Math.min(mainPhaseEnd, findFirstFailedRequest(run)));
-  return { excusingWait: excuseTimeout(samples, measureDelay) };
+  const excusingWait = excuseTimeout(samples, measureDelay);
+  return isOverloaded ? { excusingWait, overload: measureTraffic(run, load) } : { excusingWait };
+}
+
+/** Whether the workbench was saturated for most of a client's timeout. */
+function hasFallenBehind(samples: readonly LoadSample[]): boolean {
+  const sumSaturated: Measure = (window) => sumDurations(window.filter(({ isSaturated }) => isSaturated));
+  return findLongestWait(samples, CLIENT_TIMEOUT_MS, sumSaturated).waitedMs > CLIENT_TIMEOUT_MS / 2;
+}
+
+function measureTraffic({ messages }: Run, { seconds }: MachineLoad): Traffic {
+  const sent = [...messages.values()].filter(({ src }) => isNode(src));
+  return {
+    messages: sent.length,
+    bytes: sent.reduce((sum, { body }) => sum + measureJson(body), 0),
+    seconds,
+  };
+}
+
+export function describeOverload({ messages, bytes, seconds }: Traffic): string {
+  const amount = `${messages.toLocaleString("en-US")} messages (${Math.ceil(bytes / 2 ** 20)} MB)`;
+  return `glomers could not keep up with the nodes, which sent ${amount} in ${seconds} s`;
 }
 
 /**

@@ -292,6 +292,8 @@ export interface LoadSample {
   readonly stallMs: number;
   /** The sum of the workbench's waits. */
   readonly waitedMs: number;
+  /** Set if the workbench's thread was hardly ever idle, so that messages queued up for it. */
+  readonly isSaturated?: boolean;
   /** Omits nodes that slept for the whole interval. */
   readonly nodes: readonly NodeLoad[];
 }

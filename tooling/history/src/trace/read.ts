@@ -241,6 +241,7 @@ const LOAD_SAMPLE = objectWith({
   durationMs: NUMBER,
   stallMs: NUMBER,
   waitedMs: NUMBER,
+  isSaturated: optional(BOOLEAN),
   nodes: listOf(objectWith({ node: STRING, waitedMs: NUMBER, awakeMs: NUMBER }), 0),
 });
 

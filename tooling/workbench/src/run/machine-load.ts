@@ -35,10 +35,11 @@ export async function hasIdleCore(): Promise<boolean> {
   return availableParallelism() > 1 && idleMs >= performance.now() - start;
 }
 
-/** A timestamp, and this process's total CPU time at that point. */
+/** A timestamp, and the totals of `Observation.ranMs` and `Observation.activeMs` at that point. */
 interface Instant {
   readonly atMs: number;
   readonly ranMs: number;
+  readonly activeMs: number;
 }
 
 /** Starts measuring when it is created. */
@@ -118,6 +119,7 @@ export class LoadMonitor {
     const observation = {
       durationMs,
       ranMs: now.ranMs - this.#sampleStart.ranMs,
+      activeMs: now.activeMs - this.#sampleStart.activeMs,
       longestLatenessMs: this.#longestLatenessMs,
       totalLatenessMs: this.#totalLatenessMs,
     };
@@ -132,7 +134,8 @@ export class LoadMonitor {
 
 function readInstant(): Instant {
   const { user, system } = process.cpuUsage();
-  return { atMs: performance.now(), ranMs: (user + system) / 1000 };
+  const { active } = performance.eventLoopUtilization();
+  return { atMs: performance.now(), ranMs: (user + system) / 1000, activeMs: active };
 }
 
 /** Returns the idle time since boot, summed over all cores. */

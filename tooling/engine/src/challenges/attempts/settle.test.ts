@@ -16,6 +16,7 @@ const endlessLoop: Signs = { ...crash, wasStopped: true, hasExceededLimit: true 
 const noStart: Signs = { ...crash, hasSetupFailed: true, failedAfter: 0 };
 const impossible: Signs = { ...failure, obstacle: "no process" };
 const delayed: Signs = { ...failure, mayBeStuck: true, wait: "900 ms" };
+const overloaded: Signs = { ...failure, mayBeStuck: true, overload: "300 MB" };
 const unsupported: Signs = {
   ...failure,
   hasCrashed: true,
@@ -195,6 +196,15 @@ it.each<[string, Conditions, Signs[], string]>([
   ["a failure under load is repeated", REAL, [delayed, pass], "passed in real, warned"],
   ["but only once", REAL, [delayed, delayed], "not judged: load"],
   ["a crash under load is not", REAL, [{ ...crash, wait: "900 ms" }], "failed in real"],
+  ["our overload leaves no verdict, and is not repeated", REAL, [overloaded], "not judged: overload"],
+  [
+    "unless a busy machine may have caused it",
+    REAL,
+    [{ ...overloaded, ...delayed }, pass],
+    "passed in real, warned",
+  ],
+  ["it excuses no crash", REAL, [{ ...crash, overload: "300 MB" }], "failed in real"],
+  ["it confirms no endless loop", VIRTUAL, [endlessLoop, overloaded], "not judged: overload"],
 ])("%s", (_, first, signs, end) => {
   const played = play(first, signs);
   expect([describeEnd(played), played.attempts.length]).toEqual([end, signs.length]);
@@ -274,6 +284,7 @@ describe("for any signs", () => {
     carriedFile: rarely(fc.constant("n0")),
     hasOverlapped: flag,
     wait: rarely(fc.constant("900 ms")),
+    overload: rarely(fc.constant("300 MB")),
   });
   const sequenceLength = ATTEMPT_TABLE.length + 1;
   const sequences = fc.sample(
@@ -287,6 +298,7 @@ describe("for any signs", () => {
 
   it("each rule of the table is asked for in some sequence", () => {
     for (const { cause, change } of ATTEMPT_TABLE) {
+      if (change === null) continue;
       const isAskedFor = games.some(({ requests, attempts }) =>
         requests.some(
           (request, index) =>
@@ -334,9 +346,11 @@ describe("for any signs", () => {
     }
   });
 
-  it("load never excuses a crash or a wrong answer", () => {
+  it("load and overload never excuse a crash or a wrong answer", () => {
     for (const [index, [first, signs]] of sequences.entries()) {
-      const onIdleMachine = signs.map((each) => (each.isProven ? { ...each, wait: undefined } : each));
+      const onIdleMachine = signs.map((each) =>
+        each.isProven ? { ...each, wait: undefined, overload: undefined } : each,
+      );
       expect(describeEnd(play(first, onIdleMachine))).toBe(describeEnd(games[index] ?? play(first, [])));
     }
   });

@@ -5,7 +5,7 @@
  * 1. Retries terminate, because a run uses each rule at most once.
  * 2. A failure is discarded only with a known cause in the test environment, or with a warning.
  * 3. A pass replaces a failure only if it got at least as far.
- * 4. CPU load never excuses a crash or a wrong answer, and never fails a part.
+ * 4. CPU load and our overload never excuse a crash or a wrong answer, and never fail a part.
  * 5. Each attempt changes one condition.
  */
 import type { RealTimeNeed } from "../../options/parsers.ts";
@@ -67,7 +67,7 @@ export function describeInterference({ cause, reason }: Interference): string {
 }
 
 function findNextRule(counted: Attempt, answers: ReadonlyMap<Rule, Answer>): Rule | undefined {
-  return listSuspectRules(counted, answers).find((rule) => !answers.has(rule));
+  return listSuspectRules(counted, answers).find((rule) => rule.change !== null && !answers.has(rule));
 }
 
 function listSuspectRules(
@@ -83,8 +83,8 @@ function findInterference(counted: Attempt, answers: ReadonlyMap<Rule, Answer>):
   if (counted.signs.obstacle !== undefined) return { cause: "stand-in", reason: counted.signs.obstacle };
   for (const rule of listSuspectRules(counted, answers)) {
     const answer = answers.get(rule);
-    if (answer === undefined || answer.conclusion === "rules out" || rule.describe === undefined) continue;
-    return { cause: rule.cause, reason: rule.describe(counted.signs, answer.repeat) };
+    if (answer?.conclusion === "rules out" || rule.describe === undefined) continue;
+    return { cause: rule.cause, reason: rule.describe(counted.signs, answer?.repeat ?? counted.signs) };
   }
   const { copyGap } = counted.signs;
   return copyGap === undefined ? null : { cause: "partial copy", reason: copyGap };

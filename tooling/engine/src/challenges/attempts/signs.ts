@@ -17,7 +17,7 @@ import type { RunOutcome } from "../../run/outcome.ts";
 import type { Part } from "../challenges.ts";
 import { gradeFigures } from "../decide.ts";
 import { type Evidence, provesBug } from "../evidence.ts";
-import { describeWait, excuseMisses } from "../machine-load.ts";
+import { describeOverload, describeWait, excuseMisses } from "../machine-load.ts";
 import type { PlannedRun } from "../plan.ts";
 import type { Conditions, Signs } from "./attempt.ts";
 
@@ -48,6 +48,7 @@ export function readSigns(part: Part, evidence: Evidence): Signs {
       hasFailed: true,
       isProven,
       wait: excusingWait === null ? undefined : describeWait(excusingWait),
+      overload: evidence.overload && describeOverload(evidence.overload),
     };
   }
   const limits = run === "official" ? gradeFigures(part, evidence) : null;

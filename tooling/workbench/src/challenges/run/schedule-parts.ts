@@ -203,7 +203,7 @@ function describeShortfalls({ screenShortfalls, interference }: Verdict): string
   const text = screenShortfalls.join("; ");
   if (interference === null) return text;
   const { cause, reason } = interference;
-  if (cause === "unsupported feature" || cause === "budget") return reason;
+  if (cause === "unsupported feature" || cause === "budget" || cause === "overload") return reason;
   return cause === "load" ? `${text}, on a busy machine` : `${text}; ${reason}`;
 }
 

@@ -9,7 +9,7 @@ const START: SchedulerReading = {
   ownThread: { ranMs: 0, waitedMs: 0 },
   trees: new Map(),
 };
-const SECOND = { durationMs: 1000, ranMs: 0, longestLatenessMs: 0, totalLatenessMs: 0 };
+const SECOND = { durationMs: 1000, ranMs: 0, activeMs: 0, longestLatenessMs: 0, totalLatenessMs: 0 };
 const NODES = new Map([[7, "n0"]]);
 
 function withThread(ranMs: number, waitedMs: number, tree: Partial<TreeReading> = {}) {
@@ -53,4 +53,13 @@ it("lets our timers stand in for a node that we cannot see", () => {
   const estimate = { stallMs: 40, nodes: [{ node: "n0", waitedMs: 300 }] };
   expect(new WaitLedger(null).takeSample(late, null, NODES)).toMatchObject(estimate);
   expect(sample(withThread(0, 0, { isProxy: true }), late)).toMatchObject(estimate);
+});
+
+it.each<[what: string, activeMs: number, reading: Partial<SchedulerReading>, isSaturated: boolean]>([
+  ["we work all the time", 990, { idleMs: 1000 }, true],
+  ["we have time to spare", 800, { idleMs: 1000 }, false],
+  ["other programs hold up our work", 990, { ownThread: { ranMs: 200, waitedMs: 790 } }, true],
+  ["the nodes hold it up", 990, { ...withThread(1800, 0), ownThread: { ranMs: 200, waitedMs: 790 } }, false],
+])("tells whether we are saturated if %s", (_, activeMs, reading, isSaturated) => {
+  expect(sample(reading, { ...SECOND, activeMs }).isSaturated === true).toBe(isSaturated);
 });

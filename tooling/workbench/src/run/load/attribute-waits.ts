@@ -9,11 +9,16 @@
 import type { LoadSample, NodeLoad } from "@gossip-glomers/history";
 import type { SchedulerReading, ThreadTimes, TreeReading } from "./scheduler.ts";
 
+/** A thread that is active for more than this fraction of the time has a queue of work. */
+const SATURATED_FRACTION = 0.9;
+
 /** The measurements of our own process during one sample. */
 export interface Observation {
   readonly durationMs: number;
   /** The processor time of our process. */
   readonly ranMs: number;
+  /** How long our event loop had work to do, including its waits for a CPU. */
+  readonly activeMs: number;
   /**
    * How late our probe timer fired: the longest delay, and the sum of all delays. Both exclude this process's
    * own CPU time.
@@ -46,10 +51,12 @@ export class WaitLedger {
   ): LoadSample {
     const previous = this.#previous;
     this.#previous = reading;
-    const { durationMs, longestLatenessMs, totalLatenessMs } = observation;
+    const { durationMs, activeMs, longestLatenessMs, totalLatenessMs } = observation;
+    const isBusy = activeMs > durationMs * SATURATED_FRACTION;
     if (previous === null || reading === null) {
       const estimates = [...new Set(nodes.values())].map((node) => estimateFromTimers(node, observation));
-      return buildSample(durationMs, longestLatenessMs, totalLatenessMs, estimates);
+      const isSaturated = isBusy && totalLatenessMs < activeMs / 2;
+      return buildSample(durationMs, longestLatenessMs, totalLatenessMs, estimates, isSaturated);
     }
 
     const timesByLeader = new Map<number, TreeTimes>();
@@ -81,7 +88,10 @@ export class WaitLedger {
     // because this process and the nodes cause some of that wait themselves. Count the rest in full, because
     // the process or the whole machine was suspended.
     const stallMs = longestLatenessMs - Math.min(longestLatenessMs, ownThread.waitedMs) * (1 - foreignShare);
-    return buildSample(durationMs, stallMs, Math.max(stallMs, ownThread.waitedMs * foreignShare), loads);
+    const ownWaitMs = Math.max(stallMs, ownThread.waitedMs * foreignShare);
+    // If we mostly waited for CPUs that the nodes kept busy, the nodes were the bottleneck.
+    const isSaturated = isBusy && ownThread.waitedMs * (1 - foreignShare) < activeMs / 2;
+    return buildSample(durationMs, stallMs, ownWaitMs, loads, isSaturated);
   }
 
   #measureTree(leader: number, tree: TreeReading, previous: TreeReading | undefined): TreeTimes {
@@ -136,6 +146,7 @@ function buildSample(
   stallMs: number,
   waitedMs: number,
   loads: readonly NodeLoad[],
+  isSaturated: boolean,
 ): LoadSample {
   const nodes = loads.map(({ node, waitedMs, awakeMs }) => ({
     node,
@@ -146,6 +157,7 @@ function buildSample(
     durationMs: Math.round(durationMs),
     stallMs: Math.round(stallMs),
     waitedMs: Math.round(waitedMs),
+    ...(isSaturated && { isSaturated }),
     nodes: nodes.filter(({ awakeMs }) => awakeMs > 0),
   };
 }
