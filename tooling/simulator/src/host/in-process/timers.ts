@@ -105,10 +105,15 @@ export class SimulatedTimer {
     return this.#id;
   }
 
-  /** Throws where Node would, because Node links a pending timeout or interval into a circular list. */
+  /**
+   * Returns a cycle, because Node links a pending timeout or interval into a circular list. `JSON.stringify`
+   * then throws, unless a replacer skips the timer or the cycle.
+   */
   toJSON(): object {
     if (this.#pending === null || this.#kind === "immediate" || this.#loop.hasSerializableTimers) return {};
-    throw new TypeError("Converting circular structure to JSON: it contains a pending timer");
+    const list: { _idleNext?: object } = {};
+    list._idleNext = list;
+    return list;
   }
 
   #fire(): void {

@@ -138,6 +138,12 @@ export const TIMERS: Subject = {
       await sleep(5);
       return hasFired;`,
     "a pending timeout cannot be serialized": "JSON.stringify({ timer: setTimeout(() => {}, 1) });",
+    "a replacer can skip a pending timeout": `
+      return JSON.stringify({ timer: setTimeout(() => {}, 1) }, (key, value) => (key === "timer" ? undefined : value));`,
+    "a replacer can cut the cycle in a pending timeout": `
+      const seen = new Set();
+      const once = (_, value) => (typeof value === "object" && seen.has(value) ? undefined : (seen.add(value), value));
+      return typeof JSON.stringify([setTimeout(() => {}, 1)], once);`,
     "a cleared timeout can be serialized": "return typeof JSON.stringify(setTimeout(() => {}, 1).close());",
     "disposing of a handle clears it": `
       const fired = [];
