@@ -20,11 +20,12 @@ const FORWARDER_NAME =
 
 /**
  * These match the start of a handler, such as `.on("read",`, `read() {`, `read: () =>` or `.read = () =>`.
+ * `(0, ` starts the compiled call of an imported function.
  */
 const HANDLER_PATTERNS = [
   /\.(?:on|handle)\(\s*["'`]([\w-]+)["'`]\s*,/g,
-  /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>))/gm,
-  /\.(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g,
+  /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>))/gm,
+  /\.(\w+)\s*=\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>)/g,
   // Skip a `case "read":` that calls `read()`, because that function is the real handler.
   /\bcase\s*["'`]([\w-]+)["'`]\s*:(?!\s*.{0,200}\b\1\()/g,
 ];
@@ -33,10 +34,13 @@ const HANDLER_PATTERNS = [
 const DEFINITION_HANDLER = /\.on\(\s*(?:\w+\.)*(\w+)\s*,/g;
 
 /** Matches `gossip = message("gossip")`, its compiled form, and `gossip = { type: "gossip"`. */
-const DEFINITION = /\b(\w+)\s*=\s*(?:[\w.]+\((?:void 0,)?|\{\s*type:)\s*["']([\w-]+)["']/g;
+const DEFINITION = /\b(\w+)\s*=\s*(?:(?:\(0, )?[\w.]+\)?\(|\{\s*type:)\s*["']([\w-]+)["']/g;
 
 /** Match `function sum` and `const sum = () =>`. */
-const FUNCTION_PATTERNS = [/\bfunction\s+(\w+)/g, /\b(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g];
+const FUNCTION_PATTERNS = [
+  /\bfunction\s+(\w+)/g,
+  /\b(\w+)\s*=\s*(?:async\s*)?(?:\((?!0, )|function\b|\w+\s*=>)/g,
+];
 
 /**
  * These match other ways to bind a handler to a message type. Unlike `HANDLER_PATTERNS`, they do not locate
