@@ -1,6 +1,7 @@
 /** Node's built-in modules as one process sees them: real, simulated, or unsupported. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { posix } from "node:path";
+import { deserialize, serialize } from "node:v8";
 import { getOrAdd, NS_PER_MS } from "@gossip-glomers/history";
 import {
   EXPORT_KINDS,
@@ -22,6 +23,12 @@ const NETWORK_MODULES = /^(dgram|dns|http|http2|https|net|tls)(\/|$)/;
 /** Listed once, before any node has the module, so that a function which a package adds to it is not refused. */
 const impureFunctionsByModule = new Map<string, readonly string[]>();
 
+/** Reaches the process's realm, which is chosen after its built-in modules are created. */
+interface RealmAccess {
+  readonly createRequire: (from: string | URL) => unknown;
+  readonly adopt: (value: unknown) => unknown;
+}
+
 export class BuiltinModules {
   readonly timers: Timers;
   /** The globals that are also modules. */
@@ -33,15 +40,15 @@ export class BuiltinModules {
   };
   readonly #parts: ProcessParts;
   readonly #timerPromises: object;
-  readonly #createRequire: (from: string | URL) => unknown;
+  readonly #realm: RealmAccess;
   readonly #cache = new Map<string, unknown>();
   readonly #storages: AsyncLocalStorage<unknown>[] = [];
   #fileSystem: FileSystemModules | null = null;
 
   /** @param argv - the program's path and its arguments */
-  constructor(parts: ProcessParts, argv: readonly string[], createRequire: (from: string | URL) => unknown) {
+  constructor(parts: ProcessParts, argv: readonly string[], realm: RealmAccess) {
     this.#parts = parts;
-    this.#createRequire = createRequire;
+    this.#realm = realm;
     const { timers, promises } = createTimerModules(parts);
     this.timers = timers;
     this.#timerPromises = promises;
@@ -99,11 +106,16 @@ export class BuiltinModules {
       case "perf_hooks":
         return unsupported.completeModule(name, REASONS.missing, { performance: this.globals.performance });
       case "module":
-        return unsupported.completeModule(name, REASONS.missing, { createRequire: this.#createRequire });
+        return unsupported.completeModule(name, REASONS.missing, {
+          createRequire: this.#realm.createRequire,
+        });
       case "tty":
         return unsupported.completeModule(name, REASONS.missing, { isatty: () => false });
       case "v8":
-        return unsupported.completeModule(name, REASONS.missing, pickReal(name, /^(de)?serialize$/));
+        return unsupported.completeModule(name, REASONS.missing, {
+          serialize,
+          deserialize: (bytes: Buffer) => this.#realm.adopt(deserialize(bytes)),
+        });
       case "zlib":
         return createZlib(this.#parts);
       case "worker_threads":
@@ -184,10 +196,4 @@ export class BuiltinModules {
       parseArgs: (config?: object) => parseRealArgs({ args: getArgs(), ...config }),
     });
   }
-}
-
-function pickReal(moduleName: string, pattern: RegExp): object {
-  const real = requireReal(moduleName);
-  const names = Object.keys(real).filter((name) => pattern.test(name));
-  return Object.fromEntries(names.map((name) => [name, Reflect.get(real, name)]));
 }

@@ -24,12 +24,15 @@ import {
 import type { AbsentApis } from "./absent-apis.ts";
 import { type ProcessParts, readWallClock } from "./process.ts";
 import { getRandomStream } from "./random-streams.ts";
-import { acceptThreadValues } from "./shared-types.ts";
+import { acceptThreadValues, BUILTIN_TYPES, replacePrototypes } from "./shared-types.ts";
 import { DeepSnapshot, ObjectSnapshot } from "./snapshot.ts";
 import { REASONS, type Unsupported } from "./unsupported.ts";
 
 /** Nodes use the thread's copies of these, so that `buffer instanceof Uint8Array` holds in the program. */
 const BINARY_TYPES = ["ArrayBuffer", "Uint8Array"];
+
+/** Includes the typed arrays. */
+const CLONED_TYPES = [...BUILTIN_TYPES, ...[...GLOBAL_KINDS.keys()].filter((name) => /.Array$/.test(name))];
 
 /** Large built-ins that few programs use. The snapshot covers each of them only from its first use. */
 const RARE_GLOBALS = ["Atomics", "DataView", "Intl", "Temporal", "WebAssembly"];
@@ -53,6 +56,8 @@ export class Realm {
   /** Covers the objects that successive processes share. Null if the realm serves only one process. */
   readonly #sharedSnapshot: DeepSnapshot | null;
   #globalSnapshot: ObjectSnapshot | null = null;
+  /** Maps each foreign prototype that a clone may have to the one that the program sees. */
+  readonly #ownPrototypes = new Map<unknown, object>();
   /** The current process. */
   #parts: ProcessParts;
   #random: Random;
@@ -66,6 +71,7 @@ export class Realm {
     this.#parts = parts;
     this.#random = getRandomStream(parts, "Math.random");
     const reporter = { report: (api: string) => this.#parts.unsupported.report(api) };
+    this.#mapPrototypes();
     this.#adaptBuiltins();
     this.#adaptClocks(absentApis, reporter);
     for (const name of RARE_GLOBALS) this.#watchOnFirstUse(name);
@@ -122,10 +128,24 @@ export class Realm {
     return true;
   }
 
+  /** Makes a newly cloned or deserialized value look as if the program had created it. */
+  adopt(value: unknown): unknown {
+    return replacePrototypes(value, this.#ownPrototypes);
+  }
+
   closeChannel(): void {
     this.#channel?.sender.close();
     this.#channel?.receiver.close();
     this.#channel = null;
+  }
+
+  #mapPrototypes(): void {
+    for (const name of [...CLONED_TYPES, ...BINARY_TYPES]) {
+      const inRealm = Reflect.get(this.global, name)?.prototype;
+      const inThread = Reflect.get(globalThis, name)?.prototype;
+      if (BINARY_TYPES.includes(name)) this.#ownPrototypes.set(inRealm, inThread);
+      else this.#ownPrototypes.set(inThread, inRealm);
+    }
   }
 
   #watchOnFirstUse(name: string): void {
@@ -207,7 +227,7 @@ export class Realm {
       this.#channel = { sender: port1, receiver: moveMessagePortToContext(port2, this.#context) };
     }
     this.#channel.sender.postMessage(value);
-    return receiveMessageOnPort(this.#channel.receiver)?.message;
+    return this.adopt(receiveMessageOnPort(this.#channel.receiver)?.message);
   }
 }
 

@@ -9,7 +9,7 @@
 import { types } from "node:util";
 
 /** The types of the values that built-in modules return or throw. */
-const BUILTIN_TYPES = [
+export const BUILTIN_TYPES = [
   "AggregateError",
   "Array",
   "DataView",
@@ -41,6 +41,28 @@ export function acceptThreadValues(realm: typeof globalThis): void {
 export function acceptRealmValues(): void {
   widenInstanceOf(Error, types.isNativeError);
   widenInstanceOf(ArrayBuffer, types.isArrayBuffer);
+}
+
+/**
+ * Replaces the prototypes in a cloned or deserialized value, and returns the value. Unlike `instanceof`, deep
+ * equality and `constructor` cannot be made to accept another realm's prototypes.
+ */
+export function replacePrototypes<T>(root: T, replacements: ReadonlyMap<unknown, object>): T {
+  const objects = new Set<object>();
+  const add = (value: unknown): void => {
+    if (typeof value === "object" && value !== null) objects.add(value);
+  };
+  add(root);
+  // The loop also visits the objects that it adds.
+  for (const object of objects) {
+    if (ArrayBuffer.isView(object)) add(object.buffer);
+    else if (types.isMap(object) || types.isSet(object)) [...object.keys(), ...object.values()].forEach(add);
+    else if (types.isNativeError(object)) add(object.cause);
+    else Object.values(object).forEach(add);
+    const replacement = replacements.get(Object.getPrototypeOf(object));
+    if (replacement !== undefined) Object.setPrototypeOf(object, replacement);
+  }
+  return root;
 }
 
 /** Whether the error came from the simulator or a built-in module, rather than from the user's program. */

@@ -31,6 +31,21 @@ export const PURE_MODULES: Subject = {
     "zlib compresses synchronously": `
       import { gunzipSync, gzipSync } from "node:zlib";
       return String(gunzipSync(gzipSync("abc")));`,
+    "cloned and deserialized values have the program's own types": `
+      import { isDeepStrictEqual } from "node:util";
+      import { deserialize, serialize } from "node:v8";
+      const bytes = new Uint8Array([7]);
+      const values = [{ log: [1] }, bytes, bytes.buffer, new Float64Array(1), new Date(0), /a/, new Map([[[1], new Set([bytes])]]),
+        Buffer.from("a"), new RangeError("a")];
+      return [structuredClone({ values }), deserialize(serialize({ values }))].map((copy) =>
+        copy.values.map((value, index) => [value.constructor === values[index].constructor, isDeepStrictEqual(value, values[index])]));`,
+    "an imported function is called without a receiver, and not through its call property": `
+      import { format } from "node:util"
+      Object.defineProperty(format, "call", { value: () => "wrong", configurable: true })
+      const text = format("%d", 1)
+      format("a line without a semicolon ends before this one")
+      delete format.call
+      return text`,
     "the pure globals exist": {
       code: `
         const bytes = new TextEncoder().encode(new URL("a?b=c", "file:///").searchParams.get("b"));
