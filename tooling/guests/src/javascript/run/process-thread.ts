@@ -2,9 +2,9 @@
  * Runs a process in a separate thread, so that it can block on stdin. Forwards system calls to
  * `threaded-guest.ts`.
  */
-import { setImmediate } from "node:timers/promises";
+import { setImmediate } from "node:timers";
 import type { Nanoseconds, SourceLocation, TimerOrigin } from "@gossip-glomers/history";
-import { Random, type Scheduled, type WallTime } from "@gossip-glomers/simulator/host";
+import { assertFunction, Random, type Scheduled, type WallTime } from "@gossip-glomers/simulator/host";
 import { RunAborted } from "../../host/guest.ts";
 import { DiskError, MemoryDisk } from "../../host/memory-disk.ts";
 import { ProcessFiles } from "../../host/process-files.ts";
@@ -13,21 +13,23 @@ import { LockstepChannel } from "./lockstep-channel.ts";
 import type { ProcessSystem } from "./process-system.ts";
 import type { Command, SystemCall, ThreadData } from "./threaded-guest.ts";
 
-/** Never returns. The simulator terminates this thread. */
-export async function runProcessThread(data: ThreadData): Promise<never> {
+/** Takes turns until the simulator terminates this thread. */
+export async function runProcessThread(data: ThreadData): Promise<void> {
   const channel = new LockstepChannel<SystemCall, Command>(data.channel);
   const system = new RemoteSystem(data, channel);
   // Creating the process makes system calls, so it has to wait for the first turn.
   const start = channel.receive();
   const { createGuest } = await loadJavaScript(data.program);
   const guest = createGuest(system);
-  for (let command = start; ; command = channel.exchange({ kind: "idle" })) {
+
+  // Each turn is a callback of the event loop, so that the program's ticks and microtasks follow in Node's order.
+  function takeTurn(command: Command): void {
     if (command.kind === "start") guest.start();
     if (command.kind === "input") guest.input(command.chunk);
     if (command.kind === "timer") system.fireTimer(command.id);
-    // The turn includes the program's microtasks.
-    await setImmediate();
+    setImmediate(() => takeTurn(channel.exchange({ kind: "idle" })));
   }
+  takeTurn(start);
 }
 
 class RemoteSystem implements ProcessSystem {
@@ -49,8 +51,21 @@ class RemoteSystem implements ProcessSystem {
       get:
         (_, method) =>
         (...args: unknown[]) =>
-          this.#call({ kind: "files", method: String(method), args }),
+          method === "install" || method === "readOnly"
+            ? this.#runFileAction(method, args[0])
+            : this.#call({ kind: "files", method: String(method), args }),
     });
+  }
+
+  /** A function cannot be sent to another thread, so it runs here while the simulator waits in `method`. */
+  #runFileAction(method: "install" | "readOnly", action: unknown): unknown {
+    assertFunction("action", action);
+    this.#call({ kind: "startFileAction", method });
+    try {
+      return action();
+    } finally {
+      this.#call({ kind: "endFileAction" });
+    }
   }
 
   now(): Nanoseconds {

@@ -32,7 +32,7 @@ export type Command =
 
 /** From the process to the simulator. */
 export type SystemCall =
-  | { readonly kind: "idle" | "blocked" | "now" | "readClock" | "noteWallReading" }
+  | { readonly kind: "idle" | "blocked" | "now" | "readClock" | "noteWallReading" | "endFileAction" }
   | { readonly kind: "toWallTime"; readonly at: Nanoseconds }
   | { readonly kind: "setTimer"; readonly id: number; readonly delay: Nanoseconds }
   | { readonly kind: "cancelTimer"; readonly id: number }
@@ -41,6 +41,7 @@ export type SystemCall =
   | { readonly kind: "abortUnsupported"; readonly problem: string; readonly advice: string }
   | { readonly kind: "reportUnsupported"; readonly action: string; readonly advice: string }
   | { readonly kind: "exit"; readonly code: number; readonly timer: TimerOrigin | undefined }
+  | { readonly kind: "startFileAction"; readonly method: "install" | "readOnly" }
   | { readonly kind: "files"; readonly method: string; readonly args: readonly unknown[] };
 
 export class ThreadedGuest implements Guest {
@@ -126,9 +127,16 @@ export class ThreadedGuest implements Guest {
         return system.exit(call.code, call.timer);
       case "files":
         return Reflect.apply(Reflect.get(system.files, call.method), system.files, call.args);
+      case "startFileAction":
+        return system.files[call.method](() => this.#serveFileAction());
       default:
         return undefined;
     }
+  }
+
+  #serveFileAction(): void {
+    let call = this.#channel.exchange({ kind: "return", value: undefined, args: [] });
+    while (call.kind !== "endFileAction") call = this.#channel.exchange(this.#serve(call));
   }
 
   #setTimer(id: number, delay: Nanoseconds): void {

@@ -22,9 +22,10 @@ const expectedByNode = new Map<string, Promise<Observations>>();
  */
 export async function listDifferences(
   node: string,
-  host: Host,
+  runner: Host | "blocking",
   run: (codes: readonly string[]) => Promise<Observations>,
 ): Promise<string[]> {
+  const host = runner === "blocking" ? "isolated" : runner;
   const version = Number.parseInt(
     execFileSync(node, ["-p", "process.versions.node"], { encoding: "utf8" }),
     10,

@@ -6,7 +6,6 @@ import type { RunResponse } from "@gossip-glomers/report/play";
 import { expect } from "vitest";
 import { bin, environment } from "../../utils/glomers.ts";
 import { createLibraryProject } from "../../utils/simulate-projects.ts";
-import type { Host } from "./probe.ts";
 
 /** What a probe observed. It omits the wording of errors, which may differ from Node's. */
 export type Observation =
@@ -19,6 +18,9 @@ export type Observations = readonly (Observation | undefined)[];
 
 /** Runs the source of a module in the playground, with options of `glomers test`. */
 export type RunInPlayground = (source: string, options: string, seed: number) => Promise<RunResponse>;
+
+/** The hosts that run on Node. `blocking` is an isolated node in a thread of its own, and gets the same probes. */
+export const NODE_HOSTS = ["function", "shared", "isolated", "blocking"] as const;
 
 /** The simulated time that each probe gets. */
 const PROBE_SECONDS = 2;
@@ -46,6 +48,19 @@ export function server(node) {
   });
 }`;
 
+/** A whole program that blocks on stdin until `init` arrives, so that it runs in a thread of its own. */
+const BLOCKING_PROGRAM = `
+import { readSync } from "node:fs";
+import { createInterface } from "node:readline";
+function reply(line) {
+  const { src, dest, body } = JSON.parse(line);
+  console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + "_ok", in_reply_to: body.msg_id, echo: body.echo } }));
+}
+const buffer = Buffer.alloc(1000);
+reply(buffer.toString("utf8", 0, readSync(0, buffer)));
+createInterface({ input: process.stdin }).on("line", reply);
+probes.forEach((probe, index) => setTimeout(observe, index * ${PROBE_SECONDS * 1000} + 1, probe, index, console.error));`;
+
 /** Every process preloads this, to imitate a Node release with new functions, one of which reads the real clock. */
 const FUTURE_NODE = `
 const { now } = Date;
@@ -66,7 +81,7 @@ export async function runOnNode(node: string, codes: readonly string[]): Promise
 /** @param node - the executable that runs the built workbench */
 export async function runInHost(
   node: string,
-  host: Exclude<Host, "playground">,
+  host: (typeof NODE_HOSTS)[number],
   codes: readonly string[],
 ): Promise<Observations> {
   const timeLimit = (codes.length + 1) * PROBE_SECONDS;
@@ -79,7 +94,8 @@ export async function runInHost(
     });
     return parseObservations(await execute(node, ["test.mjs"], folder), codes.length);
   }
-  const folder = createProbeProject(codes, `import "${SELECTING_IMPORTS[host]}";${SERVER}`);
+  const main = host === "blocking" ? BLOCKING_PROGRAM : `import "${SELECTING_IMPORTS[host]}";${SERVER}`;
+  const folder = createProbeProject(codes, main);
   const args = `test ${formatOptions(timeLimit)} --module main.mjs --seed 1 --log-stderr`;
   const output = await execute(node, [bin, ...args.split(" ")], folder);
   expect(output.replace(/\s+/g, " ").includes(SHARING), output).toBe(host === "shared");

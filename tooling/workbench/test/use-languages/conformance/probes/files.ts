@@ -25,6 +25,8 @@ const PREAMBLE = `
   }`;
 
 const PROBES: Readonly<Record<string, string | Probe>> = {
+  "a program can read its own files": `
+    return read(new URL("future-node.cjs", import.meta.url));`,
   "writeFileSync accepts strings and every kind of view": `
     const bytes = new Uint8Array([97, 98, 99, 100]);
     const kinds = ["é", Buffer.from("a"), bytes.subarray(1), new Uint16Array(bytes.buffer, 2), new DataView(bytes.buffer, 1, 2)];
