@@ -31,6 +31,8 @@ export function explainNodeFaults(
     const { node, fault } = event;
     // ../concurrency explains these.
     if (CONCURRENCY_FAULTS.has(fault.fault)) continue;
+    // Packages probe for optional features as they load, and work without them.
+    if (fault.fault === "unsupported" && fault.isProbe) continue;
     if (fault.fault === "repeated") unrecordedCounts.set(`${node} ${fault.of}`, fault.count);
     else if (fault.fault === "broken-invariant") groups.set(`invariant ${fault.name}`, [event]);
     else getOrAdd(groups, `${node} ${fault.fault}`, (): NodeFaultEvent[] => []).push(event);

@@ -40,6 +40,12 @@ describe("the finding for", () => {
     ]);
   });
 
+  test("a package that probes for a native addon as it loads is absent", () => {
+    const script = new Script();
+    script.fault(1, "n0", { fault: "unsupported", action: "uses fast.node", advice: "", isProbe: true });
+    expect(check(script).findings).toEqual([]);
+  });
+
   test("a second exit without output labels it with its time alone", () => {
     const script = new Script();
     for (const at of [10, 900]) {
