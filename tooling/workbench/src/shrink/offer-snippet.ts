@@ -75,6 +75,7 @@ function chooseImports(manifest: string): SnippetImports {
   const cli = packages.includes("@gossip-glomers/workbench") ? "@gossip-glomers/workbench" : "glomers";
   if (packages.includes("vitest")) return { cli, runner: "vitest" };
   if (packages.includes("jest")) return { cli, runner: "@jest/globals" };
+  if (packages.includes("mocha")) return { cli, runner: "mocha" };
   const usesNodeTest = scripts.some((script) => script.split(" ").includes("--test"));
   // A project without a test runner gets the one that the manual uses.
   return { cli, runner: usesNodeTest ? "node:test" : "vitest" };

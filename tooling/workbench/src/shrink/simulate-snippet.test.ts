@@ -10,6 +10,7 @@ function render(file: string, runner: SnippetImports["runner"]): string {
 
 test.each([
   ["node:test", "./100%25 rules.js"],
+  ["mocha", "./100%25 rules.js"],
   ["vitest", "./100% rules.js"],
   ["@jest/globals", "./100% rules.js"],
 ] as const)("%s gets specifiers that it can resolve", (runner, specifier) => {
@@ -22,4 +23,16 @@ test.each([
   ["server.mts", "./server.mjs"],
 ])("the import of %s suits both Vitest and TypeScript's default settings", (file, specifier) => {
   expect(render(file, "vitest")).toContain(`import("${specifier}")`);
+});
+
+test.each(["@jest/globals", "mocha"] as const)("a test for %s can be compiled to CommonJS", (runner) => {
+  const snippet = render("100%.js", runner);
+  expect(snippet).toContain('const server = "./100%.js";');
+  expect(snippet).not.toContain("import.meta");
+});
+
+test("a test for Mocha uses `it`, and raises the timeout", () => {
+  expect(render("server.js", "mocha")).toMatch(
+    /^it\("regression: bug", async \(\) => \{.*\}\)\.timeout\(60_000\);$/ms,
+  );
 });

@@ -20,7 +20,7 @@ import {
 /** The packages from which the test imports `simulate` and `test`. */
 export interface SnippetImports {
   readonly cli: "glomers" | "@gossip-glomers/workbench";
-  readonly runner: "vitest" | "@jest/globals" | "node:test";
+  readonly runner: "vitest" | "@jest/globals" | "mocha" | "node:test";
 }
 
 /** One call to `simulate`. */
@@ -43,25 +43,33 @@ const REWRITTEN_OPTIONS = testOptions.filter(({ flags }) =>
   /^--(node-count|latency|rate|time-limit|at|concurrency|invariants) /.test(flags),
 );
 
+/** Vitest, Jest and Mocha allow a test only a few seconds by default. */
+const TEST_ENDINGS: Readonly<Record<SnippetImports["runner"], string>> = {
+  vitest: "}, 60_000);",
+  "@jest/globals": "}, 60_000);",
+  mocha: "}).timeout(60_000);",
+  "node:test": "});",
+};
+
 export function renderSnippet(
   { title, file, shrunk, random }: Snippet,
   { cli, runner }: SnippetImports,
 ): string {
   const { subject, workloadFile, invariantsFile } = shrunk.options;
-  const lines = [`import { simulate } from "${cli}/simulate";`, `import { test } from "${runner}";`];
+  const testFunction = runner === "mocha" ? "it" : "test";
+  const lines = [
+    `import { simulate } from "${cli}/simulate";`,
+    `import { ${testFunction} } from "${runner}";`,
+  ];
   // Node reads an import's specifier as a URL, whereas Vitest and Jest read it as a path.
-  const toSpecifier = runner === "node:test" ? toUrl : toExplicitPath;
+  const toSpecifier = runner === "node:test" || runner === "mocha" ? toUrl : toExplicitPath;
   if (workloadFile !== null) lines.push(`import workload from ${quote(toSpecifier(workloadFile))};`);
   if (invariantsFile !== null) lines.push(`import invariants from ${quote(toSpecifier(invariantsFile))};`);
   if (subject.build !== undefined)
     lines.push("", "// simulate does not run your build command, so build first.");
 
-  // Jest gives its tests no signal.
-  const hasSignal = runner !== "@jest/globals";
-  const body = [
-    "// Paths are relative to the folder in which glomers ran. Adjust them if this file is elsewhere.",
-    `const server = new URL(${quote(toUrl(file))}, import.meta.url);`,
-  ];
+  const hasSignal = runner === "vitest" || runner === "node:test";
+  const body = declareServer(file, runner);
   if (runner === "vitest") {
     // TypeScript accepts a `.ts` specifier only with `allowImportingTsExtensions`. Vitest resolves both.
     const compiled = file.replace(/\.([cm]?)ts$/, ".$1js");
@@ -77,15 +85,27 @@ export function renderSnippet(
     body.push(...renderCall(random, hasSignal));
   }
 
-  // Vitest and Jest allow only five seconds by default.
-  const timeout = runner === "node:test" ? "" : ", 60_000";
   lines.push(
     "",
-    `test(${quote(`regression: ${title}`)}, async (${hasSignal ? "{ signal }" : ""}) => {`,
+    `${testFunction}(${quote(`regression: ${title}`)}, async (${hasSignal ? "{ signal }" : ""}) => {`,
     ...body.map(indent),
-    `}${timeout});`,
+    TEST_ENDINGS[runner],
   );
   return `${lines.join("\n")}\n`;
+}
+
+function declareServer(file: string, runner: SnippetImports["runner"]): string[] {
+  // Projects with Jest or Mocha often compile their tests to CommonJS, which has no `import.meta`.
+  if (runner === "@jest/globals" || runner === "mocha") {
+    return [
+      "// This path is relative to the working directory.",
+      `const server = ${quote(toExplicitPath(file))};`,
+    ];
+  }
+  return [
+    "// Paths are relative to the folder in which glomers ran. Adjust them if this file is elsewhere.",
+    `const server = new URL(${quote(toUrl(file))}, import.meta.url);`,
+  ];
 }
 
 function renderCall({ options, seeds }: SnippetCall, hasSignal: boolean): readonly string[] {
