@@ -333,7 +333,9 @@ describe("Node's API", () => {
 
   it("a dependency may catch that error, and the warning names its line", async () => {
     const directory = writeFiles({
-      "main.cjs": echoNode('require("probe"); fetch("x").catch(({ code }) => console.error(code));'),
+      "main.cjs": echoNode(
+        'setTimeout(() => { require("probe"); fetch("x").catch(({ code }) => console.error(code)); }, 500);',
+      ),
       "node_modules/probe/index.js": `\ntry { ${SPAWN} } catch (error) { console.error(error instanceof Error); }`,
     });
     const { code, out, logs } = await runEcho(directory, "main.cjs");
