@@ -17,6 +17,7 @@ import { checkPerf } from "../perf/perf.ts";
 import type { CheckOptions } from "../run/check-options.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 import { checkStats } from "../stats/stats.ts";
+import { findBrokenFunctions } from "../stats/unexplained-failures.ts";
 import { type BothVerdicts, mergeValidity, selectVerdict, type Validity, type Verdict } from "../verdict.ts";
 import type { AnyAnalysis, WorkloadAnalysis } from "./analysis.ts";
 
@@ -36,8 +37,8 @@ export interface JudgeOptions extends CheckOptions {
   readonly isAnswer?: (completion: Operation) => boolean;
   /**
    * Whether an operation failed because of the current state, like a cas mismatch. Our verdict counts such
-   * failures as successes in `stats`, because the workload's checker verifies them. Maelstrom's verdict
-   * counts them as failures.
+   * failures as successes in `stats`, because the workload's checker verifies them, unless
+   * `findBrokenFunctions` lists their function. Maelstrom's verdict counts them as failures.
    */
   readonly isRefusal?: (completion: Operation) => boolean;
   /** Whether the test itself caused an operation to fail. This counts as a success in `stats`. */
@@ -123,9 +124,11 @@ function judgeStats(run: Run, options: JudgeOptions): PartVerdict {
     // no such promise, so only warn.
     return isBareHistory ? { ...stats, valid: true } : stats;
   };
-  const maelstrom = check(isAcceptable);
-  if (isRefusal === undefined) return maelstrom;
-  const definition = check((op) => isAcceptable(op) || isRefusal(op));
+  if (isRefusal === undefined) return check(isAcceptable);
+  const isExpected = (op: Operation): boolean => isAcceptable(op) || isRefusal(op);
+  const broken = findBrokenFunctions(run, isExpected);
+  const maelstrom = check((op) => isAcceptable(op) && !broken.has(op.f));
+  const definition = check((op) => isExpected(op) && !broken.has(op.f));
   return selectVerdict({ definition, maelstrom }, maelstromCompat);
 }
 
