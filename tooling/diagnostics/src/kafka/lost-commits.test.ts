@@ -54,6 +54,20 @@ describe("warns of a node", () => {
     expect(listWarnings(...exchanges)).toEqual(["lost-commit n0"]);
   });
 
+  test("whose committed offset never advances", () => {
+    const commits = [commit("c1", "n0", { k: 5 }), commit("c2", "n0", { k: 9 })];
+    expect(listWarnings(...commits, list("c3", "n0", { k: 5 }))).toEqual(["lost-commit n0"]);
+  });
+
+  test("that keeps the lowest commit, even if another node had a still lower one", () => {
+    const commits = [
+      commit("c1", "n1", { k: 2 }),
+      commit("c1", "n0", { k: 5 }),
+      commit("c2", "n0", { k: 9 }),
+    ];
+    expect(listWarnings(...commits, list("c3", "n0", { k: 5 }))).toEqual(["lost-commit n0"]);
+  });
+
   test("only once, however many commits it forgets", () => {
     const exchanges = ["n0", "n1"].flatMap((node) => [
       commit("c1", node, { k: 7 }),
@@ -68,9 +82,20 @@ describe("warns of a node", () => {
 });
 
 describe("accepts", () => {
-  test("any offset from the lowest commit on", () => {
-    const commits = [commit("c1", "n0", { k: 5 }), commit("c2", "n0", { k: 9 })];
-    for (const k of [5, 7, 9, 12]) expect(listWarnings(...commits, list("c3", "n0", { k }))).toEqual([]);
+  test("the highest commit, or the last", () => {
+    const commits = [commit("c1", "n0", { k: 9 }), commit("c2", "n0", { k: 5 })];
+    for (const k of [5, 9]) expect(listWarnings(...commits, list("c3", "n0", { k }))).toEqual([]);
+  });
+
+  test("either of two concurrent commits", () => {
+    const low = commit("c1", "n0", { k: 5 });
+    const commits = [low.slice(0, 1), commit("c2", "n0", { k: 9 }), low.slice(1)];
+    for (const k of [5, 9]) expect(listWarnings(...commits, list("c3", "n0", { k }))).toEqual([]);
+  });
+
+  test("an earlier commit on another node, which a logical clock may order last", () => {
+    const commits = [commit("c1", "n1", { k: 5 }), commit("c2", "n0", { k: 9 })];
+    expect(listWarnings(...commits, list("c3", "n0", { k: 5 }))).toEqual([]);
   });
 
   test("a shared store that lists the lower offset which was committed last, on another node", () => {

@@ -5,8 +5,8 @@
  *     c2 -> n0   list_committed_offsets ["7"]  n0 -> c2   {"offsets":{}}, or an offset below 4
  *
  * Two consumers of a key can commit in any order, and on any node, so a listed offset may decrease. The
- * offset is wrong only if it is below every previously requested commit. Replication has no deadline, so we
- * expect a node to list another node's commit only in the final phase, and only if the commit is old.
+ * offset is wrong only if a higher commit superseded every commit of that offset. Replication has no deadline,
+ * so we expect a node to list another node's commit only in the final phase, and only if the commit is old.
  */
 
 import type { Nanoseconds, Run } from "@gossip-glomers/history";
@@ -14,6 +14,7 @@ import { buildCase } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import {
   type AcknowledgedExchange,
+  type Exchange,
   groupExchangesByKey,
   listAcknowledged,
   listsLessThan,
@@ -74,16 +75,26 @@ function findLostCommits(run: Run, key: string, isDue: IsDue): readonly LostComm
       ?.filter(({ type }) => type === "commit_offsets") ?? [];
   const lost: LostCommit[] = [];
   for (const listing of listAcknowledged(run, "list_committed_offsets", key)) {
-    // Do this check before the slower search below. For a correct listing, it usually stops at the first
-    // commit.
-    const isJustified = commits.some(
-      (commit) => commit.request.id < listing.reply.id && !listsLessThan(listing, commit),
+    const sources = commits.filter(
+      ({ request, offset }) => request.id < listing.reply.id && offset === listing.offset,
     );
-    if (isJustified) continue;
-    const lowest = lowestFirst.find((commit) => isDue(commit, listing));
+    const lowest = lowestFirst.find(
+      (commit) =>
+        listsLessThan(listing, commit) &&
+        isDue(commit, listing) &&
+        sources.every((source) => supersedes(commit, source)),
+    );
     if (lowest !== undefined) lost.push({ commit: lowest, listing });
   }
   return lost;
+}
+
+/**
+ * Whether even a last-write-wins store must prefer `later`. Commits on different nodes have no such order,
+ * because logical clocks or slow replication may reverse them.
+ */
+function supersedes(later: Exchange, earlier: Exchange): boolean {
+  return later.node === earlier.node && earlier.reply !== undefined && earlier.reply.id < later.request.id;
 }
 
 /** Compares message ids, which increase in send order. */
