@@ -9,13 +9,18 @@ interface Outcomes {
   readonly code: number;
   readonly errors: number;
   readonly successes?: number;
+  readonly node?: string;
+  /** The offsets of a poll or commit. By default, each request names a new key. */
+  readonly offsets?: { readonly [key: string]: number };
 }
 
-function addRequests(run: RunBuilder, { type, code, errors, successes = 0 }: Outcomes): RunBuilder {
-  for (let count = 0; count < successes; count++) run.reply(run.call("n0", { type }), { type: `${type}_ok` });
+function addRequests(run: RunBuilder, outcomes: Outcomes): RunBuilder {
+  const { type, code, errors, successes = 0, node = "n0", offsets } = outcomes;
+  const call = () => run.call(node, { type, offsets: offsets ?? { [run.events.length]: 1 } });
+  for (let count = 0; count < successes; count++) run.reply(call(), { type: `${type}_ok` });
   for (let count = 0; count < errors; count++) {
     const outcome = { type: "fail", error: [keyword("some-error"), "no"] } as const;
-    run.reply(run.call("n0", { type }), { type: "error", code, text: "no" }, outcome);
+    run.reply(call(), { type: "error", code, text: "no" }, outcome);
   }
   return run;
 }
@@ -52,6 +57,23 @@ test.each<[string, Outcomes]>([
   ["conflicts", { type: "txn", code: 30, errors: 20 }],
 ])("does not warn of %s", (_, outcomes) => {
   expect(explain(createRun(outcomes))).toEqual([]);
+});
+
+test.each([
+  ["poll", 13, ["20 of 120 poll requests to n1 returned error 13"]],
+  ["commit_offsets", 22, ["All 20 commit_offsets requests to n1 returned error 22"]],
+  ["write", 11, []],
+])("if only n1 rejects each %s with error %i, the warnings are %j", (type, code, headlines) => {
+  const run = createRun({ type, code, errors: 0, successes: 20 });
+  addRequests(run, { node: "n1", type: "send", code, errors: 0, successes: 5 });
+  addRequests(run, { node: "n1", type: "poll", code, errors: 0, successes: 100, offsets: {} });
+  addRequests(run, { node: "n1", type, code, errors: 20 });
+  expect(explain(run)).toEqual(headlines.map((headline) => expect.stringContaining(headline)));
+});
+
+test("does not warn of refused commits that advance nothing", () => {
+  const run = createRun({ type: "commit_offsets", code: 22, errors: 20, successes: 1, offsets: { k: 1 } });
+  expect(explain(run)).toEqual([]);
 });
 
 test("does not single out a type if none works", () => {

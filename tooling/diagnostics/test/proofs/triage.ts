@@ -161,10 +161,10 @@ export const TRIAGE_PROOFS: Proofs = {
       requests.length === count && requests.every((request) => raw.replyTo(request)?.body.type === "error")
     );
   },
-  "type-rejected": ({ type, code, count, total }, raw) => {
-    const requests = raw.messages.filter(
-      (message) => isClient(message.src) && message.body.type === type && wasDelivered(message),
-    );
+  "type-rejected": ({ type, code, count, total, node }, raw) => {
+    const requests = raw.messages
+      .filter((message) => isClient(message.src) && message.body.type === type && wasDelivered(message))
+      .filter(({ dest }) => node === undefined || dest === node);
     const rejected = requests.filter(({ src, body }) =>
       raw.to(src).some((reply) => reply.body.in_reply_to === body.msg_id && reply.body.code === code),
     );

@@ -372,7 +372,7 @@ interface Promised {
   };
   "txn-write-skew": { client: string; otherClient: string; key: string; otherKey: string };
   "type-never-answered": { request: string; answered: string };
-  "type-rejected": { type: string; code: number; count: number; total: number };
+  "type-rejected": { type: string; code: number; count: number; total: number; node?: string };
   "unexpected-value": { node: string | null; value: Value; reason: string };
   "unsent-record-polled": { key: string; value: string | Value; node: string | null };
   "value-missing": {
