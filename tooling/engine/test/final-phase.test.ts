@@ -236,6 +236,17 @@ describe("kafka", () => {
     expect(story).toContain('"list_committed_offsets": keys ["1"]');
   });
 
+  test("gives a node that returns one message per poll the time to return a long log", async () => {
+    const server = wrap(unreplicatedNodes.kafka, async (_, type, next) => {
+      const reply = await next();
+      if (type !== "poll") return reply;
+      const logs = Object.entries<readonly Json[]>(Object(reply).msgs);
+      return { msgs: Object.fromEntries(logs.map(([key, log]) => [key, log.slice(0, 1)])) };
+    });
+    const sends = Array.from({ length: 100 }, (_, value) => `0s n0 send [[:send "1" ${value}]]`);
+    expect(summarize(await run(args, server, ...sends))).toEqual([true]);
+  });
+
   test("warns of a node that does not list the commits of another", async () => {
     const script = [
       '0s n0 send [[:send "1" 1]]',
@@ -320,6 +331,58 @@ describe("transactions under a weak model", () => {
     const result = await run(args, server);
     expectError(result, "unread-write");
     expect(result.findings[0]?.story.phrases.because[0]?.id).toBe("final-overwrite-unread");
+  });
+
+  type Write = { key: Json; value: Json; writtenAt: number };
+  const batch = message<{ writes: Write[] }, Body>("batch");
+
+  /** Every 100 ms, sends the writes that `select` picks from the transactions since the last batch. */
+  function createBatcher(select: (transactions: Write[][]) => Write[]): Server {
+    return (node) => {
+      const values = new Map<Json, Json>();
+      const transactions: Write[][] = [];
+      node.on(batch, ({ writes }) => {
+        for (const { key, value } of writes) values.set(key, value);
+        return {};
+      });
+      node.every(100, () => {
+        const writes = select(transactions.splice(0));
+        for (const peer of node.peers) node.rpc(peer, batch, { writes }).catch(() => {});
+      });
+      node.serve(txnRwRegister, {
+        txn({ txn }) {
+          const writes: Write[] = [];
+          const steps = txn.map((step): TxnReadRegister | TxnWrite => {
+            const [f, key, value] = step;
+            if (f === "r") return [f, key, values.get(key) ?? null];
+            values.set(key, value);
+            writes.push({ key, value, writtenAt: Math.floor(node.runtime.now()) });
+            return step;
+          });
+          if (writes.length > 0) transactions.push(writes);
+          return { txn: steps };
+        },
+      });
+    };
+  }
+  const ONE_READ = "0s n0 txn [[:r 1 nil]]";
+
+  test.each<[string, (transactions: Write[][]) => Write[]]>([
+    ["the first write of a transaction", (all) => all.flatMap((writes) => writes.slice(0, 1))],
+    ["the last write of a transaction", (all) => all.flatMap((writes) => writes.slice(-1))],
+    ["the first transaction of a batch", (all) => all[0] ?? []],
+    ["the last transaction of a batch", (all) => all.at(-1) ?? []],
+  ])("fail if a node replicates only %s", async (_, select) => {
+    expectError(await run(args, createBatcher(select), ONE_READ), "unread-write");
+  });
+
+  test.each([1, 4])("pass if a node identifies transactions of length %i by the clock", async (length) => {
+    const server = createBatcher((all) => {
+      const byTime = new Map(all.map((writes) => [writes[0]?.writtenAt, writes]));
+      return [...byTime.values()].flat();
+    });
+    const result = await run(`${args} --max-txn-length ${length}`, server, ONE_READ);
+    expect(summarize(result)).toEqual([true]);
   });
 
   test("get only a warning if replicas differ after a partition", async () => {

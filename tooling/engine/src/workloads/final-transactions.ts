@@ -1,8 +1,10 @@
 /**
  * The final phase of the transactional workloads. First, each node reads every key. Then two rounds run on
- * the idle cluster. In a round, each node writes one key, and then reads all the keys written in that round.
- * The first round uses new keys, to avoid conflicts with earlier writes. In the second round, each node
- * overwrites the next node's key.
+ * the idle cluster. In a round, each node writes three keys, and then reads all the keys written in that
+ * round. The first round uses new keys, to avoid conflicts with earlier writes. In the second round, each node
+ * overwrites the next node's keys.
+ *
+ * No key is written twice in a round, because a weak model lets replicas apply such writes in either order.
  */
 import { type FinalPhaseRules, findDivergedKeys, inspectFinalReads } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, keyword, type Operation } from "@gossip-glomers/history";
@@ -25,6 +27,19 @@ const RULES: FinalPhaseRules = {
 
 const ROUND_COUNT = 2;
 
+/**
+ * Which of a node's keys each of its transactions writes. A node that replicates only one write of a
+ * transaction, or only one transaction of a batch, loses a key.
+ */
+const TRANSACTIONS = [[0, 1], [2]];
+const KEYS_PER_NODE = TRANSACTIONS.flat().length;
+
+/**
+ * A node may identify its transactions by the wall clock, which stands still in virtual time unless we wait.
+ * The pause is short, so that the transactions still share a batch.
+ */
+const PAUSE_BETWEEN_TRANSACTIONS_NS = milliseconds(2);
+
 /** Separates the rounds, so that nodes using last-write-wins give their writes different timestamps. */
 const PAUSE_BETWEEN_ROUNDS_NS = milliseconds(100);
 
@@ -44,25 +59,34 @@ export function createTransactionFinalPhase(write: string): FinalPhase {
 }
 
 function listRound(write: string, options: FinalOptions, round: number): readonly FinalStage[] {
-  const listNewKeys = (history: readonly Operation[]): readonly number[] => {
+  const listNewKeys = (history: readonly Operation[]): readonly (readonly number[])[] => {
     const firstKey = findUnusedKey(listMainKeys(history));
-    return mapNodes(options, (client) => firstKey + client);
+    return mapNodes(options, (client) =>
+      Array.from({ length: KEYS_PER_NODE }, (_, position) => firstKey + client * KEYS_PER_NODE + position),
+    );
   };
-  const writes = createStage(RULES, options, (history) => {
-    const keys = listNewKeys(history);
-    return mapNodes(options, (client): readonly Ask[] => {
-      const key = keys[(client + round) % keys.length] ?? null;
-      // Write a unique value on each attempt, because checkers identify a write by its value.
-      return [
-        ({ length }) => ({ f: "txn", value: [[keyword(write), key, 1 + round + ROUND_COUNT * length]] }),
-      ];
+  const createWrites = (positions: readonly number[]): FinalStage =>
+    createStage(RULES, options, (history) => {
+      const keysByNode = listNewKeys(history);
+      return mapNodes(options, (client): readonly Ask[] => {
+        const keys = keysByNode[(client + round) % keysByNode.length] ?? [];
+        return [
+          (attempts) => {
+            // Write a unique value on each attempt, because checkers identify a write by its value.
+            const value = 1 + round + ROUND_COUNT * attempts.length;
+            return { f: "txn", value: positions.map((at) => [keyword(write), keys[at] ?? null, value]) };
+          },
+        ];
+      });
     });
-  });
   const reads = createStage(RULES, options, (history) => {
-    const asks = listNewKeys(history).map((key) => createRead([key]));
+    const keys = listNewKeys(history).flat();
+    const asks = keys.map((key) => createRead([key]));
     return mapNodes(options, () => asks);
   });
-  return [writes, reads];
+  const pause: FinalStage = () => sleep(PAUSE_BETWEEN_TRANSACTIONS_NS);
+  const transactions = TRANSACTIONS.flatMap((positions) => splitIntoChunks(positions, options.maxTxnLength));
+  return [...transactions.flatMap((positions) => [createWrites(positions), pause]), reads];
 }
 
 function createRead(keys: readonly Datum[]): OpSpec {

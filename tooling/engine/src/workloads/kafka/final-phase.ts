@@ -13,9 +13,11 @@ import {
   type ExactJson,
   type ExactRecord,
   followCalls,
+  groupBy,
   isExactList,
   isExactRecord,
   listCrashes,
+  type Nanoseconds,
   type Operation,
   runOfHistory,
 } from "@gossip-glomers/history";
@@ -28,8 +30,8 @@ import {
   mapNodes,
   splitIntoChunks,
 } from "../final-phase.ts";
-import { findKnownOffsets, getPolledOffsets } from "./offsets.ts";
-import { generateFinalPhase, poll } from "./operations.ts";
+import { findKnownOffsets, getArguments, getPolledOffsets } from "./offsets.ts";
+import { FINAL_PHASE_LIMIT_NS, generateFinalPhase, poll } from "./operations.ts";
 
 const RULES: FinalPhaseRules = {
   inspectAnswers: () => findUnlistedCommit,
@@ -46,6 +48,9 @@ const RULES: FinalPhaseRules = {
  */
 const KEYS_PER_REQUEST = 10;
 
+/** Maelstrom's default for `--max-writes-per-key`. */
+const USUAL_LOG_LENGTH = 16;
+
 export const kafkaFinalPhase: FinalPhase = {
   ...RULES,
   listStages: (options) => [
@@ -56,7 +61,7 @@ export const kafkaFinalPhase: FinalPhase = {
         return [...listCommitListings(own), poll, ...askForForeignCommits(own, others)];
       }),
     ),
-    generateFinalPhase,
+    (history) => generateFinalPhase(history, computePollingLimit(history)),
     createStage(RULES, options, (history) =>
       mapNodes(options, (node) =>
         listCommitListings(listCommittedKeys(history, options, (committer) => committer === node)),
@@ -86,6 +91,15 @@ export const KAFKA_RENEWALS: Renewals = {
     hasSucceededEarlier: true,
   },
 };
+
+/** Gives longer logs as much time per message as Maelstrom's get, because a poll may return just one. */
+function computePollingLimit(history: readonly Operation[]): Nanoseconds {
+  const sends = history.filter(({ type, f }) => type === "invoke" && f === "send");
+  let longest = USUAL_LOG_LENGTH;
+  for (const { length } of groupBy(sends, ({ value }) => getArguments(value)[0]).values())
+    longest = Math.max(longest, length);
+  return (FINAL_PHASE_LIMIT_NS * longest) / USUAL_LOG_LENGTH;
+}
 
 /**
  * Returns the offsets for retrying a poll. Each offset points at an existing message. If we polled past the

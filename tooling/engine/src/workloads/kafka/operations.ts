@@ -27,7 +27,7 @@ const DEFAULT_ASSIGN_SHARE = 1 / 64;
 const ASSIGN_UNREAD_PROBABILITY = 1 / 3;
 /** The mean time between two crashes of one client. */
 const CRASH_INTERVAL_SECONDS = 30;
-const FINAL_PHASE_LIMIT_NS = seconds(10);
+export const FINAL_PHASE_LIMIT_NS = seconds(10);
 const FINAL_POLL_INTERVAL_NS = seconds(0.2);
 
 export type KafkaOptions = Pick<WorkloadOptions, "keyCount" | "maxWritesPerKey" | "assignShare">;
@@ -101,7 +101,7 @@ function drawSendOrPoll(
  * offset 0, and polls until it has read the highest known offset of each key. The checker reports messages
  * that are still missing at the time limit as unseen.
  */
-export function generateFinalPhase(history: readonly Operation[]): Generator {
+export function generateFinalPhase(history: readonly Operation[], limit = FINAL_PHASE_LIMIT_NS): Generator {
   const targets = findKnownOffsets(history);
   // Keys are numbers, written as strings.
   const keys = [...targets.keys()].sort((a, b) => Number(a) - Number(b));
@@ -112,5 +112,5 @@ export function generateFinalPhase(history: readonly Operation[]): Generator {
     (remaining, { operation }) => withoutReached(remaining, getPolledOffsets(operation)),
   );
   const readEverything = phases(once(crashes), once(assign), stagger(FINAL_POLL_INTERVAL_NS, polls));
-  return timeLimit(FINAL_PHASE_LIMIT_NS, eachThread(readEverything));
+  return timeLimit(limit, eachThread(readEverything));
 }
