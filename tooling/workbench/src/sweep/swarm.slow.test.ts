@@ -267,3 +267,16 @@ test.each<Partial<SweepRange>>([{ workload: "kafka" }, { testArguments: ["--own-
     expect(listOwnKeysRuns(changes)).toEqual([]);
   },
 );
+
+test("some later seeds of a kafka sweep fill long logs on a fast network", () => {
+  const listLongRuns = (changes: Partial<SweepOptions>, seeds = SEEDS) =>
+    seeds
+      .map((seed) => draw(seed, { workload: "kafka", isTargeted: true, ...changes }))
+      .filter(({ maxWritesPerKey }) => maxWritesPerKey > 16);
+  const runs = listLongRuns({}, SEEDS.slice(0, 30));
+  expect(runs).not.toEqual([]);
+  for (const run of runs) expect(run).toMatchObject({ rate: 60, latencyMs: 0 });
+  expect(listLongRuns({}, SEEDS.slice(0, 9))).toEqual([]);
+  expect(listLongRuns({ isTargeted: false })).toEqual([]);
+  expect(listLongRuns({ testArguments: ["--max-writes-per-key", "16"] })).toEqual([]);
+});

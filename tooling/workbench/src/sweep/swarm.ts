@@ -158,6 +158,10 @@ const KEYED_WORKLOADS: ReadonlySet<string> = new Set(["kafka", "txn-list-append"
 /** Few keys cause more contention; many keys test that nodes keep them apart. */
 const KEY_COUNTS = [2, 10];
 
+/** The share of kafka's seeds whose logs grow long enough to span a node's pages or segments. */
+const LONG_LOGS_SHARE = 0.2;
+const LONG_LOG_LENGTH = 1024;
+
 /** The space of runs. Each seed picks one value from each list, and a subset of the faults. */
 export interface SweepRange {
   /** The value of `-w`: a name, or the path of a file. */
@@ -223,6 +227,7 @@ export class Swarm {
     const faults = movingCut ? drawMovingCutFaults(range, seed, random) : drawFaults(range, seed, random);
     return this.#applyChanges(cluster, {
       ...drawLoad(range, cluster, movingCut, random),
+      ...drawLongLogs(range, seed),
       ...this.#drawFaultOptions(faults, cluster.nodes, random),
       movingCut,
     });
@@ -390,6 +395,16 @@ function drawLoad(
   };
   if (KEYED_WORKLOADS.has(range.workload)) changes.keyCount = swarm.split("key count").choice(KEY_COUNTS);
   return changes;
+}
+
+/**
+ * Maelstrom replaces a key after 16 sends, and early seeds do the same. A long log needs the highest rate to
+ * fill. It also needs a fast network, because a correct node may make one round trip per message in a poll.
+ */
+function drawLongLogs({ workload, isTargeted, rates, latenciesMs }: SweepRange, seed: number): Changes {
+  if (workload !== "kafka" || isTargeted !== true || seed <= LAST_EARLY_SEED) return {};
+  if (Random.fromSeed(seed).split("long logs").float() >= LONG_LOGS_SHARE) return {};
+  return { maxWritesPerKey: LONG_LOG_LENGTH, rate: Math.max(...rates), latencyMs: Math.min(...latenciesMs) };
 }
 
 function drawFaults(
