@@ -19,6 +19,7 @@ const FREE_OPTIONS = [
   "fifo",
   "slow",
   "recovery",
+  "probe-recovery",
   "final-phase",
   "key-count",
   "assign-share",

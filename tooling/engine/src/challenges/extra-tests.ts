@@ -10,7 +10,7 @@
  * node concurrent requests that the challenge never sends. Links preserve message order, seq-kv is no staler
  * than Maelstrom's can be, and a burst gets time to drain. Partitions occur only if the challenge's page
  * requires them, and then the extra tests cover every kind that Maelstrom makes. Other faults belong to
- * `sweep`.
+ * `sweep`. The one exception is an advisory test, which fails no part (`isAdvisory`).
  *
  * If the official test has partitions, two cuts outlast a client's timeout. The opening cut covers the nodes'
  * first requests, and the final cut separates nodes that have already communicated. After changing any
@@ -28,6 +28,7 @@ export type ExtraTestName =
   | "smoke"
   | "stale reads"
   | "last add"
+  | "one add"
   | "contention"
   | "slow node"
   | "healed partition"
@@ -186,6 +187,18 @@ const RECIPES: readonly Recipe[] = [
     }),
   },
   {
+    name: "one add",
+    difference: "In this test, only n2 receives an add request.",
+    appliesTo: ({ workload }) => workload === "g-counter",
+    plan: () => ({
+      rate: CALM_RATE,
+      seconds: 1,
+      // End the recovery early, which would otherwise be nearly all of this test's cost.
+      changes: { probeRecovery: true, isLatencyFixed: true },
+      script: ["0s n2 add 1"],
+    }),
+  },
+  {
     name: "contention",
     difference: "In this test, requests arrive in a burst, and messages take a few milliseconds.",
     // Skip this test if the official test has latency, because its requests already overlap.
@@ -246,6 +259,11 @@ const RECIPES: readonly Recipe[] = [
     plan: planRollingPartition,
   },
 ];
+
+/** Whether a run sends input that Maelstrom practically never does, so that its failure is only a warning. */
+export function isAdvisory(runName: string): boolean {
+  return runName === "one add";
+}
 
 /** Returns a challenge's extra tests, in running order. */
 export function listExtraTests(part: Part): readonly ExtraTest[] {

@@ -10,6 +10,7 @@ import {
   type Evidence,
   findNextRun,
   hasMalformedReply,
+  isAdvisory,
   type PlannedRun,
   planRuns,
   shellQuote,
@@ -72,6 +73,8 @@ export async function gradeStep(
       if (response === null) return null;
       latest = { run, response };
       warning ??= findWarning(response);
+      const advice = isAdvisory(planned.name) ? describeProblem(response) : null;
+      if (advice !== null) warning ??= { headline: advice, because: planned.difference ?? "" };
       // A stopped run, such as an endless loop, returns no evidence, so count it as a crash.
       const facts = response.evidence ?? {
         run: planned.name,

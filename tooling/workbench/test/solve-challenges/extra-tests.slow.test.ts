@@ -84,6 +84,14 @@ it("the report of an unmatched reply lists the line that sent it, and not the on
   expect(out).toContain("post(request.src");
 });
 
+it("a counter that needs an add on every node passes with a warning", async () => {
+  const { code, out } = await run(directory.path, "challenges 4 --json", "needs-add-on-every-node");
+  expect(code).toBe(0);
+  expect(JSON.parse(out).tests[0].findings).toMatchObject([
+    { kind: "advisory-failure", severity: "warning" },
+  ]);
+});
+
 it("a node that is not ready during the short runs gets the later ones too, and fails none", async () => {
   const completed = await runExtraTestsOnly("3b", "warms-up");
   expect(completed.map(({ verdict }) => verdict)).toEqual(["too short", "too short"]);

@@ -1,13 +1,15 @@
 /** Formats the warnings from a challenge's runs. */
 import { type Finding, getTraits, showsException } from "@gossip-glomers/diagnostics";
-import { nameRun } from "@gossip-glomers/engine";
+import { isAdvisory, nameRun } from "@gossip-glomers/engine";
 import {
   countFurtherCases,
   createStyle,
+  describeMessage,
   escapeControls,
   type ResultFinding,
   renderCode,
 } from "@gossip-glomers/report/terminal";
+import { describeRun } from "../../result/describe-run.ts";
 import type { CompletedRun } from "../../run/run-test.ts";
 import { recordException } from "../../run/save-code.ts";
 import type { Report } from "../part-result.ts";
@@ -71,6 +73,24 @@ function describeWarning({ story }: Finding): string {
  */
 export function listFindings({ outcome }: CompletedRun): readonly Finding[] {
   return outcome.kind === "judged" && outcome.judged.valid === true ? outcome.judged.findings : [];
+}
+
+/** Describes the failure of an advisory test, unless the test environment may have caused it. */
+export function warnOfAdvisoryTest(runs: readonly ExecutedRun[], directory: string): ResultFinding | null {
+  const failed = runs.find(
+    ({ evidence }) => isAdvisory(evidence.run) && evidence.problem !== null && !evidence.interference,
+  );
+  if (failed === undefined) return null;
+  const { planned, run, evidence } = failed;
+  const failure = evidence.violation ?? describeRun(run, null, directory).findings[0];
+  const sentences = [
+    failure?.headline,
+    planned.difference,
+    "Maelstrom practically never does that, so the part still passes.",
+    `To see the failure, run: ${run.again}`,
+  ];
+  const warning = describeMessage("advisory-failure", `The ${nameRun(planned.name)} failed.`);
+  return { ...warning, severity: "warning", cause: sentences.filter(Boolean).join(" ") };
 }
 
 export function addWarning(report: Report, warning: ResultFinding | null): Report {
