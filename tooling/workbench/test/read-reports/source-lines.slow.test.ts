@@ -91,8 +91,8 @@ test("a bundle without a source map gets no lines", async () => {
 });
 
 test("a server whose repeat differs keeps its first run", async () => {
-  // With this import, the nodes of all runs share a realm.
-  const source = `import "node:vm";\nglobalThis.starts ??= 0;\n${COUNTER.replace("-1", "-starts").replace("const kv", "starts += 1; const kv")}`;
+  // With this call, the nodes of all runs share a realm.
+  const source = `import vm from "node:vm"; vm.isContext({});\nglobalThis.starts ??= 0;\n${COUNTER.replace("-1", "-starts").replace("const kv", "starts += 1; const kv")}`;
   const directory = writeModule("server.js", source);
   await glomers(directory.path, "test", "--module", "server.js", ...OPTIONS);
   expect(directory.readCurrentRun("trace.jsonl")).toContain('"value":-2');

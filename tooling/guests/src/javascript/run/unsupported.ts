@@ -54,9 +54,11 @@ function listRealExports(name: string): readonly RealExport[] {
 export class Unsupported {
   readonly #system: ProcessSystem;
   readonly #describeCaller: () => string;
+  readonly #stopsRun: boolean;
 
   /** @param describeCaller - returns a phrase such as " at main.js:3", or nothing */
-  constructor(system: ProcessSystem, describeCaller: () => string) {
+  constructor(system: ProcessSystem, describeCaller: () => string, stopsRun = false) {
+    this.#stopsRun = stopsRun;
     this.#system = system;
     this.#describeCaller = describeCaller;
   }
@@ -68,10 +70,17 @@ export class Unsupported {
 
   /** Records the use of an unsupported API, so that the node is not blamed if the run fails. */
   report(api: string): void {
+    if (this.#stopsRun) this.abort(api, REASONS.missing);
+    this.reportOptional(api);
+  }
+
+  /** Like `report`, but never stops the run, because packages routinely work without what they look for. */
+  reportOptional(api: string): void {
     this.#system.reportUnsupported(`uses ${api}${this.#describeCaller()}`, BIN_ADVICE);
   }
 
   refuse(api: string, reason: string): never {
+    if (this.#stopsRun) this.abort(api, reason);
     this.report(api);
     throw new UnsupportedError(api, this.#describeCaller(), reason);
   }

@@ -1,5 +1,5 @@
 /** Runs one node briefly to check that a guest starts. Nothing is judged, so this works for any workload. */
-import { parseTestArguments } from "@gossip-glomers/engine";
+import { parseTestArguments, type RealTimeNeed } from "@gossip-glomers/engine";
 import type { GuestPool } from "@gossip-glomers/guests/node";
 import type { NodeFault, TraceEvent } from "@gossip-glomers/history";
 
@@ -7,6 +7,8 @@ const ARGUMENTS = "-w echo --module trial --node-count 1 --time-limit 1 --rate 1
 
 export interface Trial {
   readonly hasStarted: boolean;
+  /** Set if an unsupported feature stopped the node. */
+  readonly realTimeNeed: RealTimeNeed | undefined;
   readonly faults: readonly NodeFault[];
 }
 
@@ -18,5 +20,5 @@ export async function startTrial(pool: GuestPool): Promise<Trial> {
     if (event.kind === "fault") faults.push(event.fault);
   }
   const { run } = await pool.perform(job, { onEvent, onNote() {}, mutesOutput: true });
-  return { hasStarted: !run?.crash, faults };
+  return { hasStarted: !run?.crash, realTimeNeed: run?.crash?.realTimeNeed, faults };
 }

@@ -67,8 +67,11 @@ const { now } = Date;
 require("node:events").readFutureClock = () => now();
 require("node:util").futureHelper = () => {};`;
 
-/** An import that makes \`glomers test\` choose the host. */
-const SELECTING_IMPORTS = { shared: "node:net", isolated: "node:os" } as const;
+/** Code that makes `glomers test` choose the host. */
+const SELECTING_CODE = {
+  shared: 'import { isIP } from "node:net"; isIP("");',
+  isolated: 'import "node:os";',
+} as const;
 
 /** The note that `glomers test` prints for a shared realm. */
 const SHARING = "share their globals";
@@ -94,7 +97,7 @@ export async function runInHost(
     });
     return parseObservations(await execute(node, ["test.mjs"], folder), codes.length);
   }
-  const main = host === "blocking" ? BLOCKING_PROGRAM : `import "${SELECTING_IMPORTS[host]}";${SERVER}`;
+  const main = host === "blocking" ? BLOCKING_PROGRAM : `${SELECTING_CODE[host]}${SERVER}`;
   const folder = createProbeProject(codes, main);
   const args = `test ${formatOptions(timeLimit)} --module main.mjs --seed 1 --log-stderr`;
   const output = await execute(node, [bin, ...args.split(" ")], folder);
