@@ -55,13 +55,12 @@ async function streamUntilRealIo(
   config: Parameters<Context["stream"]>[0],
   context: Context,
 ): Promise<RunEnd> {
+  if (context.program.language !== "server") return context.stream(config);
   const found = new AbortController();
-  const watch = watchRealIo(() => found.abort());
+  const watch = watchRealIo(context.program, () => found.abort());
   const signal = AbortSignal.any([context.signal, found.signal]);
-  const run = await context
-    .stream({ ...config, signal, ready: async () => watch.start() })
-    .finally(watch.stop);
-  const realTimeNeed = watch.stop();
+  const run = await context.stream({ ...config, signal }).finally(watch.stop);
+  const realTimeNeed = watch.getNeed();
   if (realTimeNeed === undefined) return run;
   return { ...run, crash: { reason: realTimeNeed.reason, isNodesFault: false, realTimeNeed } };
 }

@@ -1,12 +1,13 @@
 /**
  * Provides the globals and built-in modules for the user's server code. Each node gets its own clock, timers,
- * random numbers and console. Everything else is the real Node.js API.
+ * random numbers, console and data directory. Everything else is the real Node.js API.
  */
 import { Writable } from "node:stream";
 import { promisify } from "node:util";
 import { type RunningNode, simulatedModules } from "@gossip-glomers/simulator";
 import { createConsole } from "../javascript/run/process.ts";
 import { overrideReal, requireReal } from "../javascript/run/real-modules.ts";
+import { scopeProcess } from "./data-directories.ts";
 
 /**
  * Each module shadows these globals with per-node variables, as in the playground. The real globals also
@@ -19,6 +20,7 @@ export const SCOPED_GLOBALS = [
   "performance",
   "crypto",
   "console",
+  "process",
   "setTimeout",
   "setInterval",
   "setImmediate",
@@ -47,14 +49,16 @@ export function createNodeScope(node: ScopedNode, createRequire: (from: string |
   );
   Reflect.set(simulated.setTimeout, promisify.custom, modules["timers/promises"].setTimeout);
   Reflect.set(simulated.setImmediate, promisify.custom, modules["timers/promises"].setImmediate);
+  const process = scopeProcess();
   const replacementsByModule = new Map<string, object>(
     Object.entries({ ...modules, module: { createRequire } }),
   );
 
   return {
-    globals: { ...simulated, console, crypto: webcrypto, performance: nodePerformance },
+    globals: { ...simulated, console, process, crypto: webcrypto, performance: nodePerformance },
     getBuiltin(specifier) {
       const name = specifier.replace(/^node:/, "");
+      if (name === "process") return process;
       const replacements = replacementsByModule.get(name);
       return replacements === undefined ? requireReal(name) : overrideReal(name, replacements);
     },

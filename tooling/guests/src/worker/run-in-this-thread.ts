@@ -4,6 +4,7 @@
  */
 import { type RunConfig, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import type { GuestProgram } from "../guest-program.ts";
+import { removeDataDirectories } from "../server/data-directories.ts";
 import { loadProgram } from "./load-program.ts";
 import type { RunEnd } from "./worker-protocol.ts";
 
@@ -35,6 +36,7 @@ export async function runInThisThread(
     });
     return { outcome, files: nodes.listFiles(), ioReach: nodes.getIoReach() };
   } finally {
+    removeDataDirectories();
     restoreSignalListeners();
     swapErrorListeners();
     Object.assign(Error, { prepareStackTrace, stackTraceLimit });

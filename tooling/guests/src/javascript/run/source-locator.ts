@@ -313,7 +313,7 @@ function formatLine({ file, line }: Frame): string {
   return `${file}:${line}`;
 }
 
-function captureCallSites(maxFrames: number = MAX_FRAMES): readonly NodeJS.CallSite[] {
+export function captureCallSites(maxFrames: number = MAX_FRAMES): readonly NodeJS.CallSite[] {
   const { prepareStackTrace, stackTraceLimit } = Error;
   const holder: { stack?: readonly NodeJS.CallSite[] } = {};
   Error.prepareStackTrace = (_, sites) => sites;

@@ -38,7 +38,8 @@ function removeOpenFolders(): void {
 }
 
 export class RunFolders {
-  readonly #root = mkdtempSync(join(tmpdir(), "glomers-run-"));
+  static readonly PREFIX = "glomers-run-";
+  readonly #root = mkdtempSync(join(tmpdir(), RunFolders.PREFIX));
 
   constructor() {
     if (openFolders.size === 0) process.on("exit", removeOpenFolders);
