@@ -5,12 +5,14 @@ import { collectRunMetrics, getStatus, type Metrics, type RunOutcome } from "@go
 import { type RunCode, runOfEvents } from "@gossip-glomers/history";
 import {
   createStyle,
+  describeMessage,
   listRunFindings,
   renderCode,
   renderSetupCode,
   type TestResult,
 } from "@gossip-glomers/report/terminal";
 import { displayPath } from "../files.ts";
+import { REAL_MODULES_KIND, warnOfRealModules } from "../run/real-modules.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { readCodeFile } from "../store/code-file.ts";
 import { PAGE_FILE } from "../store/write-page.ts";
@@ -18,14 +20,15 @@ import { createLocationResolver } from "./locate.ts";
 import { type Result, toTestResult } from "./result.ts";
 
 /** @param folder - null for a run that was not stored */
-export function describeRun(
-  { options, outcome, again }: CompletedRun,
-  folder: string | null,
-  directory: string,
-): Result {
+export function describeRun(run: CompletedRun, folder: string | null, directory: string): Result {
+  const { options, outcome, again } = run;
   const hasPage = folder !== null && existsSync(join(folder, PAGE_FILE));
   const code = folder === null ? null : readCodeFile(folder);
-  const findings = listRunFindings(outcome, createLocationResolver(options.subject.file, directory), code);
+  const findings = [
+    ...listRunFindings(outcome, createLocationResolver(options.subject.file, directory), code),
+  ];
+  const caveat = warnOfRealModules(run);
+  if (caveat !== null) findings.push({ ...describeMessage(REAL_MODULES_KIND, caveat), severity: "warning" });
   const listing = code === null ? [] : listCodeLines(outcome, code);
   return {
     status: getStatus(outcome),

@@ -16,6 +16,7 @@ import { warnOfRealModules } from "./real-modules.ts";
 import {
   type CompletedRun,
   defersSourceLines,
+  excuseRealIo,
   type RunControls,
   runForVerdict,
   withSourceLines,
@@ -64,8 +65,9 @@ export async function runAndStore(
   const controls = { ...config, omitsSourceLines: defersSourceLines(test.subject) };
   const unsaved = await runIntoStore(test, controls, storeConfig);
   try {
-    onJudged?.(unsaved.run);
-    const run = await withExperiments(await withSourceLines(unsaved.run, config), config.signal);
+    const judged = await excuseRealIo(unsaved.run, config);
+    onJudged?.(judged);
+    const run = await withExperiments(await withSourceLines(judged, config), config.signal);
     return { ...run, folder: unsaved.save(run) };
   } finally {
     unsaved.close();

@@ -7,10 +7,12 @@ import type { Finding } from "@gossip-glomers/diagnostics";
 import {
   buildTestCommand,
   type CreateEnvironment,
+  createCrashedOutcome,
   getStatus,
   hasEndedInStorm,
   hasFailed,
   inVirtualTime,
+  type RealTimeNeed,
   type RunOutcome,
   runAndJudge,
 } from "@gossip-glomers/engine";
@@ -34,6 +36,7 @@ import type { ResolvedGuest, SourceLines } from "../program/runtimes/runtime.ts"
 import { copySourceLines, countCitedEvents, needsAllLines } from "./cited-lines.ts";
 import type { BaseRunConfig, Execution } from "./execution.ts";
 import { LoadMonitor } from "./machine-load.ts";
+import { REAL_TIME_ADVICE } from "./real-modules.ts";
 import { runGuests } from "./run-guests.ts";
 import { enterScratchFolders } from "./scratch-folders.ts";
 import { Semaphore } from "./semaphore.ts";
@@ -62,7 +65,7 @@ const debuggedThread = new Semaphore(1);
 /** Runs and judges a test, and collects the source lines for its report. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const run = await runForVerdict(test, { ...controls, omitsSourceLines: defersSourceLines(test.subject) });
-  return withSourceLines(run, controls);
+  return withSourceLines(await excuseRealIo(run, controls), controls);
 }
 
 /**
@@ -98,6 +101,33 @@ export async function loadFallbackIfNeeded(
   const need = outcome.realTimeNeed;
   if (need?.cause !== "lack" || subject.loadFallback === undefined) return null;
   return subject.loadFallback(need);
+}
+
+/** Withdraws the verdict of a failed run if a node used real I/O, because that may have caused the failure. */
+export async function excuseRealIo(run: CompletedRun, controls: RunControls): Promise<CompletedRun> {
+  const { subject, outcome } = run;
+  if (subject.kind !== "guest" || !subject.runtime.mayHideRealIo) return run;
+  const isSuspect =
+    outcome.kind === "crashed"
+      ? outcome.hasSetupFailed === true
+      : outcome.judged.interrupted === null && outcome.judged.status !== "valid";
+  const realTimeNeed = isSuspect ? await findRealIo(run, controls) : undefined;
+  if (realTimeNeed === undefined) return run;
+  const reason = `${realTimeNeed.reason} So this run has no verdict.\n${REAL_TIME_ADVICE}`;
+  const cause = { isNodesFault: false, realTimeNeed };
+  return { ...run, outcome: createCrashedOutcome(outcome.events, reason, cause) };
+}
+
+/** Repeats a run until a node uses real I/O. */
+export async function findRealIo(
+  run: CompletedRun,
+  { signal }: RunControls,
+): Promise<RealTimeNeed | undefined> {
+  const controls = { ...(signal && { signal }), stopsAtRealIo: true, mutesOutput: true };
+  const { outcome } = await runForVerdict(vary(run, {}), controls);
+  return outcome.kind === "crashed" && outcome.realTimeNeed?.cause === "lack"
+    ? outcome.realTimeNeed
+    : undefined;
 }
 
 /** Whether we can make this subject's runs much faster by not recording source lines. */

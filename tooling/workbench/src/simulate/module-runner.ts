@@ -12,7 +12,7 @@ import { displayPath } from "../files.ts";
 import { resolveSubject } from "../program/resolve-subject.ts";
 import { withExperiments } from "../run/experiments.ts";
 import { warnOfRealModules } from "../run/real-modules.ts";
-import { type CompletedRun, runForVerdict, withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, excuseRealIo, runForVerdict, withSourceLines } from "../run/run-test.ts";
 import { Semaphore } from "../run/semaphore.ts";
 import { createSimulationError } from "./failure.ts";
 import type { Plan } from "./plan.ts";
@@ -56,7 +56,7 @@ export async function createModuleRunner(plan: Plan): Promise<Runner> {
 }
 
 async function explainRun(run: CompletedRun): Promise<Error> {
-  const located = await withSourceLines(run, {});
+  const located = await withSourceLines(await excuseRealIo(run, {}), {});
   const explained = await withExperiments(located, new AbortController().signal);
   return createSimulationError(explained, { lead: warnOfRealModules(run) ?? "" });
 }

@@ -7,6 +7,7 @@ import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/t
 import { redirectBuiltins } from "@gossip-glomers/simulator/node";
 import { failureCause } from "../run/cause.ts";
 import { createEventLogger } from "../run/event-logger.ts";
+import { warnOfRealModules } from "../run/real-modules.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { loadInvariants } from "../workload/load-invariants.ts";
 import type * as api from "./api.ts";
@@ -67,13 +68,14 @@ async function runSeeds(
     if (judged.findings.some((finding) => getTraits(finding).isFailedAssertion))
       throw await runner.explain(result);
 
-    warnings.add(listWarnings(judged), seed);
+    const runWarnings = listWarnings(judged, warnOfRealModules(result));
+    warnings.add(runWarnings, seed);
     if (judged.valid === true) hasValidRun = true;
     else firstInconclusive ??= result;
     // A test with checks of its own may expect every operation to fail.
     if (also === undefined && invariants === null)
       await withSeed(result, () => runner.assertMeaningful?.(judged.run));
-    await withSeed(result, () => also?.(toSimulatedRun(seed, judged)));
+    await withSeed(result, () => also?.(toSimulatedRun(seed, judged, runWarnings)));
   }
   // Fail if no run was valid, because then the test has checked nothing. Otherwise, tolerate runs that were
   // inconclusive, or unavailable because of faults.

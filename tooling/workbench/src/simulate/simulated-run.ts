@@ -3,10 +3,14 @@
 import { type RunResult, readReportedMetrics } from "@gossip-glomers/engine";
 import { type Datum, type Operation, type Run, roundedJson, wireJson } from "@gossip-glomers/history";
 import type { SimulatedMessage, SimulatedOperation, SimulatedRun } from "./api.ts";
-import { listWarnings } from "./warnings.ts";
+import type { RunWarning } from "./warnings.ts";
 
 /** Results, operations and messages are converted lazily, since most tests do not read them. */
-export function toSimulatedRun(seed: number, judged: RunResult): SimulatedRun {
+export function toSimulatedRun(
+  seed: number,
+  judged: RunResult,
+  warnings: readonly RunWarning[],
+): SimulatedRun {
   const { run, results } = judged;
   const figures = readReportedMetrics(results);
   return {
@@ -17,7 +21,7 @@ export function toSimulatedRun(seed: number, judged: RunResult): SimulatedRun {
       max: figures.get("max latency") ?? Number.NaN,
     },
     worstLag: (figures.get("worst lag") ?? Number.NaN) * 1000,
-    warnings: listWarnings(judged).map(({ summary }) => summary),
+    warnings: warnings.map(({ summary }) => summary),
     get results() {
       return toJson(results);
     },

@@ -1,12 +1,33 @@
 /** Collects the warnings of one call to `simulate`, so that each is printed once however many seeds have it. */
 import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
 import type { RunResult } from "@gossip-glomers/engine";
+import { REAL_MODULES_KIND } from "../run/real-modules.ts";
+
+export interface RunWarning {
+  /** Warnings with the same key are printed once. */
+  readonly key: string;
+  readonly summary: string;
+  readonly story: Pick<Finding["story"], "headline" | "because">;
+}
+
+/** @param caveat - see `warnOfRealModules` */
+export function listWarnings(judged: RunResult, caveat: string | null): readonly RunWarning[] {
+  const warnings: RunWarning[] = selectFindings(judged).map((finding) => ({
+    // Tell exceptions and script lines apart, because the user has to fix each one.
+    key: isDefiniteProblem(finding) ? `${finding.kind} ${finding.signature}` : finding.kind,
+    summary: finding.summary,
+    story: finding.story,
+  }));
+  if (caveat !== null)
+    warnings.push({ key: REAL_MODULES_KIND, summary: caveat, story: { headline: caveat, because: "" } });
+  return warnings;
+}
 
 /**
- * Lists a run's warnings. Like a sweep, skips those that correct nodes get under faults. If a run is not
+ * Selects the findings to warn of. Like a sweep, skips those that correct nodes get under faults. If a run is not
  * valid, its other warnings may only describe the outage, so this keeps just the definite problems.
  */
-export function listWarnings({ valid, findings }: RunResult): readonly Finding[] {
+function selectFindings({ valid, findings }: RunResult): readonly Finding[] {
   if (valid !== true) return findings.filter(isDefiniteProblem);
   return findings.filter((finding) => !isReasonForVerdict(finding) && !getTraits(finding).isRoutineWarning);
 }
@@ -16,20 +37,18 @@ function isDefiniteProblem({ kind }: Finding): boolean {
 }
 
 interface Warning {
-  readonly first: Finding;
+  readonly first: RunWarning;
   readonly seeds: Set<number>;
 }
 
 export class WarningLog {
   readonly #warnings = new Map<string, Warning>();
 
-  add(findings: readonly Finding[], seed: number): void {
-    for (const finding of findings) {
-      // Tell exceptions and script lines apart, because the user has to fix each one.
-      const key = isDefiniteProblem(finding) ? `${finding.kind} ${finding.signature}` : finding.kind;
-      const warning = this.#warnings.get(key) ?? { first: finding, seeds: new Set() };
+  add(warnings: readonly RunWarning[], seed: number): void {
+    for (const first of warnings) {
+      const warning = this.#warnings.get(first.key) ?? { first, seeds: new Set() };
       warning.seeds.add(seed);
-      this.#warnings.set(key, warning);
+      this.#warnings.set(first.key, warning);
     }
   }
 

@@ -1,4 +1,4 @@
-/** Stores the caveat of a failed run in its folder, because any later command may write the run's page again. */
+/** Stores the caveat of a run in its folder, because any later command may write the run's page again. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { SavedFile } from "@gossip-glomers/history";

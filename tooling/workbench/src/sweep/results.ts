@@ -4,7 +4,8 @@ import { getStatus, type RunOutcome, readReportedMetrics, type Workload } from "
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
-import type { CompletedRun } from "../run/run-test.ts";
+import { addPowerLossWarning } from "../run/real-modules.ts";
+import { type CompletedRun, excuseRealIo } from "../run/run-test.ts";
 import { measureService } from "../run/service.ts";
 import { measureLongestPause } from "./short-endings.ts";
 import { type SweepWarning, Tally } from "./tally.ts";
@@ -77,7 +78,7 @@ export class SweepResults {
     // Print only the first inconclusive run, as an example.
     const isFirstUnknown = isUnknown && this.tally.count("unknown") === 1;
     if (cause === null) {
-      if (!isUnknown) this.#addWarnings(notableWarnings(outcome), run.again);
+      if (!isUnknown) this.#addWarnings(addPowerLossWarning(notableWarnings(outcome), run), run.again);
       return isFirstUnknown ? "print" : "discard";
     }
     const name = nameFailure(cause, outcome);
@@ -94,12 +95,15 @@ export class SweepResults {
    *
    * @returns null if the runs count as valid. Otherwise, the first unavailable run and the other runs' seeds.
    */
-  settleUnavailableRuns(): { readonly first: CompletedRun; readonly otherSeeds: readonly number[] } | null {
+  async settleUnavailableRuns(
+    signal: AbortSignal,
+  ): Promise<{ readonly first: CompletedRun; readonly otherSeeds: readonly number[] } | null> {
     const areExcused = this.tally.count("valid") > 0 || this.tally.failures > 0;
-    for (const { duration } of this.#unavailable)
-      this.tally.add(areExcused ? "valid" : "invalid", new Map(), duration);
-    if (areExcused || this.#firstUnavailable === null) return null;
-    return { first: this.#firstUnavailable, otherSeeds: this.#unavailable.slice(1).map(({ seed }) => seed) };
+    const failed = areExcused ? null : this.#firstUnavailable;
+    const first = failed && (await excuseRealIo(failed, { signal }));
+    const status = first === null ? "valid" : getStatus(first.outcome);
+    for (const { duration } of this.#unavailable) this.tally.add(status, new Map(), duration);
+    return first && { first, otherSeeds: this.#unavailable.slice(1).map(({ seed }) => seed) };
   }
 
   #addWarnings(headlines: ReadonlyMap<string, string>, again: string): void {

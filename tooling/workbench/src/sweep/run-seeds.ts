@@ -8,9 +8,11 @@ import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
 import { sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
+import { addPowerLossWarning } from "../run/real-modules.ts";
 import { screenGuests } from "../run/run-guests.ts";
 import {
   type CompletedRun,
+  excuseRealIo,
   hasCostlyLines,
   loadFallbackIfNeeded,
   runForVerdict,
@@ -104,7 +106,8 @@ export async function runSeeds(
     const result = await screenGuests(guest, { ...test, ...controls, writeLogFile });
     if (!("outcome" in result)) {
       longLogs.discard();
-      return { options, seed, ...result, again };
+      const warnings = addPowerLossWarning(result.warnings, test);
+      return { options, seed, ...result, warnings, again };
     }
     const fallback = await loadFallbackIfNeeded(guest, result.outcome);
     if (fallback !== null) {
@@ -115,7 +118,7 @@ export async function runSeeds(
     // Collecting source lines requires a rerun, so collect them only if the run may be reported.
     const isNotable = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
     const mayBeReported = isNotable && options.hasShortEnding !== true;
-    return mayBeReported ? withSourceLines(run, controls) : run;
+    return mayBeReported ? withSourceLines(await excuseRealIo(run, controls), controls) : run;
   }
   const endings = new ShortEndings(code.workload);
   function planSeed(seed: number): PlannedSeed {

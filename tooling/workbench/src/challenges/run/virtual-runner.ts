@@ -14,7 +14,7 @@ import {
 import { listBaselineSends, listNemesisTurns, milliseconds } from "@gossip-glomers/simulator";
 import { watchForCrash } from "../../run/crash-watch.ts";
 import { listFaultNames, withoutFaults } from "../../run/fault-options.ts";
-import { type CompletedRun, type RunControls, runForVerdict } from "../../run/run-test.ts";
+import { type CompletedRun, findRealIo, type RunControls, runForVerdict } from "../../run/run-test.ts";
 import { type Test, vary } from "../../run/test.ts";
 import { withScript } from "../../shrink/changes.ts";
 import { extractScript, getRun } from "../../shrink/extract-script.ts";
@@ -99,15 +99,8 @@ async function runControl(
   { run, signs }: MadeAttempt,
   signal: AbortSignal,
 ): Promise<Signs> {
-  if (control === "watch for real I/O") {
-    const { outcome } = await runForVerdict(vary(run, {}), {
-      signal,
-      stopsAtRealIo: true,
-      mutesOutput: true,
-    });
-    const realTimeNeed = outcome.kind === "crashed" ? outcome.realTimeNeed : undefined;
-    return { ...signs, realTimeNeed, failedAfter: undefined };
-  }
+  if (control === "watch for real I/O")
+    return { ...signs, realTimeNeed: await findRealIo(run, { signal }), failedAfter: undefined };
   const calmTest = withoutDisturbances(run);
   if (control === "other seed") return checkForCrash(vary(calmTest, { seed: chooseOtherSeed(run) }), signal);
   // Replay the original message latencies and client order. Otherwise the control run might pass just because

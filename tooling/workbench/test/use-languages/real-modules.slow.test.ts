@@ -1,0 +1,144 @@
+/** A server that needs Node's real modules gets a true verdict, or none. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { simulate } from "../../src/simulate/simulate.ts";
+import { glomersInChild } from "../utils/glomers.ts";
+import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
+import { endIdleWorkers } from "../utils/warm-workers.ts";
+
+afterAll(endIdleWorkers);
+
+const USES_VM = 'import vm from "node:vm"; vm.runInNewContext("1");';
+
+const ECHO = { workload: "echo", nodes: 1, seeds: 1, timeLimit: 1 } as const;
+const POWER_LOSS = { workload: "broadcast", nodes: 1, seeds: 1, script: "3-4s power-loss n0" } as const;
+
+function createServer(source: string): string {
+  return join(createLibraryProject({ "server.mjs": source }), "server.mjs");
+}
+
+function writeUnsyncedLog(preamble: string): string {
+  return `${preamble}
+    import fs from "node:fs";
+    import { broadcast } from "@gossip-glomers/protocol";
+    const file = process.env.GLOMERS_DATA_DIR + "/values";
+    fs.appendFileSync(file, "");
+    export const server = (node) => node.serve(broadcast, {
+      topology() {},
+      broadcast: ({ message }) => fs.appendFileSync(file, message + " "),
+      read: () => ({ messages: fs.readFileSync(file, "utf8").split(" ").slice(0, -1).map(Number) }),
+    });`;
+}
+
+async function listWarnings(server: string, options: Parameters<typeof simulate>[1]): Promise<string[]> {
+  const warnings: string[] = [];
+  await simulate(server, options, (run) => void warnings.push(...(run.warnings ?? [])));
+  return warnings;
+}
+
+function runCommand(source: string, command: string) {
+  const folder = createLibraryProject({ "server.mjs": source });
+  return glomersInChild({}, folder, ...command.split(" "), "--module", "server.mjs");
+}
+
+test("an unused import keeps the simulated disk, so a power loss shows a missing fsync", async () => {
+  const server = createServer(writeUnsyncedLog('import "node:http";'));
+  await expect(simulate(server, POWER_LOSS)).rejects.toThrow(/power/);
+});
+
+test("a module that catches the error of a call gets the real module, and no warning", async () => {
+  const statements = 'try { vm.runInNewContext("1"); } catch { return { echo: "refused" }; }';
+  const server = createServer(writeEchoServer(statements, 'import vm from "node:vm";'));
+  expect(await listWarnings(server, ECHO)).toEqual([]);
+});
+
+test("each node of each run gets an empty data directory, which is deleted afterwards", async () => {
+  const server = createServer(
+    writeEchoServer(
+      "",
+      `${USES_VM}
+      import fs from "node:fs";
+      import { env } from "node:process";
+      // All nodes begin to load before the first one continues.
+      await null;
+      fs.writeFileSync(process.env.GLOMERS_DATA_DIR + "/lock", "", { flag: "wx" });
+      fs.appendFileSync(new URL("directories", import.meta.url), env.GLOMERS_DATA_DIR + "\\n");`,
+    ),
+  );
+  await simulate(server, { ...ECHO, nodes: 3, seeds: 2 });
+  const directories = readFileSync(join(server, "../directories"), "utf8").trim().split("\n");
+  expect(new Set(directories.filter((path) => /n\d$/.test(path))).size).toBe(6);
+  expect(directories.filter(existsSync)).toEqual([]);
+});
+
+test("background I/O that finds its data directory deleted does not end a later run", async () => {
+  const preamble = `${USES_VM}
+    import fs from "node:fs";
+    const directory = process.env.GLOMERS_DATA_DIR;
+    const poll = () => fs.promises.stat(directory).then(poll);`;
+  const server = createServer(writeEchoServer("void poll();", preamble));
+  await simulate(server, { ...ECHO, seeds: 5 });
+});
+
+describe("a correct node that awaits real I/O gets no verdict, and a message that names the call", () => {
+  // The key takes far longer than the whole run.
+  const SLOW_CALL = 'await promisify(scrypt)("a", "b", 8);';
+  const IMPORTS = 'import { scrypt } from "node:crypto"; import { promisify } from "node:util";';
+  const writeServer = (setup: string, handler: string) => `${IMPORTS}
+    import { echo } from "@gossip-glomers/protocol";
+    export function server(node) {
+      node.onInit(async () => { ${setup} });
+      node.serve(echo, { async echo(request) { ${handler} return { echo: request.echo }; } });
+    }`;
+
+  test.each([
+    ["init", writeServer(SLOW_CALL, ""), "server.mjs:4"],
+    ["a handler", writeServer("", SLOW_CALL), "server.mjs:5"],
+  ])("in %s", async (_, source, line) => {
+    const message = new RegExp(`^The run crashed: A node uses real I/O \\(scrypt, from \\S*${line}\\)`);
+    await expect(simulate(createServer(source), { ...ECHO, rate: 1 })).rejects.toThrow(message);
+  });
+
+  test.each(["test --seed 1 --node-count 1 --rate 1", "sweep --seeds 2"])("under %s", async (command) => {
+    const options = "-w echo --time-limit 1 --json";
+    const { code, out } = await runCommand(writeServer("", SLOW_CALL), `${command} ${options}`);
+    expect(JSON.parse(out).tests[0].findings[0].headline).toContain("(scrypt, from server.mjs:5)");
+    expect(code).toBe(exitCode.crashed);
+  });
+});
+
+test("a wrong node is invalid despite synchronous calls and a top-level await, and --json has the caveat", async () => {
+  const preamble = `${USES_VM}
+    import { pbkdf2Sync } from "node:crypto";
+    import { readFile } from "node:fs/promises";
+    await readFile(new URL(import.meta.url));`;
+  const source = writeEchoServer('return { echo: pbkdf2Sync("a", "b", 1, 1, "sha1").length };', preamble);
+  const { code, out } = await runCommand(source, "test -w echo --time-limit 1 --seed 1 --json");
+  expect(JSON.parse(out).tests[0].findings.at(-1)).toMatchObject({
+    kind: "real-modules",
+    severity: "warning",
+  });
+  expect(code).toBe(exitCode.invalid);
+});
+
+describe("a pass with real files", () => {
+  test("warns of a power loss, but not of a kill", async () => {
+    const server = createServer(writeUnsyncedLog(USES_VM));
+    expect(await listWarnings(server, POWER_LOSS)).toEqual([expect.stringContaining("power loss")]);
+    expect(await listWarnings(server, { ...POWER_LOSS, script: "3-4s kill n0" })).toEqual([]);
+  });
+
+  test.each(["test --seed 1 --node-count 1", "sweep --seeds 6 --node-counts 1"])(
+    "has that warning in the result of %s",
+    async (command) => {
+      const options = "-w broadcast --faults power-loss --json";
+      const { code, out } = await runCommand(writeUnsyncedLog(USES_VM), `${command} ${options}`);
+      expect(JSON.parse(out).tests[0].findings).toContainEqual(
+        expect.objectContaining({ kind: "real-modules" }),
+      );
+      expect(code).toBe(exitCode.valid);
+    },
+  );
+});
