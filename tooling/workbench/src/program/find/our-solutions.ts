@@ -1,20 +1,25 @@
 /** Tells the solutions of this project from a user's programs. */
 import { existsSync, realpathSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { PARTS } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/history/store";
 import { listAncestors } from "../../files.ts";
 import { readSource } from "../files/source-tree.ts";
 import { readPackageName } from "./package-manifest.ts";
 
+/** The programs in a solution package, starting with the package itself. Any other file there is a user's. */
+const OUR_PROGRAMS = /^$|^(attempts|dist|src\/parts)\/|^src\/(bin|index|server)\.ts$/;
+
 /**
- * Whether a file or folder belongs to one of our solution packages, which include the write-ups' attempts.
- * The package's name decides, because a user's monorepo may have a `packages/echo` too.
+ * Whether a file or folder is one of our solutions, or an attempt from a write-up. A user's monorepo may have a
+ * `packages/echo` too, and a user's copy of our package keeps its name, so both the folder and the name must match.
  */
 export function isInOurSolution(path: string): boolean {
-  const ancestors = listAncestors(existsSync(path) ? realpathSync(path) : path);
-  const root = ancestors.find((folder) => isFile(join(folder, "package.json")));
-  if (root === undefined) return false;
+  const realPath = existsSync(path) ? realpathSync(path) : path;
+  const root = listAncestors(realPath).find((folder) => isFile(join(folder, "package.json")));
+  if (root === undefined || !OUR_PROGRAMS.test(relative(root, realPath))) return false;
   const name = readPackageName(readSource({ root }, "package.json"));
-  return PARTS.some(({ challenge }) => name === `@gossip-glomers/${challenge}`);
+  return PARTS.some(
+    ({ challenge }) => name === `@gossip-glomers/${challenge}` && root.endsWith(`/packages/${challenge}`),
+  );
 }

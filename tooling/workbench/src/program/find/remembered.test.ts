@@ -10,14 +10,19 @@ function createEntry(row: string, file: string): RememberedProgram {
 it("a stored choice of one of our solutions is ignored, and a user's is not", () => {
   const directory = createProject({
     "packages/broadcast/package.json": JSON.stringify({ name: "@gossip-glomers/broadcast" }),
+    "copy/package.json": JSON.stringify({ name: "@gossip-glomers/broadcast" }),
     "packages/mine/package.json": JSON.stringify({ name: "mine" }),
   });
   const place = { directory, env: { XDG_STATE_HOME: join(directory, ".state") } };
-  const own = createEntry("3a", "packages/mine");
+  const own = [
+    createEntry("3a", "packages/mine"),
+    createEntry("3d", "copy/src/server.ts"),
+    createEntry("3e", "packages/broadcast/src/mine.ts"),
+  ];
   const ours = [
     createEntry("3b", "packages/broadcast"),
     createEntry("3c", "packages/broadcast/src/parts/3c.ts"),
   ];
-  rememberPrograms([own, ...ours], place);
-  expect(listRememberedPrograms(place)).toEqual([own]);
+  rememberPrograms([...own, ...ours], place);
+  expect(listRememberedPrograms(place)).toEqual(own);
 });
