@@ -67,6 +67,12 @@ describe("ensure-node", () => {
     expect(await ensureNode(CANNOT_START, version)).toMatchObject({ code: 0, stdout: `${version}\n` });
   });
 
+  test("the user's Node stands in for a missing one, also after it has moved", async () => {
+    const files = { "node_modules/.bin/turbo": "", "my bin/node": stub("echo v24.0.0") };
+    const line = 'sh "$0/ensure-node" && mv "my bin" new && PATH=$PWD/node_modules/.bin:$PWD/new:$PATH node';
+    expect(await runIn(files, line)).toMatchObject({ code: 0, stdout: "v24.0.0\n" });
+  });
+
   test.each(["v20.20.2", "v22.9.0", "v22.17.1"])("%s is too old, as one line says", async (version) => {
     const { code, output } = await ensureNode(CANNOT_START, version);
     expect(code).toBe(1);
