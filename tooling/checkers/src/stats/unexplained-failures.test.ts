@@ -15,12 +15,13 @@ function injectFault(f: string, value: Operation["value"]): Step {
 }
 
 const write = call("write", "ok");
+const read = call("read", "ok");
 const failedCas = call("cas", "fail");
 
-/** A cas that fails with this error while a write is in progress. */
-function failDuringWrite(error: string): Step {
+/** A cas that fails with this error while the other request is in progress. */
+function failDuring(other: Step, error: string): Step {
   const cas = failedCas.map((operation) => ({ ...operation, process: 1, error: [keyword(error), "no"] }));
-  return [...write.slice(0, 1), ...cas, ...write.slice(1)];
+  return [...other.slice(0, 1), ...cas, ...other.slice(1)];
 }
 
 const cut = injectFault("start-partition", [keyword("isolated"), new Map([["n0", new Set(["n1"])]])]);
@@ -28,8 +29,10 @@ const heal = injectFault("stop-partition", keyword("network-healed"));
 
 test.each<[string, readonly Step[], readonly string[]]>([
   ["before the node has served any request", [failedCas, write], []],
-  ["in a conflict", [write, failDuringWrite("txn-conflict")], []],
-  ["with a crash, beside another request", [write, failDuringWrite("crash")], ["cas"]],
+  ["in a conflict", [write, failDuring(write, "txn-conflict")], []],
+  ["in a conflict with a failing read", [read, failDuring(call("read", "fail"), "txn-conflict")], []],
+  ["with a conflict error, but alone", [write, failDuring([], "txn-conflict")], ["cas"]],
+  ["with a crash, beside another request", [write, failDuring(write, "crash")], ["cas"]],
   ["during a partition", [write, cut, write, failedCas, heal], []],
   ["after a heal, before any success", [write, cut, heal, failedCas], []],
   ["after a heal and a success", [write, cut, heal, write, failedCas], ["cas"]],

@@ -26,7 +26,7 @@ export function findBrokenFunctions(
     if (completion === null || working.has(invocation.f) || broken.has(invocation.f)) continue;
     if (isExpected(completion) || readErrorName(completion) === "interrupted") continue;
     if (mayBeUnavailable(run, invocation, completion, successes)) continue;
-    if (!mayHaveLostConflict(invocation, completion, successes)) broken.add(invocation.f);
+    if (!mayHaveLostConflict(invocation, completion, calls)) broken.add(invocation.f);
   }
   return broken;
 }
@@ -45,10 +45,11 @@ function mayBeUnavailable(run: Run, start: Operation, end: Operation, successes:
   return listFaults(run).some(({ from, to }) => from <= end.time && served.invocation.time <= to);
 }
 
-function mayHaveLostConflict(start: Operation, end: Operation, successes: readonly Call[]): boolean {
+/** The other request need not succeed: a refused cas holds a lock too, and two requests may abort each other. */
+function mayHaveLostConflict(start: Operation, end: Operation, calls: readonly Call[]): boolean {
   if (!CONFLICT_ERRORS.has(readErrorName(end))) return false;
-  return successes.some(
+  return calls.some(
     ({ invocation, completion }) =>
-      completion !== null && invocation.index < end.index && start.index < completion.index,
+      invocation !== start && invocation.index < end.index && start.index < (completion ?? end).index,
   );
 }
