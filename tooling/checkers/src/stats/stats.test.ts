@@ -61,6 +61,13 @@ describe("checkStats", () => {
     });
   });
 
+  test("names a crash request that only returns errors, but stays valid", () => {
+    const history = sequentialHistory([["crash", null, "info", null]]).map((op) => ({ ...op, error: "no" }));
+    const { valid, analysis } = checkStats(runOfHistory(history));
+    expect(valid).toBe(true);
+    expect([...analysis.neverOk.keys()]).toEqual(["crash"]);
+  });
+
   test("accounts for every completion once", () => {
     fc.assert(
       fc.property(steps, (operations) => {

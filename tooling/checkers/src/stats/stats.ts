@@ -41,10 +41,13 @@ export function checkStats(run: Run, isAnswer?: (completion: Operation) => boole
     if (type === "ok" || isAnswer?.(operation) === true) succeeded.add(f);
   }
   const sorted = [...byFunction].sort(([a], [b]) => (a < b ? -1 : 1));
-  const neverOk = sorted.filter(([f]) => !succeeded.has(f) && !EXEMPT_FUNCTIONS.has(f));
+  // Kafka's exempt operations end without an error. A workload file's request of the same name gets a warning.
+  const neverOk = sorted.filter(
+    ([f, { first }]) => !succeeded.has(f) && (!EXEMPT_FUNCTIONS.has(f) || first?.error !== undefined),
+  );
   const records = sorted.map(([f, tally]) => [f, { "valid?": succeeded.has(f), ...tallyRecord(tally) }]);
   return {
-    valid: neverOk.length === 0,
+    valid: neverOk.every(([f]) => EXEMPT_FUNCTIONS.has(f)),
     result: { ...tallyRecord(total), "by-f": Object.fromEntries(records) },
     analysis: { kind: "stats", neverOk: new Map(neverOk) },
   };
