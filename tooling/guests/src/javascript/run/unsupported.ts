@@ -35,6 +35,7 @@ interface RealExport {
   readonly api: string;
   /** Undefined for a function. Also for a getter, because Node uses getters to load functions and classes lazily. */
   readonly constant: unknown;
+  readonly isGetter: boolean;
   readonly isAsync: boolean;
 }
 
@@ -43,10 +44,11 @@ const exportsByModule = new Map<string, readonly RealExport[]>();
 function listRealExports(name: string): readonly RealExport[] {
   return Object.entries(Object.getOwnPropertyDescriptors(requireReal(name)))
     .filter(([, { enumerable }]) => enumerable)
-    .map(([key, { value }]) => ({
+    .map(([key, { value, get }]) => ({
       key,
       api: `${name}.${key}`,
       constant: typeof value === "function" ? undefined : value,
+      isGetter: get !== undefined,
       isAsync: name.endsWith("/promises") && /^[a-z]/.test(key),
     }));
 }
@@ -74,7 +76,7 @@ export class Unsupported {
     this.reportOptional(api);
   }
 
-  /** Like `report`, but never stops the run, because packages routinely work without what they look for. */
+  /** Like `report`, but never stops the run, because packages look for optional ones as they load. */
   reportOptional(api: string): void {
     this.#system.reportUnsupported(`uses ${api}${this.#describeCaller()}`, BIN_ADVICE);
   }
@@ -113,12 +115,20 @@ export class Unsupported {
   /** Returns `supported`, with a stub for every other function that the real module exports. */
   completeModule(name: string, reason: Reason, supported: object = {}): object {
     const exports: Record<string, unknown> = {};
-    for (const { key, api, constant, isAsync } of getOrAdd(exportsByModule, name, () =>
+    for (const { key, api, constant, isGetter, isAsync } of getOrAdd(exportsByModule, name, () =>
       listRealExports(name),
     )) {
       if (constant !== undefined) exports[key] = constant;
+      else if (isGetter && this.#stopsRun && !(key in supported))
+        exports[key] = this.#replaceValue(api, reason, Reflect.get(requireReal(name), key));
       else exports[key] = isAsync ? this.createAsyncFunction(api, reason) : this.createFunction(api, reason);
     }
     return Object.assign(exports, supported);
+  }
+
+  /** A getter may return an object, as `dns.promises` does. Its use must stop the run, just like a call. */
+  #replaceValue(api: string, reason: Reason, value: unknown): unknown {
+    if (typeof value === "function") return this.createFunction(api, reason);
+    return typeof value === "object" && value !== null ? this.createObject(api, reason) : value;
   }
 }
