@@ -2,17 +2,41 @@
  * Gives each node in a shared realm a real `GLOMERS_DATA_DIR`, which is new in every run. A thread makes one
  * run at a time, so this module holds only the directories of the current run.
  */
+import { cpSync, lstatSync, mkdtempSync } from "node:fs";
 import { inspect } from "node:util";
 import { getOrAdd } from "@gossip-glomers/history";
 import { RunFolders } from "@gossip-glomers/simulator/node";
 
-let current: { readonly folders: RunFolders; readonly paths: Map<string, string> } | undefined;
+interface Directories {
+  readonly folders: RunFolders;
+  readonly paths: Map<string, string>;
+  readonly started: Set<string>;
+}
+
+let current: Directories | undefined;
 
 /** Points the variable at the directory of the node that is about to run, where packages can read it. */
 export function selectDataDirectory(node: string): void {
-  current ??= { folders: new RunFolders(), paths: new Map() };
+  current ??= { folders: new RunFolders(), paths: new Map(), started: new Set() };
   const { folders, paths } = current;
   process.env.GLOMERS_DATA_DIR = getOrAdd(paths, node, () => folders.prepareDataDirectory(node));
+}
+
+/**
+ * Moves a node that restarts to a copy of its directory. A kill closes no real files, so the originals may
+ * still be locked, as by an open SQLite transaction.
+ */
+export function noteNodeStart(node: string): void {
+  const locked = current?.paths.get(node);
+  if (current === undefined || locked === undefined) return;
+  if (!current.started.has(node)) {
+    current.started.add(node);
+    return;
+  }
+  const copy = mkdtempSync(`${current.folders.prepareDataDirectory(node)}-`);
+  cpSync(locked, copy, { recursive: true, filter: (path) => !lstatSync(path).isSocket() });
+  current.paths.set(node, copy);
+  selectDataDirectory(node);
 }
 
 export function removeDataDirectories(): void {
@@ -31,20 +55,18 @@ function ignoreLateError(error: unknown): void {
 }
 
 /**
- * Returns a view of `process` that keeps the selected directory. After an `await`, the real variable may
- * already belong to another node.
+ * Returns a view of `process` that selects the current directory again whenever `env` is read. After an
+ * `await`, the variable may already belong to another node. `env` itself stays real, as a proxy cannot be cloned.
  */
 export function scopeProcess(): NodeJS.Process {
   if (current === undefined) return process;
   const directory = process.env.GLOMERS_DATA_DIR;
-  const env = withProperty(process.env, "GLOMERS_DATA_DIR", directory);
-  return withProperty(process, "env", env);
-}
-
-function withProperty<Target extends object>(target: Target, name: string, value: unknown): Target {
-  return new Proxy(target, {
-    get: (_, key) => (key === name ? value : Reflect.get(target, key)),
-    // The default trap would define the property on the proxy, which `process.env` rejects.
-    set: (_, key, assigned) => Reflect.set(target, key, assigned),
+  return new Proxy(process, {
+    get(_, key) {
+      if (key === "env") process.env.GLOMERS_DATA_DIR = directory;
+      return Reflect.get(process, key);
+    },
+    // The default trap would call Node's setters on the proxy.
+    set: (_, key, value) => Reflect.set(process, key, value),
   });
 }

@@ -3,7 +3,7 @@
  * built-in modules, and the virtual clock does not wait for those. The I/O then completes seconds late in
  * virtual time, so a correct node seems to ignore its clients.
  *
- * A call counts only once Node calls back, because synchronous calls such as `scryptSync` create the same
+ * A call counts only if it has a callback, because synchronous calls such as `scryptSync` create the same
  * resources, and so does a socket that only listens.
  */
 import { AsyncResource, asyncWrapProviders, createHook } from "node:async_hooks";
@@ -41,27 +41,32 @@ export function watchRealIo({ modules, root }: ServerProgram, onFound: () => voi
   moduleLoads.clear();
   const locator = new SourceLocator(modules);
   const pendingCalls = new Map<number, string>();
+  const unfinished = new Map<number, object>();
   let need: RealTimeNeed | undefined;
   let endWait: (() => void) | undefined;
+  function countCall(id: number): void {
+    const call = pendingCalls.get(id);
+    if (call === undefined || need !== undefined) return;
+    need = { cause: "lack", reason: `A node uses real I/O (${call}), which virtual time does not wait for.` };
+    endWait?.();
+    onFound();
+  }
   const hook = createHook({
     init(id, type, _trigger, resource) {
       const hasRunEnded = endWait !== undefined;
       if (hasRunEnded || SCHEDULING_TYPES.test(type) || resource instanceof AsyncResource) return;
       pendingCalls.set(id, describeCall(type, locator, root.directory));
+      unfinished.set(id, resource);
     },
     before(id) {
-      const call = pendingCalls.get(id);
-      if (call === undefined || need !== undefined || moduleLoads.size > 0) return;
-      need = {
-        cause: "lack",
-        reason: `A node uses real I/O (${call}), which virtual time does not wait for.`,
-      };
-      endWait?.();
-      onFound();
+      unfinished.delete(id);
+      if (moduleLoads.size === 0) countCall(id);
     },
   }).enable();
   return {
     async stop() {
+      // Node keeps the callback of a `crypto` job in `ondone`. Such a job may outlast any wait.
+      for (const [id, resource] of unfinished) if ("ondone" in resource) countCall(id);
       if (need === undefined && pendingCalls.size > 0) {
         await new Promise<void>((resolve) => {
           endWait = resolve;
