@@ -16,7 +16,7 @@ import type { ExploreProgress, ExploreResult } from "../run/guest-jobs.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { exploreGuests } from "../run/run-guests.ts";
-import { defersSourceLines, runTest } from "../run/run-test.ts";
+import { defersSourceLines, loadFallbackIfNeeded, runTest } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { isPreemptible, noteIgnoredPreemption, withSubjectDefaults } from "../run/test.ts";
 import { chooseBudget } from "../shrink/budget.ts";
@@ -82,9 +82,18 @@ export async function exploreAndReport(
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
   // Reuse the baseline's subject, because that run may have switched to the subject's `fallback`.
-  const guest = baseline.subject.kind === "guest" ? baseline.subject : subject;
-  const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(guest) };
-  const result = await exploreGuests(guest, config, limits, showProgress);
+  let guest = baseline.subject.kind === "guest" ? baseline.subject : subject;
+  function explore() {
+    const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(guest) };
+    return exploreGuests(guest, config, limits, showProgress);
+  }
+  let result = await explore();
+  // Another order may be the first to make an unsupported call.
+  const fallback = result.failure && (await loadFallbackIfNeeded(guest, result.failure.outcome));
+  if (fallback !== null) {
+    guest = fallback;
+    result = await explore();
+  }
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));
   if (result.failure === null) {

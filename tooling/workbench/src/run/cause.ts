@@ -32,11 +32,6 @@ export function failureCause(outcome: RunOutcome, hadFaults = hasRunFaults(outco
   return first?.kind ?? (outcome.judged.valid === false ? "invalid" : null);
 }
 
-/** Whether the run ended for a feature that virtual time lacks. It then has no failure to shrink. */
-export function lacksFeature(outcome: RunOutcome): boolean {
-  return outcome.kind === "crashed" && outcome.realTimeNeed?.cause === "lack";
-}
-
 /** Returns the crash signature if the whole run or a single node crashed. Returns null for other failures. */
 export function findCrashSignature(outcome: RunOutcome): string | null {
   if (outcome.kind === "crashed") return outcome.signature ?? null;

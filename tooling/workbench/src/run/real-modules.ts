@@ -28,6 +28,12 @@ export function addPowerLossWarning(
   return warning === null ? headlines : new Map(headlines).set(REAL_MODULES_KIND, warning);
 }
 
+/** Whether `excuseRealIo` withdrew the run's verdict. It then has no failure to shrink. */
+export function isExcused({ subject, outcome }: CompletedRun): boolean {
+  if (subject.kind !== "guest" || !subject.runtime.mayHideRealIo) return false;
+  return outcome.kind === "crashed" && outcome.realTimeNeed?.cause === "lack";
+}
+
 function warnOfPowerLoss(test: Test): string | null {
   if (!listFaultNames(test.options).includes("power-loss")) return null;
   return describeRealFiles(test, "a power loss tested no more than a kill: it lost no unsynced writes.");

@@ -17,7 +17,8 @@ import {
 } from "@gossip-glomers/report/terminal";
 import manifest from "../../package.json" with { type: "json" };
 import { detectCliName } from "../cli/cli-name.ts";
-import { failureCause, lacksFeature } from "../run/cause.ts";
+import { failureCause } from "../run/cause.ts";
+import { isExcused } from "../run/real-modules.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { recordException, saveCode, saveSendingFiles } from "../run/save-code.ts";
@@ -122,8 +123,9 @@ function describeSeed(result: CompletedRun, folder: string | null): string {
 }
 
 /** `shrink` needs a module, and a run that is invalid. A run with scripted operations is small already. */
-function canShrink({ subject, options, outcome }: CompletedRun): boolean {
-  if (lacksFeature(outcome)) return false;
+function canShrink(run: CompletedRun): boolean {
+  if (isExcused(run)) return false;
+  const { subject, options, outcome } = run;
   const hasStarted = outcome.events.some(({ kind }) => kind === "op");
   const isRandom = !hasOperations(options.script);
   return subject.kind === "guest" && hasStarted && isRandom && failureCause(outcome) !== null;

@@ -6,9 +6,9 @@ import type { ExitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
 import type { Program } from "../program/program.ts";
 import { offerVirtualTime } from "../program/virtual-time-advice.ts";
-import { failureCause, lacksFeature, nameFailure } from "../run/cause.ts";
+import { failureCause, nameFailure } from "../run/cause.ts";
 import { throttleProgress } from "../run/progress.ts";
-import { warnOfRealModules } from "../run/real-modules.ts";
+import { isExcused, warnOfRealModules } from "../run/real-modules.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { isDead, measureService } from "../run/service.ts";
@@ -174,7 +174,7 @@ export async function runSweep(
   const budget = chooseBudget(code.subject, options.budgetSeconds, results.firstFailures.size);
   for (const [cause, failure] of results.firstFailures) {
     if (interruption.cause !== null || budget.ms === 0) break;
-    if (lacksFeature(failure.outcome)) continue;
+    if (isExcused(failure)) continue;
     // A run that crashed in its setup has nothing to shrink.
     if (failure.outcome.kind === "crashed" && getRun(failure.outcome).history.length === 0) continue;
     output.print("");

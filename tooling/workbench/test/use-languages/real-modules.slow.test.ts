@@ -54,6 +54,68 @@ test("a module that catches the error of a call gets the real module, and no war
   expect(await listWarnings(server, ECHO)).toEqual([]);
 });
 
+test.each([
+  ["an object behind a getter", 'import dns from "node:dns";', "dns.promises.getServers();"],
+  ["a number behind a getter", 'import http from "node:http";', "http.maxHeaderSize.toFixed();"],
+  ["a missing addon", "", 'await import("./fast.node").catch(() => {});'],
+  ["a missing package", 'import "node:http";', 'await import("not-installed").catch(() => {});'],
+  ["a clone of its environment", USES_VM, "structuredClone(process.env);"],
+])("a handler that uses %s passes without a warning", async (_, preamble, statements) => {
+  expect(await listWarnings(createServer(writeEchoServer(statements, preamble)), ECHO)).toEqual([]);
+});
+
+test("a module that catches the error of loading an addon gets the real error", async () => {
+  const preamble = `import { createRequire } from "node:module";
+    const require = createRequire(import.meta.url);
+    let code;
+    try { require("./empty.node"); } catch (error) { code = error.code; }`;
+  const source = writeEchoServer('if (code !== "ERR_DLOPEN_FAILED") return { echo: code };', preamble);
+  const folder = createLibraryProject({ "server.mjs": source, "empty.node": "" });
+  await simulate(join(folder, "server.mjs"), ECHO);
+});
+
+test("a restarted node gets copies of its files, so that the killed node's locks do not hold", async () => {
+  const preamble = `${USES_VM}
+    import { appendFileSync, statSync } from "node:fs";
+    const lock = process.env.GLOMERS_DATA_DIR + "/lock";
+    appendFileSync(lock, "");
+    globalThis.locked ??= new Set();
+    const key = lock + statSync(lock).ino;
+    if (locked.has(key)) throw new Error("locked");
+    locked.add(key);`;
+  const server = createServer(writeUnsyncedLog(preamble));
+  expect(await listWarnings(server, { ...POWER_LOSS, script: "2-3s kill n0\n4-5s kill n0" })).toEqual([]);
+});
+
+test("explore falls back if only another order makes the call", async () => {
+  const source = `import { isIP } from "node:net";
+    import { echo, message } from "@gossip-glomers/protocol";
+    const [first, second] = [message("first"), message("second")];
+    export function server(node) {
+      let hasFirst = false;
+      node.on(first, () => { hasFirst = true; });
+      node.on(second, () => { if (!hasFirst) isIP(""); });
+      node.serve(echo, { echo({ echo }) {
+        if (node.id === "n0") for (const type of [first, second]) node.send("n1", type, {});
+        return { echo };
+      } });
+    }`;
+  const { code, out, err } = await runCommand(source, "explore -w echo --node-count 2 --seed 1");
+  expect(out + err).toContain("runs again with Node's real modules");
+  expect(code).toBe(exitCode.valid);
+});
+
+test("a sweep shrinks the run of a program that stops at an unsupported call", async () => {
+  const source = `import { isIP } from "node:net";
+    process.stdin.on("data", (line) => {
+      const { src, dest, body } = JSON.parse(line);
+      if (body.type !== "init") isIP("");
+      console.log(JSON.stringify({ src: dest, dest: src, body: { type: "init_ok", in_reply_to: body.msg_id } }));
+    });`;
+  const { out } = await runCommand(source, "sweep -w echo --seeds 1 --time-limit 3");
+  expect(out).toContain("This test repeats the failure");
+});
+
 test("each node of each run gets an empty data directory, which is deleted afterwards", async () => {
   const server = createServer(
     writeEchoServer(
@@ -96,6 +158,7 @@ describe("a correct node that awaits real I/O gets no verdict, and a message tha
   test.each([
     ["init", writeServer(SLOW_CALL, ""), "server.mjs:4"],
     ["a handler", writeServer("", SLOW_CALL), "server.mjs:5"],
+    ["a call of several seconds", writeServer(SLOW_CALL.replace("8", "8, { p: 80 }"), ""), "server.mjs:4"],
   ])("in %s", async (_, source, line) => {
     const message = new RegExp(`^The run crashed: A node uses real I/O \\(scrypt, from \\S*${line}\\)`);
     await expect(simulate(createServer(source), { ...ECHO, rate: 1 })).rejects.toThrow(message);
