@@ -151,7 +151,7 @@ export function createOs({ system, unsupported }: ProcessParts): object {
     tmpdir: () => "/tmp",
     homedir: () => DATA_DIRECTORY,
     availableParallelism: () => 1,
-    cpus: () => [],
+    cpus: () => [{ model: "simulated", speed: 0, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
     networkInterfaces: () => ({}),
     uptime: () => system.readClock() / NS_PER_SECOND,
   });

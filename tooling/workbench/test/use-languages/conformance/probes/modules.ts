@@ -24,6 +24,9 @@ export const PURE_MODULES: Subject = {
       import { PassThrough, Readable } from "node:stream";
       import { text } from "node:stream/consumers";
       return text(Readable.from(["a", "b"]).pipe(new PassThrough()));`,
+    "os lists a processor": `
+      import { cpus } from "node:os";
+      return [typeof cpus()[0].model, Object.keys(cpus()[0].times)];`,
     "path and url parse": `
       import { join, resolve } from "node:path";
       import { fileURLToPath } from "node:url";
