@@ -2,13 +2,11 @@
 import { getStatus, hasFailed } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { listFaultNames } from "./fault-options.ts";
-import type { CompletedRun } from "./run-test.ts";
+import { type CompletedRun, REAL_TIME_ADVICE } from "./run-test.ts";
 import type { Test } from "./test.ts";
 
 /** The kind under which results list a caveat. */
 export const REAL_MODULES_KIND = "real-modules";
-
-export const REAL_TIME_ADVICE = "To test in real time, run glomers test with --bin.";
 
 /** Returns a caveat if the real modules may have caused the run's failure, or have weakened its pass. */
 export function warnOfRealModules(run: CompletedRun): string | null {

@@ -36,11 +36,12 @@ import type { ResolvedGuest, SourceLines } from "../program/runtimes/runtime.ts"
 import { copySourceLines, countCitedEvents, needsAllLines } from "./cited-lines.ts";
 import type { BaseRunConfig, Execution } from "./execution.ts";
 import { LoadMonitor } from "./machine-load.ts";
-import { REAL_TIME_ADVICE } from "./real-modules.ts";
 import { runGuests } from "./run-guests.ts";
 import { enterScratchFolders } from "./scratch-folders.ts";
 import { Semaphore } from "./semaphore.ts";
 import { type Test, vary, withSubjectDefaults } from "./test.ts";
+
+export const REAL_TIME_ADVICE = "To test in real time, run glomers test with --bin.";
 
 /** The ways in which a caller observes, steers and ends a run. */
 export type RunControls = Omit<BaseRunConfig, keyof Test>;
