@@ -158,7 +158,9 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     ["child", 'starts the program "./child"', "virtual time has no child processes"],
   ])("gets an error for a %s, and needs real time only if it cannot go on", async (name, action, refusal) => {
     const survived = await run([name, "optional"]);
-    expect(survived).toMatchObject({ judged: { valid: true, findings: [{ kind: "unsupported" }] } });
+    // The call comes before the node's first output, so it is recorded as a probe, without a warning.
+    expect(survived).toMatchObject({ judged: { valid: true, findings: [] } });
+    expect(survived.events.map(traceLine).join("\n")).toContain('"isProbe":true');
     expect(readReports(survived)).toEqual({ refusal });
 
     const reason = expect.stringContaining(`n0 ${action} at main.go:${findLine(name)},`);
