@@ -3,6 +3,7 @@
  * `machine-load.ts` decides which failures those waits can explain.
  */
 import { availableParallelism, cpus } from "node:os";
+import { performance } from "node:perf_hooks";
 import { setTimeout } from "node:timers/promises";
 import type { LoadSample, MachineLoad } from "@gossip-glomers/history";
 import { WaitLedger } from "./load/attribute-waits.ts";
