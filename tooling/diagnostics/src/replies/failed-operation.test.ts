@@ -1,8 +1,10 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
 import { render } from "../wording/render.ts";
 import { explainFailedOperation } from "./failed-operation.ts";
+import { explainUnanswered } from "./silence.ts";
 
 /** Explains a request to n1 that times out, after `addMessages` has added what happens meanwhile. */
 function explainTimeout(addMessages: (script: Script) => void): string {
@@ -65,4 +67,25 @@ test("reports a node that was down", () => {
     script.events.push({ kind: "drop", at: 11e6, id: 0, reason: "down" });
   };
   expect(explainTimeout(exits)).toBe("n1 was down.");
+});
+
+test.each([
+  ["blames no lost call if a request also hung after its call had returned", true, ""],
+  ["blames a lost call if another request hung without making a call", false, "lost to a partition"],
+])("%s", (_, callsPeer, cause) => {
+  const builder = new RunBuilder();
+  const cutOff = builder.callBroadcast("n0", 1);
+  builder.drop(builder.sendInFlight("n0", "n2", { type: "gossip", msg_id: 1 }));
+  const other = builder.callBroadcast("n0", 2);
+  if (callsPeer) {
+    builder.send("n0", "n1", { type: "gossip", msg_id: 2 });
+    builder.send("n1", "n0", { type: "gossip_ok", in_reply_to: 2 });
+  }
+  builder.timeOut(other, cutOff);
+  const run = runOfEvents(builder.events);
+  const [request] = run.messages.values();
+  const failure = run.history.at(-1);
+  if (request === undefined || failure === undefined) throw new Error("the run has a request");
+  for (const { facts } of [explainFailedOperation(run, failure), explainUnanswered(run, request)])
+    expect(/lost to a partition/.exec(render(facts))?.[0] ?? "").toBe(cause);
 });

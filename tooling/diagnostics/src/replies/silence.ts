@@ -33,7 +33,7 @@ import {
 } from "../evidence/request-trail.ts";
 import type { Cause } from "../finding/cause.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { describeUnansweredCall } from "./failed-operation.ts";
+import { describeUnansweredCall, hangsAfterCallsReturn } from "./failed-operation.ts";
 
 /**
  * Explains why the request got no reply. The caller should highlight the last message in the returned `cited`
@@ -54,6 +54,7 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
     (call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, until)),
   );
   if (open !== undefined) {
+    if (hangsAfterCallsReturn(run, typeOf(request))) return { facts: [] };
     const outcome = findOutcome(run, open, until);
     return { ...describeUnansweredCall(open, outcome), endsInSilence: outcome.kind === "unanswered" };
   }
