@@ -2,7 +2,7 @@
  * Finds the key, value or request involved in a failure. The report uses this to select steps, log lines and
  * code.
  */
-import { type ClientRequest, clientRequests, type Run } from "@gossip-glomers/history";
+import { type ClientRequest, clientRequests, Journal, type Run } from "@gossip-glomers/history";
 import { mayCarry } from "../evidence/carriers.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Absence } from "../wording/phrases/set-full.ts";
@@ -53,11 +53,15 @@ export function isAbortedRead({ id, params }: HeadlinePhrase): boolean {
   return id === "txn-aborted-read" || id === "failed-send-polled";
 }
 
-/** If a node never resent a lost value, returns the id of the last message in which it may have sent it. */
+/** If a node never resent a lost value or request, returns the id of the last message that may have had it. */
 export function findLastAttempt(
   { steps, phrases: { headline, because } }: Story,
   run: Run,
 ): number | undefined {
+  if (because.some(({ id }) => id === "silent-after-loss")) {
+    const lost = run.messages.get(steps.find(({ isGuilty }) => isGuilty)?.message ?? -1);
+    return lost && (Journal.of(run).requestOf(lost) ?? lost).id;
+  }
   const loss = because.find((fact) => fact.id === "write-lost" || fact.id === "write-possibly-lost");
   if (headline.id !== "value-missing" || loss === undefined) return undefined;
   const { from, to } = loss.params;

@@ -69,6 +69,22 @@ describe("requests that fail from the start", () => {
     expect(finding?.story.steps.slice(0, 2).map(({ message }) => message)).toEqual([request, answer]);
   });
 
+  test.each([
+    ["blame a lost message if the nodes stay silent after the fault", false],
+    ["blame no lost message if a node sends again after the fault", true],
+  ])("%s", (_, retries) => {
+    const run = new RunBuilder();
+    run.nemesis("start-partition", [keyword("isolated"), new Map([["n1", new Set(["n0"])]])]);
+    const lost = run.wait(1).sendInFlight("n0", "n1", { type: "request_vote" });
+    run.drop(lost);
+    run.wait(100).nemesis("stop-partition", keyword("network-healed"));
+    if (retries) run.wait(1).send("n0", "n1", { type: "request_vote" });
+    refuse(run, "n0", "read", "not a leader");
+    const [finding] = checkStats(runOfEvents(run.events)).findings;
+    expect(finding?.story.because.includes("no node sent another a message")).toBe(!retries);
+    expect(finding?.story.steps.find(({ isGuilty }) => isGuilty)?.message === lost).toBe(!retries);
+  });
+
   test("are explained by a late refusal if only one type keeps failing", () => {
     const run = new RunBuilder();
     refuse(run, "n0", "cas", "starting");

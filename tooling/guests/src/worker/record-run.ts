@@ -28,6 +28,8 @@ export interface RecordingRequest {
   readonly wait?: Wait | undefined;
   /** The last message in which a node sent a lost value. If set, look for what stopped the resending. */
   readonly lastAttempt?: number | undefined;
+  /** If set, also record the first time from then on that the timer behind `lastAttempt` fired. */
+  readonly healedAt?: Nanoseconds | undefined;
   /** The replay stops after this time. */
   readonly until: Nanoseconds;
   /** The result of `digestRun` for the first run. */

@@ -8,7 +8,13 @@ import {
   isAbortedRead,
   type StoryStep,
 } from "@gossip-glomers/diagnostics";
-import { type Execution, findLastExchange, type Run, type Visit } from "@gossip-glomers/history";
+import {
+  type Execution,
+  findLastExchange,
+  type Nanoseconds,
+  type Run,
+  type Visit,
+} from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { findFaultyStep } from "./marks.ts";
 
@@ -18,6 +24,8 @@ export interface Failure {
   readonly subject: FailureSubject;
   /** The id of the last message that contained a lost value, if the node then stopped resending it. */
   readonly lastAttempt?: number | undefined;
+  /** If the nodes fell silent after a loss, when the fault ended. A retry could have succeeded from then on. */
+  readonly healedAt?: Nanoseconds | undefined;
   /** Whether a read saw a write that was reported as failed. */
   readonly readsFailedWrite?: boolean;
   /** Whether the steps name the exact lines that failed, as for a data race or a crash. */
@@ -39,6 +47,7 @@ export function toFailure(finding: Finding, run: Run): Failure {
     steps,
     subject,
     lastAttempt: findLastAttempt(finding.story, run),
+    healedAt: phrases.because.find((fact) => fact.id === "silent-after-loss")?.params.healedAt,
     readsFailedWrite: isAbortedRead(phrases.headline),
     isAtNamedLines,
     faultyStep: findFaultyStep(finding.story),

@@ -33,6 +33,7 @@ interface RecordingPlan {
   readonly visits: readonly Visit[];
   readonly wait: { readonly node: string; readonly from: Nanoseconds; readonly to: Nanoseconds } | undefined;
   readonly lastAttempt: number | undefined;
+  readonly healedAt: Nanoseconds | undefined;
   readonly until: Nanoseconds;
 }
 
@@ -63,6 +64,7 @@ export function planRecording(failure: Failure, run: Run, isStorm = false): Reco
     visits,
     wait,
     lastAttempt: failure.lastAttempt,
+    healedAt: failure.healedAt,
     until,
   };
 }

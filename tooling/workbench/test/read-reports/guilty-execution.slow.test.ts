@@ -124,3 +124,30 @@ test("a failed send is listed with the tick of the timer that sent its error", a
   const rows = await listRows(source, [...script("kafka", 1), "--rate", "20", "--time-limit", "3"]);
   expect(rows).toMatch(/msg = 3\b[\s\S]*→ c\d+ error \{"code":11\}/);
 });
+
+test("a stalled election lists the tick that sent the lost request, and the first tick after the heal", async () => {
+  const source = `import { on, post, self } from "./wire.mjs";
+    let deadline = 0;
+    let hasLeader = false;
+    const store = new Map();
+    on.request_vote = ({ src }) => post(src, { type: "vote" });
+    on.vote = () => (hasLeader = true);
+    on.read = on.write = on.cas = ({ src, body }) => {
+      const reply = (fields) => post(src, { type: body.type + "_ok", in_reply_to: body.msg_id, ...fields });
+      if (!hasLeader) return reply({ type: "error", code: 11, text: "not a leader" });
+      if (body.type === "read") return reply({ value: store.get(body.key) ?? null });
+      if (body.type === "cas" && store.get(body.key) !== body.from) return reply({ type: "error", code: 22 });
+      store.set(body.key, body.value ?? body.to);
+      reply();
+    };
+    setInterval(() => {
+      if (self.id === "n0" && Date.now() > deadline) {
+        post("n1", { type: "request_vote" });
+      }
+      deadline = Date.now() + 1000;
+    }, 300);`;
+  const args = [...script("lin-kv", 2, "0-1s cut n0"), "--rate", "20", "--time-limit", "5"];
+  const { out } = await runFixture("merges.mjs", args, () => source);
+  expect(out).toMatch(/n0 runs at 0\.3 s.*→ n1 request_vote.*n0 runs at 1\.2 s.*false.*deadline = /s);
+  expect(out).not.toContain("handles message");
+});

@@ -91,6 +91,8 @@ export const REPLY_WORDING = {
   },
   "silent-after-every-reply": (p: { callee: string; count: number }): string =>
     `The same happened after all ${p.count} replies from ${p.callee}.`,
+  "silent-after-loss": (p: Call & { reason: DropReason | null; healedAt: Nanoseconds }): string =>
+    `${p.node}'s ${nameType(p)} to ${p.callee} was ${formatLost(p.reason)}. After that fault ended at ${formatTime(p.healedAt)}, no node sent another a message.`,
   "repeated-call": (p: RepeatedCall): string => {
     const scope = p.mayIncludeOthers ? " for this or other requests" : "";
     const repeats = `${p.node} kept sending its ${nameType(p)} to ${p.callee}: ${p.count} times${scope}, until ${formatTime(p.lastAt)}.`;
