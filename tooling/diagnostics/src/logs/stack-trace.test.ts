@@ -217,6 +217,15 @@ TypeError: Object of type set is not JSON serializable`,
     "TypeError: Object of type set is not JSON serializable",
     null,
   ],
+  [
+    "Elixir, inside the exit of a linked process",
+    `** (EXIT from #PID<0.95.0>) an exception was raised:
+    ** (KeyError) key :echoes not found in: %{}
+        (elixir 1.14.0) lib/map.ex:318: Map.update!/3
+        (stdlib 4.2) proc_lib.erl:240: :proc_lib.init_p_do_apply/3`,
+    "** (KeyError) key :echoes not found in: %{}",
+    null,
+  ],
   ["an error without a stack trace", "starting\nError: no such peer", "Error: no such peer", null],
 ];
 

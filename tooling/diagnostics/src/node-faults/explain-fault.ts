@@ -23,10 +23,11 @@ import { checkEnvelope } from "@gossip-glomers/protocol";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { explainExit } from "../crashes/crash.ts";
 import { findPrecedingInput } from "../evidence/request-trail.ts";
+import { findLoggedError } from "../logs/stack-trace.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { explainExcessiveOutput } from "../triage/excessive-output.ts";
 import { capitalize } from "../wording/english.ts";
-import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";
+import { firstWords, quoteExcerpt, removeColours } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { formatViolation, parseJsonPointer, rewordViolation } from "../wording/violations.ts";
 import { explainBrokenInvariant } from "./broken-invariant.ts";
@@ -192,8 +193,15 @@ function explainLogLine(run: Run, event: NodeFaultEvent, line: string): CaseDraf
     headline: phrase("stdout-has-text", { node }),
     facts: [phrase("first-text-line", { node, excerpt })],
     advice: [MUTED, phrase("advice-log-to-stderr")],
-    quotes: excerpt.includes(line) ? [] : evidence.details,
+    quotes: quotePrintedError(run, node) ?? (excerpt.includes(line) ? [] : evidence.details),
   };
+}
+
+/** Quotes an exception that the node printed to stdout, as Elixir's Logger does by default. */
+function quotePrintedError(run: Run, node: string): readonly Phrase[] | undefined {
+  const faults = run.nodeFaults.filter((event) => event.node === node);
+  const lines = faults.flatMap(({ fault }) => (fault.fault === "not-json" ? removeColours(fault.line) : []));
+  return findLoggedError(lines)?.excerpt.map((line) => phrase("detail-output", { stream: "stdout", line }));
 }
 
 /**
@@ -219,7 +227,8 @@ function adviseOnDestination(address: string, line: string): Phrase {
   const message = readQuotedMessage(line);
   const body = isExactRecord(message) ? message.body : undefined;
   const isReply = isExactRecord(body) && body.in_reply_to !== undefined;
-  return phrase(isDefaultNodeName(address) && !isReply ? "advice-known-peers" : "advice-known-addresses");
+  if (isReply) return phrase("advice-reply-to-src");
+  return phrase(isDefaultNodeName(address) ? "advice-known-peers" : "advice-known-addresses");
 }
 
 function precedesInitReply(run: Run, event: NodeFaultEvent): boolean {

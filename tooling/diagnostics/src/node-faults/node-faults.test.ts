@@ -25,6 +25,14 @@ describe("the finding for", () => {
     ]);
   });
 
+  test("a logger that prints an exception to stdout quotes the exception", () => {
+    const script = new Script();
+    const exception = "** (ArgumentError) errors were found at the given arguments:";
+    for (const line of ["", "12:00:00.000 [error] Task #PID<0.9.0> terminating", exception])
+      script.fault(10, "n0", { fault: "not-json", line, reason: "Unexpected token" });
+    expect(check(script).findings[0]?.story.quotes).toContain(`stdout: ${exception}`);
+  });
+
   test("a loop that polls does not say that it fails, since the run goes on", () => {
     const script = new Script();
     script.fault(10, "n0", {
@@ -148,6 +156,12 @@ The first such line from n0 is "got an echo!". After such a line, Maelstrom itse
       { fault: "unknown-address", line: '{"src":"n0","dest":"n99"}', address: "n99" },
       'n0 sent a message to "n99", which does not exist.',
       "Take the names of the other nodes from the node_ids",
+    ],
+    [
+      "a message to an index in place of a name",
+      { fault: "unknown-address", line: '{"src":"n0","dest":"0"}', address: "0" },
+      'n0 sent a message to "0", which does not exist.',
+      "Nodes have the names in the node_ids",
     ],
     [
       "a reply to an unknown address",

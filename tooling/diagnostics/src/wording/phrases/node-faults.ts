@@ -75,8 +75,9 @@ export const FAULT_WORDING = {
   "advice-envelope-fields": "A message has src, dest and body, and nothing else.",
   "sent-before-init": (p: { node: string }): string => `${p.node} sent it before it had replied to "init".`,
   "advice-own-address": 'Set src to the node_id from the "init" message.',
+  "advice-reply-to-src": "Reply to the src of the request.",
   "advice-known-addresses":
-    "Reply to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",
+    'Nodes have the names in the node_ids of "init". Services are called lin-kv, seq-kv, lww-kv and lin-tso.',
   "advice-known-peers":
     'Take the names of the other nodes from the node_ids in "init". The first node is n0.',
 
