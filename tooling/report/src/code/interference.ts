@@ -1,11 +1,20 @@
 /** Selects and describes the lines of an interference that the recorder has found. */
-import type { ExecutedLine, Execution, InterferencePart, Run } from "@gossip-glomers/history";
+import {
+  bodyField,
+  type ExecutedLine,
+  type Execution,
+  type InterferencePart,
+  isService,
+  type Run,
+} from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { isBoilerplate } from "./boilerplate.ts";
 import type { FoldCache } from "./dependences.ts";
 import { type Failure, findExecutions } from "./failure.ts";
 import { exchangesData, isInInterference, misusesState, writesState } from "./lines.ts";
 import type { Site } from "./links.ts";
+
+const PRECONDITION_FAILED = 22;
 
 /**
  * Returns the lines of both executions that accessed the state or waited, with the inputs and effects
@@ -41,6 +50,8 @@ export function findCulprit(
   const waiter = executions.find(({ lines }) => lines.some(misusesState));
   const culprit = waiter?.lines.find(misusesState);
   if (waiter === undefined || culprit === undefined) return undefined;
+  // A rejected cas shows that the requests collided at the service, so their local state proves nothing.
+  if (hasRejectedCas(waiter, folds.focus.run)) return undefined;
   const inputs = [waiter, ...repliers].flatMap((execution) => {
     const folded = folds.fold(execution);
     const senders = folded.lines.filter((line) => exchangesData(line, folds.focus.run));
@@ -51,6 +62,11 @@ export function findCulprit(
     interference?.includes("precedes") === true ||
     reads?.some((name) => culprit.writes?.includes(name)) === true;
   return inputs.includes(culprit) || (isStore && inputs.some(readsState)) ? culprit : undefined;
+}
+
+function hasRejectedCas({ lines }: Execution, run: Run): boolean {
+  const exchanged = lines.flatMap(({ messages }) => messages).flatMap((id) => run.messages.get(id) ?? []);
+  return exchanged.some((reply) => isService(reply.src) && bodyField(reply, "code") === PRECONDITION_FAILED);
 }
 
 /** The three lines of an interference that did harm, in the order in which they ran. */

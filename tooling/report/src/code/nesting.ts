@@ -1,7 +1,7 @@
 /** Indents each listed line by its calls and blocks, and says where a function's lines begin. */
 import { type ExecutedLine, type Execution, groupBy, type RunCode } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
-import { measureDepths } from "./describe-code.ts";
+import { measureDepths, quoteSource } from "./describe-code.ts";
 import type { Excerpt } from "./fold-loops.ts";
 import type { TreeCall } from "./line-tree.ts";
 
@@ -62,20 +62,24 @@ export function nestLines(
     } else if (above !== undefined && call?.name !== undefined) {
       const isOpen = tree.listCalls(above).includes(call);
       if (hasBegun !== isOpen) text = describeReturn(call);
-      else if (!hasBegun) text = describeEntry(call, caller, above);
+      else if (!hasBegun) text = describeEntry(call, caller, above, code);
     }
     const heading = text === null ? null : { indent: margin, text };
     return { indent: margin + indentBlocks(line), heading };
   });
 }
 
-/** Returns null if there is nothing to say: the function has no name, and directly follows its caller. */
+/** Returns null if the function directly follows its caller, and has no name that the caller's row lacks. */
 function describeEntry(
   { name }: TreeCall,
   caller: ExecutedLine | undefined,
   above: ExecutedLine,
+  code: RunCode,
 ): string | null {
-  if (caller === above) return name === "" ? null : `in ${name}`;
+  const isNamedAbove = quoteSource(code, above)
+    .split(/[^\w$#]+/)
+    .includes(name ?? "");
+  if (caller === above) return name === "" || isNamedAbove ? null : `in ${name}`;
   return `in ${name || "a callback"}${caller === undefined ? "" : `, from line ${caller.line}`}`;
 }
 

@@ -64,7 +64,10 @@ export function renderRunReport(judged: RunResult, options: RunReportOptions): s
     judged.interrupted === null ? challenge.lines.flatMap((line) => wrapText(line, columns)) : [];
   // After a missed limit, "Everything looks good!" would be wrong. End with the reason for the miss instead.
   if (!challenge.missedLimit) ending.push(renderClosingLine(judged, palette));
-  const { reminder } = renderInterference(judged.findings[0], options.code ?? null, judged.run, style);
+  const finding = hasBriefReport(judged) ? judged.findings[0] : undefined;
+  const reminder = finding
+    ? renderScreenReminder(judged, { finding, code: options.code ?? null }, style)
+    : [];
   return addEnding(renderRunDetails(judged, options), reminder, ending, judged, options);
 }
 
@@ -164,7 +167,7 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   const verdict = renderRunVerdict(judged, colours, columns);
   const shown = withExecutedLines(preferWholeRun(run, findings, "full-report"), options.code ?? null, run);
   const evidence = renderEvidence(shown, style, true, code).map((paragraph) => [paragraph]);
-  const { cause } = renderInterference(findings[0], options.code ?? null, run, style);
+  const cause = renderInterference(findings[0], options.code ?? null, run, style);
   return joinParagraphs([[verdict, ...cause], ...evidence, renderConversation(judged, style), fields]);
 }
 

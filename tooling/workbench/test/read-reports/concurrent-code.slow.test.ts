@@ -152,6 +152,14 @@ serve({
     expect(out).not.toContain("▲");
   });
 
+  test("on a cache is neither marked nor the cause, if a service rejected the handler's cas", async () => {
+    const { out, marked } = await report("harmless-hint.mjs", ["challenges", "5a"], (source) =>
+      source.replace(/write\((.*), msg\)/, "cas($1, null, msg, { createIfNotExists: true }).catch(() => {})"),
+    );
+    expect(marked, out).toEqual([]);
+    expect(out).not.toContain("changed the same state");
+  });
+
   test("is listed without a mark if the other handler only gave up", async () => {
     const { out, listing, marked } = await report("sending-flag.mjs", ["challenges", "3c"]);
     expect(listing).toMatch(/await call.*queue\.push.*if \(link\.sending\) return.*link\.sending = false;/s);
@@ -189,11 +197,12 @@ test.each([
   expect(listing).toContain(bug);
 });
 
-test("of overlapping calls, the listing follows the one that failed, and names each function", async () => {
+test("of overlapping calls, the listing follows the one that failed, with a bar for each call", async () => {
   const { out, folder, listing, rows } = await report("two-calls.mjs", ["challenges", "3c"]);
   expect(listing).toMatch(/hasArrived = false.*offline\.add/s);
   expect(listing).not.toContain("confirmed.push");
-  expect(out).toMatch(/│ in learn:.*│ │ in share:.*│ │ │ in tell:/s);
+  expect(out).toMatch(/learn\(value\).* │ for .* │ │ const hasArrived.* │ │ │ +await rpc/s);
+  expect(out).not.toMatch(/in (learn|share|tell):/);
 
   // The check of the invariant must notice a line from another peer's call.
   const line = rows.at(-1)?.line ?? 0;
@@ -239,4 +248,40 @@ test.skipIf(!hasPython)("a caught exception is marked, and repeated on the last 
   expect(marked).toEqual([expect.stringContaining("len(entries)")]);
   expect(out.slice(out.lastIndexOf("✗ 5a"))).toMatch(/TypeError.*main\.py:13/s);
   expect(out.lastIndexOf("✗ 5a")).toBeGreaterThan(out.indexOf("len(entries)"));
+});
+
+test("a long report ends with the marked line that has a note, in place of a bare verdict", async () => {
+  const { out } = await report("clear-outbox.ts", ["challenges", "3c"], (source) =>
+    source.replace("await node.rpc", "node.rpc"),
+  );
+  const ending = out.slice(out.lastIndexOf("✗ 3c"));
+  expect(ending).toMatch(/^▶ +main\.ts:13 .*not awaited/ms);
+  expect(ending).not.toContain("Scroll up");
+});
+
+test("a long report without such a line ends with a pointer to the listing", async () => {
+  const { out } = await report("clear-outbox.ts", ["challenges", "3b"], (source) =>
+    source.replace("known.add(item)", "known.has(item)").replace("outbox.clear();", ""),
+  );
+  expect(out.slice(out.lastIndexOf("✗ 3b"))).toMatch(
+    /Scroll up for the diagram and the code\.\n\n(Hint|Page)/,
+  );
+});
+
+test("a listing shows the whole of the library's warning", async () => {
+  const { listing } = await report("clear-outbox.ts", ["challenges", "3b"], (source) =>
+    source.replace(
+      "known.add(message);",
+      "for (const peer in node.peers) node.send(peer, share, { items: [] });",
+    ),
+  );
+  expect(listing).toMatch(/logged: WARN .* not for\.\.\.in\./);
+});
+
+test("the closing row of `check` wraps in a small terminal", async () => {
+  const { folder } = await report("stdout-logger.mjs", ["challenges", "1"]);
+  const { out } = await glomersAtSmallTerminal(folder, "check", "store/latest");
+  const rows = out.slice(out.lastIndexOf("\nStored ") + 1).split("\n");
+  expect(rows[0]).toMatch(/^Stored /);
+  expect(rows.filter((row) => row.length > SMALL_TERMINAL.columns)).toEqual([]);
 });
