@@ -1,5 +1,5 @@
 /** Lays out the commands that a report offers, so that a terminal never breaks one within a word. */
-import { renderCommand } from "@gossip-glomers/report/terminal";
+import { escapeControls, renderCommand, wrapText } from "@gossip-glomers/report/terminal";
 import type { Output } from "./context.ts";
 
 type Width = Pick<Output, "interactive" | "columns">;
@@ -15,9 +15,16 @@ export function getCommandColumns({ interactive, columns }: Width): number {
   return interactive ? columns : Number.POSITIVE_INFINITY;
 }
 
-/** @param text - a command, or a sentence that ends in one */
+/** @param text - a command, after at most a few words. For a longer introduction, use `layOutOffer`. */
 export function layOutCommand(text: string, output: Width): string {
   return renderCommand("", text, getCommandColumns(output), 0);
+}
+
+/** Puts the command on a line of its own unless all fits on one, so that only the command gets backslashes. */
+export function layOutOffer(sentence: string, command: string, output: Width): string {
+  const line = `${sentence} ${command}`;
+  if (line.length <= getCommandColumns(output)) return layOutCommand(line, output);
+  return [...wrapText(escapeControls(sentence), output.columns), layOutCommand(command, output)].join("\n");
 }
 
 /** `Again   glomers challenges 3c --seed 7` */

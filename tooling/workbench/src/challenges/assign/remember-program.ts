@@ -1,7 +1,7 @@
 /** Remembers a program that the user has named, so that the next command needs no flag. */
 import { needsRealTime, type Part } from "@gossip-glomers/engine";
 import { getCliName } from "../../cli/cli-name.ts";
-import { layOutCommand } from "../../cli/command-layout.ts";
+import { layOutOffer } from "../../cli/command-layout.ts";
 import type { Context } from "../../cli/context.ts";
 import { printChoice } from "../../program/describe-program.ts";
 import { isWithin } from "../../program/files/project-files.ts";
@@ -70,5 +70,5 @@ export async function rememberProgram(assignment: Assignment, context: Context):
     return;
   }
   if (replacement === null) return;
-  printChoice(layOutCommand(describeReplacement(replacement, getCliName()), context.output), context);
+  printChoice(layOutOffer(...describeReplacement(replacement, getCliName()), context.output), context);
 }

@@ -24,7 +24,7 @@ function createFolder(files: Files = { "node.py": NODE }) {
     const parts = PARTS.filter((part) => part.id === id);
     const replacement = await findReplacement({ program: { entry }, parts }, place);
     rememberPrograms(listRecordEntries(parts, entry), place);
-    return replacement && describeReplacement(replacement, "glomers");
+    return replacement && describeReplacement(replacement, "glomers").join(" ");
   }
   return { place, name };
 }

@@ -124,10 +124,16 @@ async function normalize(subject: Subject, directory: string): Promise<Subject> 
   return { ...subject, file: detectLanguage(entry).findPackage?.(entry) ?? entry };
 }
 
-export function describeReplacement({ ids, kind, undo }: Replacement, cliName: string): string {
+export function describeReplacement(
+  { ids, kind, undo }: Replacement,
+  cliName: string,
+): readonly [sentence: string, command: string] {
   const clock = kind === "bin" ? "real time" : "virtual time";
   const change = `Remembered: this folder now tests this program on ${joinWithAnd(ids)}, in ${clock}.`;
   if (undo.by === "deleting")
-    return `${change} To forget every program named here: rm ${shellQuote(undo.path)}`;
-  return `${change} To undo that: ${cliName} challenges ${undo.ids.join(" ")} ${formatSubject(undo.subject)}`;
+    return [`${change} To forget every program named here:`, `rm ${shellQuote(undo.path)}`];
+  return [
+    `${change} To undo that:`,
+    `${cliName} challenges ${undo.ids.join(" ")} ${formatSubject(undo.subject)}`,
+  ];
 }

@@ -4,7 +4,7 @@
  * therefore still apply: for example, `glomers new` refuses a non-empty folder.
  */
 import type { Part } from "@gossip-glomers/engine";
-import { layOutCommand } from "../../cli/command-layout.ts";
+import { layOutCommand, layOutOffer } from "../../cli/command-layout.ts";
 import type { Context } from "../../cli/context.ts";
 import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
 import type { RoundResult } from "../../watch/runner.ts";
@@ -154,8 +154,8 @@ class CourseWatch {
   async #take(step: Step): Promise<Effect> {
     const { output } = this.#context;
     if (step.kind === "name program") {
-      const advice = `Challenge ${step.part.id} needs another program. Quit, and name it: ${formatStep(step, this.#shell)}`;
-      return this.#printLines([layOutCommand(advice, output)]);
+      const advice = `Challenge ${step.part.id} needs another program. Quit, and name it:`;
+      return this.#printLines([layOutOffer(advice, formatStep(step, this.#shell), output)]);
     }
     if (step.kind === "create") {
       // Print only errors, because the next round clears the screen anyway.

@@ -9,7 +9,7 @@ import {
   wrapText,
 } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../../cli/cli-name.ts";
-import { getCommandColumns, labelCommand, layOutCommand } from "../../cli/command-layout.ts";
+import { getCommandColumns, labelCommand, layOutCommand, layOutOffer } from "../../cli/command-layout.ts";
 import type { Context } from "../../cli/context.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../../cli/sweep-offer.ts";
 import { formatSubject } from "../../program/describe-program.ts";
@@ -161,14 +161,16 @@ export async function concludeFailure(
   if (isBrief && "notes" in result) sentences.push(...result.screen.notes);
   const lines = sentences.flatMap((text) => wrapText(text, output.columns));
 
-  const offers = [await offerVirtualTime(program.subject, context)];
+  const offer = await offerVirtualTime(program.subject, context);
+  if (offer !== null) lines.push(layOutCommand(offer, output));
   if (first?.kind === "missed-limit" && report?.status === "valid") {
     const lastMissed = findLastMissedPart(part, new Map(decided?.verdict.metrics));
     const next = planNextStep(lastMissed, program, sharedWords, context);
-    const skip = next === null || hasKeys ? "" : ` To skip to challenge ${next.part.id}: ${next.command}`;
-    if (next !== null) offers.push(`The results are correct, but a performance limit was missed.${skip}`);
+    const missed = "The results are correct, but a performance limit was missed.";
+    if (next !== null && hasKeys) lines.push(missed);
+    else if (next !== null)
+      lines.push(layOutOffer(`${missed} To skip to challenge ${next.part.id}:`, next.command, output));
   }
-  lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
   // Always offer a hint in a project from `glomers new`, whose user is learning. Otherwise, offer it only if
   // the report withholds the fix.
