@@ -58,8 +58,10 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
     count === 0 ? "" : `stroke-width:${sizes.minStroke + sizes.strokeRange * Math.sqrt(count / maxCount)}`;
 
   const services = listServices(countByLink);
-  const positions =
-    isLarge && services.length === 0 ? placeOnGrid(nodes) : placeOnCircle(nodes, sizes.circleRadius);
+  // A single node takes the centre, unless a service is there.
+  const isCentred = nodes.length === 1 && services.length === 0;
+  const radius = isCentred ? 0 : sizes.circleRadius;
+  const positions = isLarge && services.length === 0 ? placeOnGrid(nodes) : placeOnCircle(nodes, radius);
   const links = listLinks(positions).filter(({ key }) => !isLarge || countByLink.has(key));
 
   const renderServiceLinks = (service: string): JSX.Element => (
@@ -99,7 +101,7 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
       <g key={name} class="node" {...getButtonProps(index, isInMinority, move)}>
         <title>{`${name}: move to the other side of the partition`}</title>
         <circle cx={x} cy={y} r={sizes.nodeRadius} />
-        {!isLarge && <NodeLabel position={position} isOnlyNode={nodes.length === 1} />}
+        {!isLarge && <NodeLabel position={position} isCentred={isCentred} />}
         <circle class="hit-area" cx={x} cy={y} r={sizes.hitRadius} />
       </g>
     );
@@ -124,9 +126,8 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
   );
 }
 
-/** Places the first node at the top. A single node goes in the centre instead, and two go side by side. */
-function placeOnCircle(nodes: readonly string[], circleRadius: number): readonly NodePosition[] {
-  const radius = nodes.length === 1 ? 0 : circleRadius;
+/** Places the first node at the top. Two nodes go side by side instead. */
+function placeOnCircle(nodes: readonly string[], radius: number): readonly NodePosition[] {
   const startAngle = nodes.length === 2 ? -Math.PI : -Math.PI / 2;
   return nodes.map((name, index) => {
     const angle = startAngle + (index / nodes.length) * 2 * Math.PI;
@@ -157,14 +158,14 @@ function listServices(countByLink: ReadonlyMap<string, number>): readonly string
   return [...endpoints].filter(isService);
 }
 
-function NodeLabel(props: { readonly position: NodePosition; readonly isOnlyNode: boolean }): JSX.Element {
+function NodeLabel(props: { readonly position: NodePosition; readonly isCentred: boolean }): JSX.Element {
   const { name, angle, x, y } = props.position;
   const baselineShift = 4.5;
   const outward = {
     x: LABEL_DISTANCE * Math.cos(angle),
     y: LABEL_DISTANCE * Math.sin(angle) + baselineShift,
   };
-  const offset = props.isOnlyNode ? { x: 0, y: 22 } : outward;
+  const offset = props.isCentred ? { x: 0, y: 22 } : outward;
   return (
     <text x={x + offset.x} y={y + offset.y}>
       {name}
