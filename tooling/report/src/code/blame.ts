@@ -38,24 +38,14 @@ export function listBlamed(failure: Failure, executions: readonly Execution[], r
   const step = rankSteps(failure).find((each) => findActors(each, executions, run).length > 0);
   if (step === undefined) return proven;
   const blamed = [...findActors(step, executions, run), ...proven];
-  if (failure.healedAt !== undefined) return [...blamed, ...listMissedRetry(failure, executions)];
+  // If the nodes fell silent, the only recorded timers are those that sent the last messages, or failed to retry.
+  if (failure.healedAt !== undefined)
+    return [...blamed, ...executions.filter(({ message }) => message === null)];
   if (step.precedesSilence !== true) return blamed;
   // Also blame the execution that sent the node's last lost message. If none was lost, blame the unanswered
   // request's handler.
   const lost = steps.findLast(({ role, node }) => role === "lost" && node === (step.to ?? step.node));
   return [...blamed, ...(lost === undefined ? waiting : findActors(lost, executions, run))];
-}
-
-/** Returns the execution that sent the last attempt, and the node's first recorded timer after the heal. */
-function listMissedRetry(
-  { lastAttempt = -1, healedAt = 0 }: Failure,
-  executions: readonly Execution[],
-): Execution[] {
-  const sender = executions.find(({ lines }) => lines.some(({ messages }) => messages.includes(lastAttempt)));
-  const tick = executions.find(
-    ({ node, message, at }) => node === sender?.node && message === null && at >= healedAt,
-  );
-  return [sender, tick].filter((execution) => execution !== undefined);
 }
 
 /**
