@@ -22,3 +22,10 @@ browserTest("a precomputed run gets a listing too, which marks the line that the
   const { page } = await openPage(`${PAGE_URL}#3c`);
   expect(await page.locator(".listing tr:has(.mark)").innerText()).toContain("node.send(neighbour");
 });
+
+browserTest("the network diagram draws a single node apart from its service", async () => {
+  const { page } = await openPage(`${PAGE_URL}${await encodeLink(STALE_COUNTER)}`);
+  const service = await page.locator(".network .service rect").boundingBox();
+  const dot = await page.locator(".network .node circle").first().boundingBox();
+  expect(dot && dot.y + dot.height).toBeLessThan(service?.y ?? 0);
+});

@@ -33,7 +33,7 @@ test("an unknown verdict is blamed on a missing gnuplot, and ours is said to dif
   expect(renderMaelstromVerdict({ exit: { kind: "exited", code: 2 }, outputTail: "" }, run, false)).toContain(
     "it could not draw its graphs, because gnuplot is missing or failed",
   );
-  expect(renderRecheck(run, directory, { colours: false })).toContain(
+  expect(renderRecheck(run, directory, { colours: false }).replace(/\s+/g, " ")).toContain(
     "The run was saved as UNKNOWN. Checking it again gives another verdict, for the reason above",
   );
 });

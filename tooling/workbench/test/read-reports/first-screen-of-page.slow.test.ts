@@ -100,3 +100,19 @@ test.skipIf(!hasBrowser)(
     expect(await page.locator(".listing details.setup:not([open])").count()).toBe(1);
   },
 );
+
+test.skipIf(!hasBrowser)("on a phone, each call bar is to the left of its row's text", async () => {
+  const { page } = await openFailure(
+    "3a",
+    "if (!message) return [1].map(() => {\n seen.clear();\n answer(request);\n });",
+  );
+  await page.setViewportSize({ width: 390, height: 800 });
+  const gaps = await page.locator(".execution tr").evaluateAll((rows) =>
+    rows
+      .map((row) => row.ownerDocument.defaultView.getComputedStyle(row))
+      .filter(({ backgroundImage }) => backgroundImage.includes("gradient"))
+      .map((style) => Number.parseFloat(style.paddingLeft) - Number.parseFloat(style.backgroundPositionX)),
+  );
+  expect(gaps).not.toEqual([]);
+  expect(Math.min(...gaps)).toBeGreaterThan(0);
+});
