@@ -15,6 +15,7 @@ import {
 export interface Add {
   readonly node: string;
   readonly delta: number;
+  readonly operation: Operation;
   readonly request: SendEvent;
   /** When the request reached the node. */
   readonly arrival: TracePosition;
@@ -35,7 +36,15 @@ export const listAdds: (run: Run) => readonly Add[] = perRun((run) => {
 
     const acknowledgement =
       completion?.type === "ok" ? findReplyPosition(run, completion) : Number.POSITIVE_INFINITY;
-    adds.push({ node: request.dest, delta: deltaOf(invocation), request, arrival, acknowledgement });
+    const operation = completion ?? invocation;
+    adds.push({
+      node: request.dest,
+      delta: deltaOf(invocation),
+      operation,
+      request,
+      arrival,
+      acknowledgement,
+    });
   }
   return adds.sort((a, b) => a.arrival - b.arrival);
 });

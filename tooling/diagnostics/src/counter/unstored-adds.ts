@@ -10,8 +10,9 @@
  * node batches adds in the background. The outcome of every add and update must be known, and each node must
  * store its own adds. If the total is too low, only a node that stored too little is blamed, and vice versa.
  */
-import { bodyField, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
+import { bodyField, Journal, type Run } from "@gossip-glomers/history";
 import { describeRefusedCas } from "../causes/service-updates.ts";
+import { listHandlerExchanges } from "../evidence/handler-exchanges.ts";
 import { listAftermath } from "../evidence/request-trail.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause, joinCauses } from "../finding/cause.ts";
@@ -94,32 +95,31 @@ function explainImbalance(run: Run, balance: Balance): Cause {
     ? shortfall === refusedSum
     : shortfall > 0 && shortfall <= refusedSum;
   const abandoned = mayBeRefused ? findAbandonedCas(changes) : undefined;
-  if (abandoned === undefined) return { ...cause(imbalance), cited: citeMisstoredAdd(run, balance) };
+  if (abandoned === undefined) return { ...cause(imbalance), ...citeMisstoredAdd(run, balance) };
   const aftermath = { ...cause(imbalance), cited: listAftermath(run, abandoned.reply) };
   return joinCauses(aftermath, describeRefusedCas(abandoned));
 }
 
 /**
- * Finds the first add that the node stored with the wrong amount. Returns the add request and the update
- * request. Skips adds that overlap another add or several updates on that node, because the match would be
- * ambiguous.
+ * Cites the first add that the node did not store in full, since its two sums last agreed. Marks the last update
+ * that the add's handler sent. If it sent none, a background task stores the adds, and no message is to blame.
  */
-function citeMisstoredAdd(run: Run, { node, changes }: Balance): readonly SendEvent[] {
+function citeMisstoredAdd(run: Run, { node, changes }: Balance): Pick<Cause, "cited" | "isInternal"> {
   const journal = Journal.of(run);
-  const adds = listAddsAt(run, node);
-  for (const add of adds) {
-    const { arrival, acknowledgement } = add;
-    const overlaps = (other: Add): boolean =>
-      other.arrival < acknowledgement && other.acknowledgement > arrival;
-    if (adds.some((other) => other !== add && overlaps(other))) continue;
-    const [update, ...others] = changes.filter(({ call }) => {
-      const position = journal.sendPosition(call.request);
-      return call.isOk && arrival < position && position < acknowledgement;
-    });
-    if (update !== undefined && others.length === 0 && update.delta !== add.delta)
-      return [add.request, update.call.request];
+  const adds = listAddsAt(run, node).filter(({ delta }) => delta !== 0);
+  const stored = changes.filter(({ call }) => call.isOk);
+  const isBalancedBefore = ({ arrival }: Add, index: number): boolean =>
+    sumDeltas(adds.slice(0, index)) ===
+    sumDeltas(stored.filter(({ call }) => journal.sendPosition(call.request) < arrival));
+  for (const add of adds.slice(Math.max(adds.findLastIndex(isBalancedBefore), 0))) {
+    const sent = listHandlerExchanges(run, add.operation).map(({ request }) => request);
+    const own = changes.filter(({ call }) => sent.includes(call.request));
+    if (sumDeltas(own.filter(({ call }) => call.isOk)) === add.delta) continue;
+    const decisive = own.filter((change) => change.call.isOk || change === own.at(-1));
+    const updates = decisive.map(({ call }) => call.request);
+    return { cited: [add.request, ...updates], isInternal: updates.length === 0 };
   }
-  return [];
+  return { cited: stored.slice(-1).map(({ call }) => call.request), isInternal: true };
 }
 
 /** Lists the node's counter updates in the order it sent them. */

@@ -3,6 +3,7 @@ import type { TraceEvent } from "@gossip-glomers/history";
 import type { Finding } from "../../src/finding/finding.ts";
 import type { StoryStep } from "../../src/finding/story.ts";
 import type { Phrase } from "../../src/wording/phrase.ts";
+import { render } from "../../src/wording/render.ts";
 import { findOverlongStories } from "../story-limits.ts";
 import { hasProof, verifyFact } from "./proofs.ts";
 import {
@@ -17,13 +18,14 @@ import { verifySteps } from "./steps.ts";
 export interface Verification {
   /** The number of facts that had a proof. */
   readonly proofCount: number;
-  /** One line for each false fact, weak proof, false step or overlong story. */
+  /** One line for each false fact, weak proof, false step, undrawn node or overlong story. */
   readonly problems: readonly string[];
 }
 
 /** One case of a finding, as a reader gets it. */
 interface ReportedCase {
   readonly facts: readonly Phrase[];
+  readonly because: readonly Phrase[];
   readonly steps: readonly StoryStep[];
 }
 
@@ -37,6 +39,7 @@ export function verifyFindings(
   const problems = [
     ...cases.flatMap((reported) => verifyCase(reported, raw)),
     ...cases.flatMap(({ steps }) => verifySteps(steps, raw)),
+    ...cases.flatMap(findUndrawnNodes),
     ...findOverlongStories(findings),
   ];
   return { proofCount: cases.flatMap(({ facts }) => facts).filter(hasProof).length, problems };
@@ -56,13 +59,25 @@ function listCases({ story }: Finding): readonly ReportedCase[] {
     // A case that was merged from another node has its headline as its label.
     const headline = phrases.headline ?? ("label" in phrases ? phrases.label : []);
     const quotes = "quotes" in phrases ? phrases.quotes : [];
-    return { facts: [headline, phrases.because, quotes].flat(), steps };
+    return { facts: [headline, phrases.because, quotes].flat(), because: phrases.because, steps };
   });
 }
 
 function verifyCase({ facts, steps }: ReportedCase, raw: RawTrace): readonly string[] {
   const shown = facts.some(hasProof) ? listShownMessages(steps, raw) : [];
   return facts.flatMap((fact) => verifyFact(fact, raw, shown));
+}
+
+/** The node that a cause blames must appear in the diagram, if there is one. */
+function findUndrawnNodes({ because, steps }: ReportedCase): readonly string[] {
+  const drawn = new Set<unknown>(steps.flatMap(({ node, to }) => [node, to]));
+  const problems: string[] = [];
+  for (const fact of steps.length === 0 ? [] : because) {
+    const params: unknown = fact.params;
+    const node = params instanceof Object && "node" in params ? params.node : undefined;
+    if (typeof node === "string" && !drawn.has(node)) problems.push(`Not drawn: ${node}: ${render(fact)}`);
+  }
+  return problems;
 }
 
 /** A reply step names its client, so the request also counts as shown. */
