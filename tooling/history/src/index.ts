@@ -188,6 +188,7 @@ export {
   findPrecedingReply,
   hasPlace,
   type InterferencePart,
+  isSameText,
   LINE_ACTIONS,
   LINE_ROLES,
   type LineAction,

@@ -1,6 +1,15 @@
-/** Finds the write that erased a value, or lowered a count, in the state behind a wrong reply to `read`. */
+/** Finds the write that erased a value, or lowered a count, in the state behind a message that lacks it. */
 import { isClient, isNode, typeOf } from "@gossip-glomers/history";
-import { type Draft, type DraftLine, findEffect, isTruncated, type RunRecords } from "./drafts.ts";
+import { isWrite, observes } from "./accesses.ts";
+import {
+  countCopies,
+  type Draft,
+  type DraftLine,
+  findEffect,
+  isTruncated,
+  type RunRecords,
+} from "./drafts.ts";
+import { hasInPayload } from "./interference/relevance.ts";
 import { type Origins, selectState } from "./origins.ts";
 
 /** Matches an entry of a printed map, in any of the languages: `"n1":2`, `n1: 2` or `"n1" => 2`. */
@@ -9,7 +18,7 @@ const NUMBER_ENTRY = /([\w-]+)["']?(?::| =>) ?(-?\d+)(?![\w.])/g;
 /**
  * Labels at most one write, and returns it.
  *
- * @param readers - the lines that ran up to `sender`, which sent the reply
+ * @param readers - the lines that ran up to `sender`, which sent the wrong reply or the marked message
  */
 export function labelDamage(
   sender: DraftLine,
@@ -18,14 +27,30 @@ export function labelDamage(
   run: RunRecords,
 ): DraftLine[] {
   const request = run.messages.get(sender.draft.message ?? -1);
-  // Consider only the state used to answer a `read` request. Other state, such as a gossip queue, may drop
-  // a value legitimately.
-  if (run.isValueMissing !== true || request === undefined || typeOf(request) !== "read") return [];
-  const isTotal = run.value === undefined;
-  const write = isTotal ? findDecrease(sender, readers, run) : findErasure(readers, origins, run);
+  const isRead = request !== undefined && typeOf(request) === "read";
+  if (run.isValueMissing !== true) return [];
+  if (run.value === undefined) return isRead ? label(findDecrease(sender, readers, run), "lowers") : [];
+  if (isRead) return label(findErasure(readers, origins, run), "erases");
+  if (sender.messages.some((id) => hasInPayload(run.messages.get(id), run.value))) return [];
+  return label(findRemoval(run.value, readers, origins), "removes");
+}
+
+function label(write: DraftLine | undefined, damage: NonNullable<DraftLine["damage"]>): DraftLine[] {
   if (write === undefined) return [];
-  write.damage = isTotal ? "lowers" : "erases";
+  write.damage = damage;
   return [write];
+}
+
+/** Finds the last write that removed a value from the very entry that was read, such as one peer's queue. */
+function findRemoval(value: string, readers: readonly DraftLine[], origins: Origins): DraftLine | undefined {
+  const reads = readers.flatMap(({ accesses = [] }) => accesses);
+  const stores = readers.flatMap((reader) => origins.listEarlierStores(reader)).sort(byOrder);
+  return stores.findLast(({ before, values, accesses = [] }) => {
+    const after = values.find(({ name }) => name === before?.name)?.text;
+    if (before === undefined || after === undefined || isTruncated(after)) return false;
+    if (countCopies(after, value) >= countCopies(before.text, value)) return false;
+    return accesses.some((write) => isWrite(write) && reads.some((read) => observes(read, write)));
+  });
 }
 
 function findErasure(

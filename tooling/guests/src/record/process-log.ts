@@ -14,6 +14,7 @@ import {
   type Stall,
   type Statement,
 } from "./drafts.ts";
+import { selectState } from "./origins.ts";
 import { replaceSurplusVisit } from "./surplus-visits.ts";
 import { countSharedPass, dropPass, placeInTurn } from "./turns.ts";
 import { Waits } from "./waits.ts";
@@ -247,6 +248,16 @@ export class ProcessLog {
    */
   isDispatch({ statement }: DraftLine): boolean {
     return this.#drafts.find(({ type }) => type === "init")?.counts.has(statement) === true;
+  }
+
+  /**
+   * Marks a statement as plumbing if it writes no state, and runs for both `init` and a later request. Such code
+   * only reads input, dispatches or replies. A loop that `init` started is exempt, because it does the node's work.
+   */
+  markIfSharedWithInit({ statement, draft }: DraftLine, call: RunningCall, init: Draft | undefined): void {
+    if (draft.isSetup || draft.message === null || !init?.counts.has(statement)) return;
+    if (this.run.plumbing.has(statement) || selectState(statement.writes, draft).length > 0) return;
+    if (call.listStackFromLoop()[0]?.origin !== init) this.run.plumbing.add(statement);
   }
 
   findHandlerOfRequest(reply: SendEvent): Draft | undefined {

@@ -67,6 +67,8 @@ export class ScriptRecorder implements ProcessObserver {
   readonly #senders = new Set<string>();
   /** Maps each decoded message, and also its body, to the execution that handles it. */
   readonly #handlers = new WeakMap<object, Draft>();
+  /** The keys of `#handlers` that expect a reply. */
+  readonly #requests = new WeakSet<object>();
   /**
    * Executions that sent a message other than a reply. We keep all their loop iterations, because the report
    * may cite a message from any iteration.
@@ -159,6 +161,7 @@ export class ScriptRecorder implements ProcessObserver {
     this.#current.running.add(FIRST_THREAD);
     this.#initialization ??= this.#current;
     this.#handlers.set(Object(value), this.#current).set(body, this.#current);
+    if (this.#current.message === id && this.#current.owesReply) this.#requests.add(Object(value)).add(body);
   }
 
   /** Called with any value that may be a message for stdout. */
@@ -187,6 +190,8 @@ export class ScriptRecorder implements ProcessObserver {
     for (const parameter of parameters) {
       const handler = typeof parameter === "object" && parameter !== null && this.#handlers.get(parameter);
       if (!handler || handler.isSetup || handler === this.#current) continue;
+      // An answered request is only data, such as a log entry, to the code that handles a later message.
+      if (this.#cause !== undefined && this.#requests.has(parameter) && !handler.owesReply) continue;
       this.#delegator = this.#current;
       this.#current = handler;
     }
@@ -260,12 +265,9 @@ export class ScriptRecorder implements ProcessObserver {
       known.skippedAt = run.lineCount;
       return undefined;
     }
-    // Mark a read-only statement as `plumbing` if it runs for both `init` and other messages. Such code only
-    // reads input, dispatches or replies.
-    const servesAll =
-      !this.#current.isSetup && this.#current.message !== null && this.#initialization?.counts.has(statement);
-    if (servesAll && statement.writes.length === 0) this.#log.run.plumbing.add(statement);
-    return this.#log.addLine(this.#current, statement, thread, call);
+    const line = this.#log.addLine(this.#current, statement, thread, call);
+    this.#log.markIfSharedWithInit(line, call, this.#initialization);
+    return line;
   }
 
   noteSend(message: SendEvent): void {
@@ -341,9 +343,11 @@ export class ScriptRecorder implements ProcessObserver {
     const { source } = message;
     const { lines } = draft;
     const isOwn = ({ statement }: DraftLine): boolean => !this.#log.run.plumbing.has(statement);
-    // Skip the lines of a worker that the handler woke. Its last line usually just waits for more work.
+    // Skip the lines of a worker that the handler started or woke. Its last line usually just waits for more work.
     const handlerTurn = lines.find(isOwn)?.turn;
-    const lastOwn = lines.findLast((line) => isOwn(line) && line.turn === handlerTurn);
+    const isWorkers = (line: DraftLine): boolean =>
+      line.turn !== handlerTurn || (draft.isSetup && !!line.isInTick);
+    const lastOwn = lines.findLast((line) => isOwn(line) && !isWorkers(line));
     // Attribute an error without a stack trace, such as a thrown string or a timeout, to the last line that
     // ran. If a worker ran afterwards, the error may be the worker's.
     const mayHaveThrown = lastOwn === lines.findLast(isOwn) || lastOwn?.statement.action === "jump";

@@ -26,7 +26,6 @@ import {
   listCallers,
   type Statement,
 } from "../../record/drafts.ts";
-import { selectState } from "../../record/origins.ts";
 import type { ProcessLog } from "../../record/process-log.ts";
 import type { ProcessObserver } from "../../record/recorder.ts";
 import { type Frame, readChoice, readMessage, type SourceFiles } from "./source-files.ts";
@@ -228,16 +227,12 @@ export class PythonRecorder implements ProcessObserver {
 
   #addLine(strand: number, statement: Statement, draft: Draft, call: RunningCall): void {
     this.latestDraft = draft;
-    const isForRequest = !draft.isSetup && draft.message !== null;
-    // Mark a statement as plumbing if it writes no state, and runs for both `init` and other messages. Such a
-    // statement just reads, dispatches or replies.
-    const servesAll = isForRequest && this.#initialization?.counts.has(statement);
-    if (servesAll && selectState(statement.writes, draft).length === 0) this.#log.run.plumbing.add(statement);
     if ((this.#readers.get(draft) ?? strand) !== strand) this.#noteTakeover(draft);
     const { visits } = this.#getStrand(strand);
     visits.delete(statement);
     const line = this.#log.addLine(draft, statement, strand, call);
     visits.set(statement, line);
+    this.#log.markIfSharedWithInit(line, call, this.#initialization);
     // Record the wait as uncertain. The strand may end at this line instead of waiting, and the runner would
     // not report that.
     this.#log.waits.begin(line, false);
