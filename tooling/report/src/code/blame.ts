@@ -1,6 +1,12 @@
 /** Finds the executions to blame for a failure, based on its story and on recorded facts. */
 import { listThrowingLines, type StoryStep } from "@gossip-glomers/diagnostics";
-import { bodyField, type Execution, findUnmatchedReplies, type Run } from "@gossip-glomers/history";
+import {
+  bodyField,
+  type Execution,
+  findUnmatchedReplies,
+  type Run,
+  type RunCode,
+} from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { type Failure, findExecutions, findWrongStep } from "./failure.ts";
 import { hasFact, isProven, isStalled, listStatements, losesData } from "./lines.ts";
@@ -49,8 +55,9 @@ export function listBlamed(failure: Failure, executions: readonly Execution[], r
 }
 
 /**
- * Finds an execution with a recorded problem. Prefers the executions in the story. Any other execution must
- * pass the stricter `isFaulty` test.
+ * Finds an execution with a recorded problem. Prefers the executions in the story. Any other must have thrown,
+ * because a problem such as a missing reply is normal for gossip. Data that it lost counts only if the story
+ * blames no step but the wrong one, because nodes also ignore fields on purpose.
  */
 export function findFaulty(
   { steps }: Failure,
@@ -58,18 +65,29 @@ export function findFaulty(
   run: Run,
 ): Execution | undefined {
   const inStory = steps.flatMap((step) => findExecutions(step, executions, run));
-  return inStory.find(({ lines }) => lines.some(hasFact)) ?? executions.find((each) => isFaulty(each, run));
+  const hasCause = steps.some(({ isGuilty, isWrong }) => isGuilty && !isWrong);
+  const isFaulty = (each: Execution): boolean =>
+    (!hasCause && each.lines.some(losesData)) || hasThrown(each, run);
+  return inStory.find(({ lines }) => lines.some(hasFact)) ?? executions.find(isFaulty);
 }
 
-/**
- * Whether the execution lost data. Any other recorded problem counts only if the execution also threw,
- * because a problem such as a missing reply is normal for gossip.
- */
-function isFaulty({ node, lines }: Execution, run: Run): boolean {
-  if (lines.some(losesData)) return true;
+function hasThrown({ node, lines }: Execution, run: Run): boolean {
   if (!lines.some(hasFact)) return false;
   const throwing = new Set(listThrowingLines(run, node).map(formatSource));
   return lines.some((line) => throwing.has(formatSource(line)));
+}
+
+/**
+ * When a node stops replying, the story blames the last message before the silence. The recording may show
+ * that the node stalled on a different message. In that case, moves the blame to the step flagged `isWrong`.
+ */
+export function correctStallBlame(steps: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
+  const stalled = code?.executions.find(({ lines }) => lines.some(isStalled));
+  const marked = steps.find(({ precedesSilence }) => precedesSilence);
+  if (stalled === undefined || marked === undefined || stalled.message === marked.message) return steps;
+  return steps.map(({ isGuilty: _, precedesSilence: __, ...step }) =>
+    step.isWrong === true ? { ...step, isGuilty: true } : step,
+  );
 }
 
 /** The errors that describe a key's value: `key-does-not-exist`, `key-already-exists` and `precondition-failed`. */

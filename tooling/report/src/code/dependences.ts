@@ -32,6 +32,15 @@ export class FoldCache {
       );
     });
   }
+
+  /** Makes sure that an execution's folded lines include this visit, beside any other visit of its statement. */
+  include(execution: Execution, line: ExecutedLine): void {
+    const { lines, tree } = this.fold(execution, line);
+    if (lines.includes(line)) return;
+    const wanted = new Set([...lines, line, ...tree.listContext(line)]);
+    const excerpt = { execution, tree, lines: execution.lines.filter((each) => wanted.has(each)) };
+    this.#folded.set(execution, new FoldedExecution(excerpt, this.outline));
+  }
 }
 
 export class FoldedExecution implements Excerpt {

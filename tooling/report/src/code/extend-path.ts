@@ -18,6 +18,7 @@ import {
   isSetup,
   listState,
   listStatements,
+  removesValue,
   toOutcomeKey,
 } from "./lines.ts";
 import type { Links } from "./links.ts";
@@ -93,6 +94,8 @@ function listForwarders(writer: Execution, { executions, run, goal }: Search): E
   const local = executions.filter((other) => other.node === writer.node && other !== writer);
   const retry = writer.lines.find((line) => line.retry !== undefined)?.retry;
   if (retry !== undefined) return local.filter(({ lines }) => lines.some(({ order }) => order === retry));
+  // Once the value is gone from the sender's state, no later execution could pass it on.
+  if ([writer, ...local].some(({ lines }) => lines.some(removesValue))) return [];
   const suspect = local.find(({ lines }) => lines.some(isInSuspectTurn));
   if (suspect !== undefined) return [suspect];
   const timers = local.filter((other) => other.message === null && !isSetup(other, run));

@@ -92,8 +92,8 @@ export function findMisuse(
 }
 
 /** Returns the sentence that a report adds to the failure's cause. */
-export function describeMisuseAsCause({ node, wait, otherWrite }: Misuse): string {
-  return `While ${node} waited at ${formatSource(wait)}, other code changed the same state at ${locate(otherWrite, wait)}.`;
+export function describeMisuseAsCause({ node, wait, otherWrite, culprit }: Misuse): string {
+  return `While ${node} waited at ${formatSource(wait)}, ${locate(otherWrite, wait)} changed the same state, so ${locate(culprit, wait)} went wrong.`;
 }
 
 /** Returns the note beside the marked line. */

@@ -88,14 +88,16 @@ describe("an interference", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
   ])("is named in the cause of `%s`, in its repetition, on the page, and by `check`", async (...args) => {
     const { out, folder } = await report("unsaved-adds.mjs", args);
     const findLines = (text: string) => {
-      const causes = text.replace(/\s+/g, " ").matchAll(/While n\d waited at main.mjs:(\d+),\D+(\d+)/g);
-      return [...causes].map(([, wait, otherWrite]) => `${wait} ${otherWrite}`);
+      const causes = text
+        .replace(/\s+/g, " ")
+        .matchAll(/While n\d waited at main.mjs:(\d+),\D+(\d+)\D+(\d+) went wrong/g);
+      return [...causes].map(([, ...lines]) => lines.join(" "));
     };
-    expect(findLines(out), out).toEqual(["12 22", "12 22"]);
-    expect(findLines((await glomers(folder, "check", "store/latest")).out)).toEqual(["12 22"]);
-    expect(findLines(readFileSync(join(folder, "store/latest/page.html"), "utf8"))).toContain("12 22");
+    expect(findLines(out), out).toEqual(["12 22 13", "12 22 13"]);
+    expect(findLines((await glomers(folder, "check", "store/latest")).out)).toEqual(["12 22 13"]);
+    expect(findLines(readFileSync(join(folder, "store/latest/page.html"), "utf8"))).toContain("12 22 13");
     const json = await glomers(folder, ...args, "--module", "main.mjs", "--seed", "1", "--json");
-    expect(findLines(json.out)).toContain("12 22");
+    expect(findLines(json.out)).toContain("12 22 13");
   });
 
   test("is found in a tick that setup code ran, and hides no other write to the reply's state", async () => {

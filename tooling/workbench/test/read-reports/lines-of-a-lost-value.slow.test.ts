@@ -207,7 +207,7 @@ test.each([
   expect(out).toMatch(toPattern(title, "merges.mjs:6 reply"));
 });
 
-test("the handler that erased a value is the only one listed, and its message is drawn", async () => {
+test("only the handler that erased a value is listed before the marked read, and its message is drawn", async () => {
   const source = `import { answer, on, post, self } from "./wire.mjs";
     const slots = {};
     on.broadcast = (request) => {
@@ -218,14 +218,17 @@ test("the handler that erased a value is the only one listed, and its message is
     on.read = (request) => answer(request, { messages: Object.values(slots).flat() });`;
   const lines = ["1s n0 broadcast 5", "2s n0 read", "3s n0 broadcast 6", "4s n1 broadcast 7"];
   const { out } = await runFixture("merges.mjs", script("broadcast", 2, ...lines), () => source);
-  const [title, ...others] = out.matchAll(/handles message (\d+)/g);
-  expect(others, out).toEqual([]);
+  const [title, ...others] = out.matchAll(/handles message (\d+) from \w+: (\w+)/g);
+  expect(
+    others.map(([, , type]) => type),
+    out,
+  ).toEqual(["read"]);
   expect(out).toContain("slots[src] = [6] (was [5])");
   expect(out).toContain(`(message ${title?.[1]}, merges.mjs:4)`);
   expect(out).not.toContain("[7]");
 });
 
-test("a store that overwrites a value through a local variable is listed, and the read is not", async () => {
+test("a store that overwrites a value through a local variable is listed, and then the marked read", async () => {
   const source = `import { answer, on } from "./wire.mjs";
     const logs = { n0: [] };
     on.broadcast = (request) => {
@@ -238,7 +241,10 @@ test("a store that overwrites a value through a local variable is listed, and th
   const lines = ["1s n0 broadcast 5", "2s n0 read", "3s n0 broadcast 6"];
   const { out } = await runFixture("merges.mjs", script("broadcast", 1, ...lines), () => source);
   expect(out).toMatch(toPattern('broadcast {"message":6}', "log[0] = request.body.message"));
-  expect(out.match(/handles message.*: \w+/g), out).toEqual([expect.stringMatching(/broadcast$/)]);
+  expect(out.match(/handles message.*: \w+/g), out).toEqual([
+    expect.stringMatching(/broadcast$/),
+    expect.stringMatching(/read$/),
+  ]);
 });
 
 test("a late reply shows the call that it waited for, and is noted at the line that sent it", async () => {

@@ -15,10 +15,16 @@ function createTurn(item: number): readonly object[] {
 
 function checkListing(taken: number, sent: number): readonly string[] {
   const turns = [...createTurn(7), ...createTurn(8)];
-  const lines = turns.map((line, index) => ({ ...line, file: "main.mjs", call: 0, order: index + 1 }));
+  const lines = turns.map((line, index) => ({
+    ...line,
+    file: "main.mjs",
+    messages: [],
+    call: 0,
+    order: index + 1,
+  }));
   const code = {
     sources: [{ file: "main.mjs", text: SOURCE }],
-    executions: [{ node: "n0", message: null, lines }],
+    executions: [{ node: "n0", message: null, at: 5e8, lines }],
   };
   const folder = createProject({ "store/latest/code.json": JSON.stringify(code) });
   const listing = [
@@ -34,5 +40,33 @@ test("the check of listings accepts rows from one turn", () => {
 });
 
 test("the check of listings rejects rows from two turns that are shown as one", () => {
-  expect(checkListing(7, 8)).toEqual(["n0"]);
+  expect(checkListing(7, 8)).toEqual(["The rows of n0 are no true excerpt"]);
+});
+
+const STORE = { file: "main.mjs", line: 1, writes: ["total"], messages: [] };
+const LOAD = { file: "main.mjs", line: 2, reads: ["total"], messages: [9] };
+
+/** Message 1 stores 1, message 2 stores 2, and message 3 reads 2. The diagram marks the read's reply. */
+function checkHandlers(listed: readonly number[]): readonly string[] {
+  const executions = [STORE, STORE, LOAD].map((line, index) => {
+    const values = [{ name: "total", text: String(Math.min(index + 1, 2)) }];
+    return { node: "n0", message: index + 1, at: 0, lines: [{ ...line, values, order: index + 1 }] };
+  });
+  const folder = createProject({ "store/latest/code.json": JSON.stringify({ sources: [], executions }) });
+  const rows = ["▶ 1.000  ✗  n0 returns 2  (message 9, main.mjs:2)", ""];
+  for (const { message, lines } of executions.filter(({ message }) => listed.includes(message))) {
+    rows.push(`  n0 handles message ${message}`);
+    for (const { line, values } of lines)
+      rows.push(`    main.mjs:${line}  run();  // total = ${values[0]?.text}`);
+  }
+  return findFalseListings(rows.join("\n"), folder);
+}
+
+test("the check of listings requires the execution of the marked step", () => {
+  expect(checkHandlers([1, 2])).toEqual(["The execution of the marked message 9 is not listed"]);
+});
+
+test("the check of listings requires the last write between a write and a read of another value", () => {
+  expect(checkHandlers([1, 2, 3])).toEqual([]);
+  expect(checkHandlers([1, 3])).toEqual(["Line 2 reads total = 2, but the last listed write left 1"]);
 });

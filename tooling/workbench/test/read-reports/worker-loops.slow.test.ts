@@ -235,6 +235,73 @@ test.skipIf(!hasGo)(
   },
 );
 
+test.skipIf(!hasGo)(
+  "the turn that removed a value from one peer's queue is listed, and no later turn",
+  { timeout: GO_BUILD_TIMEOUT_MS },
+  async () => {
+    const { out, passages, marked } = await report("queue-per-peer.go", ["challenges", "3b", "--virtual"]);
+    expect(passages, out).toContainEqual(
+      expect.stringMatching(/peer = "n1"\ndelete\(todo.*\(was \{"n1":\[[ \d]* 12\]/),
+    );
+    expect(passages.at(-1), out).toContain("→ n1 batch");
+    expect(marked, out).toEqual([]);
+    expect(out).not.toContain("JSON dropped");
+  },
+);
+
+test("a JavaScript worker that init starts is listed in a turn that loses an add", async () => {
+  const source = `import { linKv, node, serve } from "./maelstrom.mjs";
+const queue = [];
+let wake = () => {};
+let share = 0;
+async function work() {
+  while (true) {
+    const deltas = [...queue];
+    for (const delta of deltas) share += delta;
+    await linKv.write(node.id, share);
+    queue.length = 0;
+    await new Promise((resolve) => (wake = resolve));
+  }
+}
+serve({
+  init() {
+    work();
+  },
+  add({ delta }) {
+    queue.push(delta);
+    wake();
+    return { type: "add_ok" };
+  },
+  read: async () => ({ type: "read_ok", value: await linKv.read(node.id) }),
+});`;
+  const args = ["test", ...script("g-counter", 1, "1s n0 add 3", "1.05s n0 add 4"), "--latency", "100"];
+  const { out, passages, marked } = await report("endless-retry.mjs", args, () => source);
+  expect(passages.join("\n"), out).toMatch(/deltas = \[\.\.\.queue\].*linKv\.write.*queue\.push/s);
+  expect(marked, out).toEqual([expect.stringContaining("queue.length = 0;")]);
+});
+
+test.skipIf(!hasPython)(
+  "a Python worker that init starts is listed in a turn that loses an add",
+  async () => {
+    const args = ["test", ...script("g-counter", 1, "1s n0 add 3", "1.05s n0 add 4"), "--latency", "100"];
+    const { out, passages, marked } = await report("init_worker.py", args);
+    expect(passages.join("\n"), out).toMatch(/deltas = list\(queue\).*"write".*queue\.append/s);
+    expect(marked, out).toEqual([expect.stringContaining("queue.clear()")]);
+  },
+);
+
+test.skipIf(!hasPython)("a listing ends at the wrong reply, before the requests in a backlog", async () => {
+  const { out, passages } = await report("backlog.py", ["challenges", "5b"]);
+  expect(passages.at(-1)?.split("\n").at(-1), out).toMatch(/^return \{"msgs": msgs\}.*→ c8 poll_ok/);
+});
+
+test("a log entry that is applied twice is listed under the acknowledgement that applied it again", async () => {
+  const args = "test -w lin-kv --node-count 2 --concurrency 2n --rate 30 --time-limit 10 --latency 10";
+  const { out, passages } = await report("applies-twice.mjs", args.split(" "));
+  expect(passages, out).toContainEqual(expect.stringMatching(/^while \(applied.*store\.set.*\(was /s));
+  expect(out).toMatch(/handles message \d+ from n1: appended.*\n.*while \(applied/);
+});
+
 test("a long loop is listed as one pass that ran, without a false count", async () => {
   const { out, passages } = await report("endless-retry.mjs", ["challenges", "4"]);
   expect(passages.join("\n"), out).toMatch(/while.*memo\.has.*await trySwap.*linKv\.cas.*catch.*isStored\)/s);

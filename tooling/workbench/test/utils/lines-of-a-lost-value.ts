@@ -2,7 +2,7 @@
  * A report must list the code that stored, merged or dropped the value, and only lines that really ran.
  *
  * In the fixtures, `// at: name` marks a mistake. `// innocent` marks a line that only exposes a mistake or
- * forwards messages.
+ * forwards messages. Such a line is listed only if the diagram marks its message.
  */
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,6 +10,7 @@ import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/guests/testing/go";
 import { parseTrace, type RunCode } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { createTestDirectory, fixture, glomers } from "./glomers.ts";
+import { findFalseListings } from "./true-listing.ts";
 
 export function script(workload: string, nodeCount: number, ...lines: readonly string[]): string[] {
   return ["-w", workload, "--node-count", String(nodeCount), ...lines.flatMap((line) => ["--at", line])];
@@ -85,13 +86,15 @@ export function testMistakes(mistakes: readonly Mistake[]): void {
       test.skipIf(isSkipped)(
         "has that line on the screen, with its values, and no innocent one",
         async () => {
-          const { code, out, lines } = await runFixture(file, args);
-          const listed = [...out.matchAll(/^[ ▶] [ ⋮] \S+:(\d+) /gm)].map(
-            ([, line]) => lines[Number(line) - 1],
-          );
+          const { code, out, lines, directory } = await runFixture(file, args);
+          const numbers = [...out.matchAll(/^[ ▶] [ ⋮] \S+:(\d+) /gm)].map(([, line]) => Number(line));
+          const markedLine = Number(/^▶ +\d.*\(message \d+, \S+:(\d+)\)/m.exec(out)?.[1]);
+          const quote = (listed: readonly number[]): string =>
+            listed.map((line) => lines[line - 1]).join("\n");
           expect(code, out).toBe(1);
-          expect(listed.join("\n"), out).toContain(`// at: ${mistake}`);
-          expect(listed.join("\n"), out).not.toContain("// innocent");
+          expect(quote(numbers), out).toContain(`// at: ${mistake}`);
+          expect(quote(numbers.filter((line) => line !== markedLine)), out).not.toContain("// innocent");
+          expect(findFalseListings(out, directory.path), out).toEqual([]);
           expect(out).toContain(note);
           expect(out).not.toContain("wire.mjs");
           // The lost message went to n0.

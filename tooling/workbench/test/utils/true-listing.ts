@@ -1,19 +1,24 @@
 /**
  * Checks a printed listing against its recording. Within one node, statements must appear in the order in
  * which they ran. Statements that are shown as one call, or as one turn of a loop, must belong to one.
+ * The listing must also agree with the diagram, and with itself: see `findUnlistedMark` and `findUnlistedWrites`.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ExecutedLine, RunCode } from "@gossip-glomers/history";
+import type { ExecutedLine, Execution, RunCode } from "@gossip-glomers/history";
 
 const TITLE =
-  /^ {2}(n\d+) (?:(?:handles|resumes its work on|resumes background work that) message (\d+)|runs at|resumes its work from)/;
+  /^ {2}(n\d+) (?:(?:handles|resumes its work on|resumes background work that) message (\d+)|(?:runs at|resumes its work from) ([\d.]+) s)/;
 const STATEMENT = /^([ ▶]) [ ⋮] (\S+):(\d+) ([ │]*)([^ │←].*)/;
 const HEADING = /^[ │]+(back )?in [^#/]*:$/;
+/** The marked step of a diagram. Its sentence may continue on rows that have no time. */
+const MARKED_STEP = /^▶ +\d+\.\d+ (?:.|\n {8})*?\(message (\d+)/m;
 
 export interface ListedRow {
   readonly node: string;
   readonly message: number | null;
+  /** The start of an execution that handles no message, in seconds. */
+  readonly start: number | null;
   /** Counts the titles above the row. */
   readonly passage: number;
   readonly file: string;
@@ -42,12 +47,13 @@ export function parseListing(out: string): ListedRow[] {
     } else if (HEADING.test(printed)) {
       changesCall = true;
     } else if (title !== null && file !== undefined) {
-      const [, node = "", id] = title;
+      const [, node = "", id, start] = title;
       const message = id === undefined ? null : Number(id);
       const depth = indent.split("│").length - 1;
       rows.push({
         node,
         message,
+        start: start === undefined ? null : Number(start),
         passage,
         file,
         line: Number(line),
@@ -64,16 +70,87 @@ export function parseListing(out: string): ListedRow[] {
   return rows;
 }
 
-/** Returns the nodes whose rows are no true excerpt of the latest run in `folder`. */
+/** Returns what is wrong with the listing of the latest run in `folder`. */
 export function findFalseListings(out: string, folder: string): string[] {
   const path = join(folder, "store/latest", /^Shrunk run/m.test(out) ? "shrunk" : "", "code.json");
   const { executions, sources }: RunCode = JSON.parse(readFileSync(path, "utf8"));
   const rows = parseListing(out);
-  const nodes = [...new Set(rows.map(({ node }) => node))];
-  return nodes.filter((name) => {
+  const problems = findUnlistedMark(out, rows, executions);
+  for (const name of new Set(rows.map(({ node }) => node))) {
     const isOnNode = ({ node }: { readonly node: string }): boolean => node === name;
-    return !canMatch(rows.filter(isOnNode), { executions: executions.filter(isOnNode), sources }, 0, []);
-  });
+    if (!canMatch(rows.filter(isOnNode), { executions: executions.filter(isOnNode), sources }, 0, []))
+      problems.push(`The rows of ${name} are no true excerpt`);
+    problems.push(...findUnlistedWrites(rows.filter(isOnNode), executions));
+  }
+  return problems;
+}
+
+function belongsTo(row: ListedRow, { node, message, at }: Execution): boolean {
+  const startsThen = row.start === null || row.start === Number((at / 1e9).toFixed(3));
+  return row.node === node && row.message === message && startsThen;
+}
+
+/** If the step that the diagram marks has recorded code, the listing includes that very execution. */
+function findUnlistedMark(
+  out: string,
+  rows: readonly ListedRow[],
+  executions: readonly Execution[],
+): string[] {
+  const id = Number(MARKED_STEP.exec(out)?.[1]);
+  const involved = executions.filter(
+    ({ message, lines }) => message === id || lines.some(({ messages }) => messages.includes(id)),
+  );
+  const isListed = involved.some((execution) => rows.some((row) => belongsTo(row, execution)));
+  return involved.length === 0 || isListed ? [] : [`The execution of the marked message ${id} is not listed`];
+}
+
+/**
+ * If a node's rows show a write of a variable, and then a read with another value, the last write is missing.
+ * A read is exempt if its own execution goes on to write the variable. Otherwise each write that is listed for
+ * this reason would require the one before it.
+ */
+function findUnlistedWrites(rows: readonly ListedRow[], executions: readonly Execution[]): string[] {
+  const listVisits = (row: ListedRow): ExecutedLine[] =>
+    executions
+      .filter((execution) => belongsTo(row, execution))
+      .flatMap(({ lines }) => lines.filter((line) => agrees(row, line)));
+  const listWrites = (row: ListedRow): string[] => listVisits(row).flatMap(({ writes = [] }) => writes);
+  const written = new Map<string, string | undefined>();
+  const problems: string[] = [];
+  for (const [index, row] of rows.entries()) {
+    const visits = listVisits(row);
+    const rest = rows
+      .slice(index)
+      .filter(({ message, start }) => message === row.message && start === row.start);
+    const updated = new Set(rest.flatMap(listWrites));
+    for (const name of new Set(visits.flatMap(({ reads = [] }) => reads))) {
+      const [before, now] = [written.get(name), findShownValue(row, visits, name)];
+      if (before !== undefined && now !== undefined && now !== before && !updated.has(name))
+        problems.push(`Line ${row.line} reads ${name} = ${now}, but the last listed write left ${before}`);
+    }
+    for (const name of listWrites(row)) written.set(name, findShownValue(row, visits, name));
+  }
+  return problems;
+}
+
+/**
+ * Returns the value of a variable or a field, if the row shows it in full. Omits nested objects, because a write
+ * through an alias has no name in the recording. Sorts the rest, because Go shuffles maps.
+ */
+function findShownValue(row: ListedRow, visits: readonly ExecutedLine[], state: string): string | undefined {
+  const notes = `${row.text.replace(/ +(│ +)*(\/\/|#) /g, ", ")},`;
+  const shown = visits
+    .flatMap(({ values }) => values)
+    .filter(({ name }) => name === state || name.replace(/^(self|this)\./, ".") === state)
+    .find(({ name, text }) => [",", " (was"].some((end) => notes.includes(`, ${name} = ${text}${end}`)));
+  let depth = 0;
+  let outermost = "";
+  for (const character of shown?.text ?? "") {
+    if ("[{(".includes(character)) depth += 1;
+    if (depth <= 1 || ("[{(".includes(character) && depth === 2)) outermost += character;
+    if ("]})".includes(character)) depth -= 1;
+  }
+  return shown && outermost.split(/[{} ]/).sort().join(" ").trim();
 }
 
 /** @param stack - the latest line that is shown at each depth */
