@@ -85,7 +85,7 @@ it("the report of an unmatched reply lists the line that sent it, and not the on
 });
 
 it("a counter that needs an add on every node passes with a warning", async () => {
-  const { code, out } = await run(directory.path, "challenges 4 --json", "needs-add-on-every-node");
+  const { code, out } = await run(directory.path, "challenges 4 --virtual --json", "needs-add-on-every-node");
   expect(code).toBe(0);
   expect(JSON.parse(out).tests[0].findings).toMatchObject([
     { kind: "advisory-failure", severity: "warning" },
