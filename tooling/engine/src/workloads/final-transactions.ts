@@ -1,8 +1,8 @@
 /**
  * The final phase of the transactional workloads. First, each node reads every key. Then two rounds run on
- * the idle cluster. In a round, each node writes three keys, and then reads all the keys written in that
- * round. The first round uses new keys, to avoid conflicts with earlier writes. In the second round, each node
- * overwrites the next node's keys.
+ * the idle cluster. In a round, each node writes, and then reads all the keys written in that round. In the
+ * first round, each node writes one new key, which keeps the reports of most failures short. In the second,
+ * it overwrites the next node's key, and writes two more new keys.
  *
  * No key is written twice in a round, because a weak model lets replicas apply such writes in either order.
  */
@@ -28,11 +28,10 @@ const RULES: FinalPhaseRules = {
 const ROUND_COUNT = 2;
 
 /**
- * Which of a node's keys each of its transactions writes. A node that replicates only one write of a
- * transaction, or only one transaction of a batch, loses a key.
+ * For each round, which of a node's keys each of its transactions writes. A node that replicates only one write
+ * of a transaction, or only one transaction of a batch, loses a key in the second round.
  */
-const TRANSACTIONS = [[0, 1], [2]];
-const KEYS_PER_NODE = TRANSACTIONS.flat().length;
+const TRANSACTIONS_BY_ROUND = [[[0]], [[0, 1], [2]]];
 
 /**
  * A node may identify its transactions by the wall clock, which stands still in virtual time unless we wait.
@@ -59,10 +58,12 @@ export function createTransactionFinalPhase(write: string): FinalPhase {
 }
 
 function listRound(write: string, options: FinalOptions, round: number): readonly FinalStage[] {
+  const roundTransactions = TRANSACTIONS_BY_ROUND[round] ?? [];
   const listNewKeys = (history: readonly Operation[]): readonly (readonly number[])[] => {
     const firstKey = findUnusedKey(listMainKeys(history));
-    return mapNodes(options, (client) =>
-      Array.from({ length: KEYS_PER_NODE }, (_, position) => firstKey + client * KEYS_PER_NODE + position),
+    const firstKeys = mapNodes(options, (client) => firstKey + client);
+    return firstKeys.map((key) =>
+      roundTransactions.flat().map((position) => key + position * firstKeys.length),
     );
   };
   const createWrites = (positions: readonly number[]): FinalStage =>
@@ -85,8 +86,11 @@ function listRound(write: string, options: FinalOptions, round: number): readonl
     return mapNodes(options, () => asks);
   });
   const pause: FinalStage = () => sleep(PAUSE_BETWEEN_TRANSACTIONS_NS);
-  const transactions = TRANSACTIONS.flatMap((positions) => splitIntoChunks(positions, options.maxTxnLength));
-  return [...transactions.flatMap((positions) => [createWrites(positions), pause]), reads];
+  const transactions = roundTransactions.flatMap((positions) =>
+    splitIntoChunks(positions, options.maxTxnLength),
+  );
+  // Pause only between the transactions.
+  return [...transactions.flatMap((positions) => [pause, createWrites(positions)]).slice(1), reads];
 }
 
 function createRead(keys: readonly Datum[]): OpSpec {
