@@ -240,10 +240,11 @@ test.skipIf(!hasGo)(
   { timeout: GO_BUILD_TIMEOUT_MS },
   async () => {
     const { out, passages, marked } = await report("queue-per-peer.go", ["challenges", "3b", "--virtual"]);
-    expect(passages, out).toContainEqual(
-      expect.stringMatching(/peer = "n1"\ndelete\(todo.*\(was \{"n1":\[[ \d]* 12\]/),
-    );
-    expect(passages.at(-1), out).toContain("→ n1 batch");
+    // The peer that misses the value depends on the version of Go.
+    const peer = /▶ .* sends "batch" to (n\d)/.exec(out)?.[1];
+    const removal = new RegExp(`peer = "${peer}"\\ndelete\\(todo.*\\(was \\{"${peer}":\\[\\d`);
+    expect(passages, out).toContainEqual(expect.stringMatching(removal));
+    expect(passages.at(-1), out).toContain(`→ ${peer} batch`);
     expect(marked, out).toEqual([]);
     expect(out).not.toContain("JSON dropped");
   },
