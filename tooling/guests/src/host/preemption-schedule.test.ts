@@ -53,3 +53,11 @@ test("a program gets an extra pause while it rests from a random one, but not fr
   schedule.notePause(NS_PER_MS, 10);
   expect([20, 100, 101].map((ms) => schedule.planExtra(ms * NS_PER_MS))).toEqual([20, null, 20]);
 });
+
+test("an extra pause does not delay the next random one", () => {
+  const schedule = createSchedule(20);
+  expect(schedule.planExtra(NS_PER_MS)).toBe(20);
+  schedule.notePause(NS_PER_MS, 20);
+  expect(schedule.plan(21 * NS_PER_MS, SITE_COUNT)).not.toBeNull();
+  expect(schedule.planExtra(21 * NS_PER_MS)).toBeNull();
+});

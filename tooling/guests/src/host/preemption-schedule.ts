@@ -49,6 +49,7 @@ export class PreemptionSchedule {
    */
   #restsUntil: Nanoseconds = 0;
   #extraRestsUntil: Nanoseconds = 0;
+  #extraPlannedAt: Nanoseconds | null = null;
   #lastResumedAt: Nanoseconds = 0;
   #resumesInSeries = 0;
 
@@ -78,6 +79,7 @@ export class PreemptionSchedule {
   planExtra(now: Nanoseconds): number | null {
     if (this.#isSpinning || now <= this.#extraRestsUntil) return null;
     this.#extraRestsUntil = now + (1 + REST_PER_PAUSE) * this.#maxPauseMs * NS_PER_MS;
+    this.#extraPlannedAt = now;
     return this.#maxPauseMs;
   }
 
@@ -92,6 +94,8 @@ export class PreemptionSchedule {
   }
 
   notePause(start: Nanoseconds, pauseMs: number): void {
+    // An extra pause must not crowd out the random ones, which find all other races.
+    if (start === this.#extraPlannedAt) return;
     this.#restsUntil = start + (1 + REST_PER_PAUSE) * pauseMs * NS_PER_MS;
   }
 }
