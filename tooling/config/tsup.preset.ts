@@ -4,6 +4,7 @@
  * tsup writes only JavaScript: its own declaration bundler does not work with TypeScript 7, so each
  * package's `build` script runs `tsc --emitDeclarationOnly` after it.
  */
+import { chmod } from "node:fs/promises";
 import type { Options } from "tsup";
 import { licenceNotices } from "./licence-notices.ts";
 import { renderNodeCheck, SYNTAX_TARGET } from "./node-check.ts";
@@ -44,9 +45,11 @@ export function bin(entry: Record<string, string>): Options {
  */
 export function challenge({ attemptsFrom = "19" } = {}): Options[] {
   const banner = { js: renderNodeCheck(attemptsFrom) };
+  // tsup sets the mode only of a new file, and `turbo prune --docker` leaves an empty one for each bin.
+  const onSuccess = (): Promise<void> => chmod("dist/bin.js", 0o755);
   // Both builds write to one folder concurrently, so neither may clean away the other's output.
   return [
     { ...library({ index: "src/index.ts" }), clean: ["!bin.js"] },
-    { ...bin({ bin: "src/bin.ts" }), target: SYNTAX_TARGET, banner, clean: false },
+    { ...bin({ bin: "src/bin.ts" }), target: SYNTAX_TARGET, banner, clean: false, onSuccess },
   ];
 }
