@@ -1,4 +1,10 @@
-import { Float, type NodeFault, readExactJson } from "@gossip-glomers/history";
+import {
+  Float,
+  type NodeFault,
+  readExactJson,
+  type TraceEvent,
+  type TraceSink,
+} from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { VirtualClock } from "../clock/virtual-clock.ts";
@@ -179,12 +185,12 @@ describe("common mistakes", () => {
 });
 
 describe("sendOutputLine", () => {
-  function setUp() {
+  function setUp(write: TraceSink["write"] = () => {}) {
     const network = new SimulatedNetwork({
       clock: new VirtualClock(),
       latency: { distribution: "constant", mean: 0 },
       random: Random.fromSeed(1),
-      trace: { write: () => {} },
+      trace: { write },
     });
     for (const address of ["n0", "n1", "c0"]) network.attach(address, () => {});
     network.detach("c0");
@@ -199,6 +205,17 @@ describe("sendOutputLine", () => {
 
   test("reports no fault for a message that the network accepts", () => {
     expect(setUp()("n0", "n0")).toBeNull();
+  });
+
+  test("keeps one copy of a large body that is sent twice", () => {
+    const events: TraceEvent[] = [];
+    const send = setUp((event) => events.push(event));
+    const body = { values: Array.from({ length: 1_000 }, (_, index) => index) };
+    send("n0", "n0", body);
+    send("n0", "n0", body);
+    const [first, second] = events.filter((event) => event.kind === "send");
+    expect(first?.body).toEqual(body);
+    expect(second?.body).toBe(first?.body);
   });
 
   test("reports an unknown source or destination", () => {

@@ -126,6 +126,9 @@ export function sendIfFaultless(
   return true;
 }
 
+/** Shorter messages take little memory, so pooling them would only cost time. */
+const MIN_POOLED_CHARS = 2_000;
+
 /** Sends the message on a line of output, and reports any faults. */
 export function sendOutputLine(
   line: string,
@@ -139,8 +142,9 @@ export function sendOutputLine(
     return;
   }
   const { message, trailing } = output;
+  const body = line.length < MIN_POOLED_CHARS ? message.body : network.bodies.share(message.body);
   try {
-    network.send(message, source, faults.node);
+    network.send({ src: message.src, dest: message.dest, body }, source, faults.node);
   } catch (error) {
     if (!(error instanceof UnknownAddressError)) throw error;
     const fault = toAddressFault(error, message, quoteLine(line), source);

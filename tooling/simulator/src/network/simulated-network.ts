@@ -11,6 +11,7 @@ import {
   createSendEvent,
   type DropReason,
   involvesClient,
+  JsonPool,
   type LinkFault,
   type Nanoseconds,
   NS_PER_MS,
@@ -95,6 +96,8 @@ export interface SimulatedNetworkOptions {
 }
 
 export class SimulatedNetwork {
+  /** Lets the bodies of this run's large messages share memory. */
+  readonly bodies: JsonPool = new JsonPool();
   readonly #clock: Clock;
   readonly #trace: TraceSink;
   readonly #sampleLatency: LatencySampler;
