@@ -42,7 +42,7 @@ export interface LoadEvidence {
    * help.
    */
   readonly hasFallenSilent?: boolean;
-  /** What the nodes sent. Set only if our overload can explain why the run went wrong. */
+  /** The nodes' traffic, if the workbench fell so far behind that this can explain a late reply. */
   readonly overload?: Traffic;
 }
 

@@ -1,0 +1,76 @@
+import { resolve } from "node:path";
+import {
+  createCrashedOutcome,
+  decide,
+  getFirstConditions,
+  parseTestArguments,
+  planRuns,
+} from "@gossip-glomers/engine";
+import { expect, it } from "vitest";
+import { Interruption } from "../../cli/interruption.ts";
+import { createBuiltInTest } from "../../run/test.ts";
+import { getPart } from "../results.fixture.ts";
+import { type ExecutedRun, listEvidence } from "./execute-plan.ts";
+import { explainVerdict } from "./explain-verdict.ts";
+import type { PartContext, PartTask } from "./task.ts";
+
+const PART = getPart("1");
+const TEST = createBuiltInTest(
+  { kind: "function", server() {} },
+  parseTestArguments(["-w", "echo", "--bin", "node", "--node-count", "1"]),
+  1,
+);
+
+const TASK: PartTask = {
+  part: PART,
+  subject: { kind: "module", file: "node.mjs", args: [] },
+  isGuess: false,
+  seed: 1,
+  testArguments: [],
+  isOfficialOnly: true,
+  isVirtualOnly: false,
+  overlapsWith: "none",
+  store: "store",
+  storesPassingRuns: false,
+  presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
+};
+
+const CONTEXT: PartContext = {
+  directory: process.cwd(),
+  interruption: new Interruption(() => {}),
+  version: "0.0.0",
+  isWorthShrinking: async () => false,
+  async waitUntilAlone() {},
+};
+
+it("stores a run that overloaded the workbench, and reports nothing about its nodes", async () => {
+  const runs = planRuns(PART, { isOfficialOnly: true }).map(
+    (planned): ExecutedRun => ({
+      planned,
+      run: {
+        ...TEST,
+        outcome: createCrashedOutcome([], "late"),
+        again: "again",
+        machineLoad: null,
+        files: [],
+      },
+      evidence: {
+        run: planned.name,
+        status: "invalid",
+        problem: "invalid",
+        metrics: [],
+        interference: { cause: "overload", reason: "too much traffic" },
+      },
+      conditions: getFirstConditions("real"),
+      signs: { hasFailed: true },
+      unexplained: [],
+      moved: null,
+      save: () => resolve("store/run"),
+      close() {},
+    }),
+  );
+  const verdict = decide(PART, listEvidence(runs));
+  expect(verdict.outcome).toBe("not judged");
+  const report = await explainVerdict(verdict, runs, TASK, CONTEXT, () => {});
+  expect(report).toMatchObject({ text: "", findings: [], store: "store/run", again: "again" });
+});
