@@ -53,7 +53,7 @@ function listOptions(help: readonly string[], heading: string): readonly Entry[]
 }
 
 /** These options are described under `glomers test`, or have no effect. */
-const needsOnlyNames = (heading: string): boolean => /^(Options of test|Accepted)/.test(heading);
+const needsOnlyNames = (heading: string): boolean => /^(Options from glomers test|Accepted)/.test(heading);
 
 const formatNames = (options: readonly Entry[]): string =>
   options.map(([flags]) => `\`${flags.replace(/ <.*/, "")}\``).join(", ");
