@@ -70,16 +70,17 @@ test("reports a node that was down", () => {
 });
 
 test.each([
-  ["blames no lost call if a request also hung after its call had returned", true, ""],
-  ["blames a lost call if another request hung without making a call", false, "lost to a partition"],
-])("%s", (_, callsPeer, cause) => {
+  ["blames no lost call if a request also hung after its call had returned", "gossip", ""],
+  ["blames a lost call if another request hung without making a call", null, "lost to a partition"],
+  ["blames a lost call if another request hung after another type of call", "store", "lost to a partition"],
+])("%s", (_, type, cause) => {
   const builder = new RunBuilder();
   const cutOff = builder.callBroadcast("n0", 1);
   builder.drop(builder.sendInFlight("n0", "n2", { type: "gossip", msg_id: 1 }));
   const other = builder.callBroadcast("n0", 2);
-  if (callsPeer) {
-    builder.send("n0", "n1", { type: "gossip", msg_id: 2 });
-    builder.send("n1", "n0", { type: "gossip_ok", in_reply_to: 2 });
+  if (type !== null) {
+    builder.send("n0", "n1", { type, msg_id: 2 });
+    builder.send("n1", "n0", { type: `${type}_ok`, in_reply_to: 2 });
   }
   builder.timeOut(other, cutOff);
   const run = runOfEvents(builder.events);

@@ -54,9 +54,10 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
     (call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, until)),
   );
   if (open !== undefined) {
-    if (hangsAfterCallsReturn(run, typeOf(request))) return { facts: [] };
     const outcome = findOutcome(run, open, until);
-    return { ...describeUnansweredCall(open, outcome), endsInSilence: outcome.kind === "unanswered" };
+    const call = describeUnansweredCall(open, outcome);
+    if (hangsAfterCallsReturn(run, request, call)) return { facts: [] };
+    return { ...call, endsInSilence: outcome.kind === "unanswered" };
   }
 
   const arrivals = calls
