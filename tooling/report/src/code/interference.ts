@@ -51,7 +51,7 @@ export function findCulprit(
   const culprit = waiter?.lines.find(misusesState);
   if (waiter === undefined || culprit === undefined) return undefined;
   // A rejected cas shows that the requests collided at the service, so their local state proves nothing.
-  if (hasRejectedCas(waiter, folds.focus.run)) return undefined;
+  if (endsWithRejectedCas(waiter, folds.focus.run)) return undefined;
   const inputs = [waiter, ...repliers].flatMap((execution) => {
     const folded = folds.fold(execution);
     const senders = folded.lines.filter((line) => exchangesData(line, folds.focus.run));
@@ -64,9 +64,12 @@ export function findCulprit(
   return inputs.includes(culprit) || (isStore && inputs.some(readsState)) ? culprit : undefined;
 }
 
-function hasRejectedCas({ lines }: Execution, run: Run): boolean {
+/** A rejected cas does not count if a later one succeeded, as in a retry loop. */
+function endsWithRejectedCas({ lines }: Execution, run: Run): boolean {
   const exchanged = lines.flatMap(({ messages }) => messages).flatMap((id) => run.messages.get(id) ?? []);
-  return exchanged.some((reply) => isService(reply.src) && bodyField(reply, "code") === PRECONDITION_FAILED);
+  const replies = exchanged.filter(({ src }) => isService(src)).sort((a, b) => a.id - b.id);
+  const lastRejection = replies.findLastIndex((reply) => bodyField(reply, "code") === PRECONDITION_FAILED);
+  return lastRejection > replies.findLastIndex((reply) => bodyField(reply, "type") === "cas_ok");
 }
 
 /** The three lines of an interference that did harm, in the order in which they ran. */

@@ -162,6 +162,11 @@ serve({
     expect(out).not.toContain("changed the same state");
   });
 
+  test("is still marked if the handler's rejected cas succeeded on a retry", async () => {
+    const { out, marked } = await report("retried-cas.mjs", ["challenges", "4"]);
+    expect(marked, out).toEqual([expect.stringContaining("pending = 0")]);
+  });
+
   test("is listed without a mark if the other handler only gave up", async () => {
     const { out, listing, marked } = await report("sending-flag.mjs", ["challenges", "3c"]);
     expect(listing).toMatch(/await call.*queue\.push.*if \(link\.sending\) return.*link\.sending = false;/s);
