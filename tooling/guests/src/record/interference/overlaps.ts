@@ -4,7 +4,7 @@
  * Interleaving Invariants", 2006. Most of them are harmless.
  */
 import { AccessIndex, contains, isWrite, observes } from "../accesses.ts";
-import { type Access, type Draft, type DraftLine, listCallers } from "../drafts.ts";
+import { type Access, type Draft, type DraftLine, listCallers, MAX_CALLERS } from "../drafts.ts";
 
 /** Each access is compared with this many earlier ones, so that the search takes linear time. */
 const MAX_COMPARED_ACCESSES = 12;
@@ -91,17 +91,29 @@ function findInSameCall(accesses: readonly Access[], line: DraftLine): Access | 
 
 /**
  * Returns the line at which the execution stood during the other's access. If that line waited for a function
- * that sent a request, the sending line follows it.
+ * that sent a request, the sending line follows it. Returns none if the line was not waiting, but running the
+ * other's code.
  */
 export function listWaitingLines({ other, later }: Pick<Overlap, "other" | "later">): DraftLine[] {
   const started = later.line.draft.lines.filter(({ order }) => order < other.order);
   for (const line of [later.line, ...listCallers(later.line)]) {
     const waiting = line.order < other.order ? line : started.findLast(({ call }) => call === line.call);
     if (waiting === undefined) continue;
+    if (runsBeneath(other.line, waiting)) return [];
     const sender = started.findLast(
       (each) => each.messages.length > 0 && listCallers(each).includes(waiting),
     );
     return sender === undefined ? [waiting] : [waiting, sender];
   }
   return [];
+}
+
+/** Unlike `listCallers`, follows calls into other executions, and not onto other threads. */
+function runsBeneath(line: DraftLine, outer: DraftLine): boolean {
+  let caller = line.call?.caller;
+  for (let depth = 0; caller?.thread === line.thread && depth < MAX_CALLERS; depth++) {
+    if (caller === outer) return true;
+    caller = caller.call?.caller;
+  }
+  return false;
 }
