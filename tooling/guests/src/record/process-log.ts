@@ -2,7 +2,14 @@
  * Collects one process's executions, in any language. The caller decides which execution each statement
  * belongs to.
  */
-import { bodyField, getOrAdd, NO_PLACE, type SendEvent, typeOf } from "@gossip-glomers/history";
+import {
+  bodyField,
+  getOrAdd,
+  type Nanoseconds,
+  NO_PLACE,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import type { Passes, RunningCall } from "./calls.ts";
 import {
   type Access,
@@ -37,13 +44,21 @@ const MAX_SHARED_TEXTS = 10_000;
 
 const NONE: readonly never[] = [];
 
+interface SentRequest {
+  readonly caller: DraftLine;
+  readonly sentOrder: number;
+  readonly sentAt: Nanoseconds;
+  /** The nodes that have replied. There may be several, because a program can reuse a `msg_id`. */
+  repliers: readonly string[];
+}
+
 export class ProcessLog {
   readonly node: string;
   readonly run: RunRecords;
   readonly waits: Waits;
   readonly #drafts: Draft[] = [];
   /** The line that sent each request, by its `msg_id`. */
-  readonly #requests = new Map<unknown, { readonly caller: DraftLine; readonly sentOrder: number }>();
+  readonly #requests = new Map<unknown, SentRequest>();
   /** The execution that handles each request, by its sender and `msg_id`. */
   readonly #handlers = new Map<string, Draft>();
   #stalls: Stall[] = [];
@@ -53,6 +68,11 @@ export class ProcessLog {
   #thread: number | undefined;
   /** The line whose reply is being handled. */
   #request: DraftLine | undefined;
+  /** How many messages have been read in this wakeup, and how many preempted threads have resumed. */
+  #causeCount = 0;
+  /** Whether the work of several causes may be in a worker's queue. We cannot see which one a turn takes. */
+  #mayHaveBacklog = false;
+  #isWorkerPreempted = false;
 
   constructor(node: string, run: RunRecords) {
     this.node = node;
@@ -73,6 +93,22 @@ export class ProcessLog {
   beginTurn(): void {
     this.#firstSegmentOfWakeup = ++this.#segment;
     this.#request = undefined;
+    this.#causeCount = 0;
+    this.#mayHaveBacklog = false;
+  }
+
+  notePreemption(): void {
+    const line = this.waits.notePreemption();
+    this.#isWorkerPreempted = line !== undefined && line.turn?.thread === line.thread;
+  }
+
+  noteResumption(): void {
+    this.#noteCause(this.#isWorkerPreempted);
+  }
+
+  #noteCause(bringsBacklog: boolean): void {
+    this.#causeCount += 1;
+    this.#mayHaveBacklog ||= bringsBacklog || this.#causeCount > 1;
   }
 
   /** Called when code starts or resumes, after the code that ran before it has returned or begun to wait. */
@@ -103,6 +139,8 @@ export class ProcessLog {
     const place = placeInTurn(call, loop, statement, {
       hasWaited: latest.segment < this.#firstSegmentOfWakeup,
       hasTurnWaited: turn.segment < this.#firstSegmentOfWakeup,
+      hasHeaderWaited: turn.header.segment < this.#firstSegmentOfWakeup,
+      mayHaveBacklog: this.#mayHaveBacklog,
       cause,
       isReply: this.#request !== undefined,
     });
@@ -157,17 +195,19 @@ export class ProcessLog {
 
   /**
    * Returns the execution that handles a message. For a reply, this is the execution that sent the request,
-   * so that an RPC and its callback are listed together.
+   * so that an RPC and its callback are listed together. A repeated reply, or one that follows a timeout, gets
+   * its own execution, because the sender no longer waits for it.
    *
    * @param id - undefined if it is unknown which of several messages is being handled
    */
   receive(id: number | undefined): Draft {
     this.#hasReceived = true;
+    this.#noteCause(id === undefined);
     this.#request = undefined;
     const message = id === undefined ? undefined : this.run.messages.get(id);
     const request = message && this.#requests.get(bodyField(message, "in_reply_to"));
     if (message === undefined || request === undefined) return this.createDraft(message);
-    const { caller, sentOrder } = request;
+    const { caller, sentOrder, sentAt, repliers } = request;
     const isFromCallee = caller.messages.some((sent) => this.run.messages.get(sent)?.dest === message.src);
     if (!isFromCallee) return this.createDraft(message);
     caller.messages = caller.messages.concat(message.id);
@@ -175,6 +215,9 @@ export class ProcessLog {
     this.#request = caller;
     caller.arrivals ??= [];
     caller.arrivals.push({ id: message.id, sentOrder, order });
+    if (repliers.includes(message.src) || (caller.wokeAt ?? sentAt) > sentAt)
+      return this.createDraft(message);
+    request.repliers = repliers.concat(message.src);
     return caller.draft;
   }
 
@@ -188,7 +231,8 @@ export class ProcessLog {
     const isReply = (bodyField(message, "in_reply_to") ?? null) !== null;
     const handler = isReply ? this.findHandlerOfRequest(message) : undefined;
     if (handler !== undefined) handler.owesReply = false;
-    if (id !== null && !isReply) this.#requests.set(id, { caller: line, sentOrder });
+    if (id !== null && !isReply)
+      this.#requests.set(id, { caller: line, sentOrder, sentAt: this.run.now(), repliers: NONE });
   }
 
   /** Adds a placeholder for the unknown line that is sending a message. */

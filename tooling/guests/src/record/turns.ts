@@ -1,7 +1,7 @@
 /**
  * Keeps each iteration of a waiting loop in one execution. A *worker* is a loop that messages feed, through a
- * queue, a channel or a mailbox, and a *turn* is one of its iterations. A turn that a message wakes belongs to
- * that message's execution. Any other turn is an execution of its own, as a timer's tick is.
+ * queue, a channel or a mailbox, and a *turn* is one of its iterations. A turn that a single message wakes
+ * belongs to that message's execution. Any other turn is an execution of its own, as a timer's tick is.
  */
 import type { RunningCall } from "./calls.ts";
 import {
@@ -19,6 +19,10 @@ interface Wakeup {
   readonly hasWaited: boolean;
   /** Whether the same is true of the current turn, since it took up its work. */
   readonly hasTurnWaited: boolean;
+  /** Whether the same is true of the turn's first line. If not, the turn's work was already in the queue. */
+  readonly hasHeaderWaited: boolean;
+  /** Whether `cause` may be only one of several messages that have given the loop work. */
+  readonly mayHaveBacklog: boolean;
   /** The execution of the message that is being handled, or undefined if a timer fired. */
   readonly cause: Draft | undefined;
   readonly isReply: boolean;
@@ -35,7 +39,7 @@ export function placeInTurn(
   call: RunningCall,
   loop: RunningCall,
   statement: Statement,
-  { hasWaited, hasTurnWaited, cause, isReply }: Wakeup,
+  { hasWaited, hasTurnWaited, hasHeaderWaited, mayHaveBacklog, cause, isReply }: Wakeup,
 ): "cause" | "own" | "same" | undefined {
   const { turn } = loop;
   if (turn === undefined) return undefined;
@@ -48,10 +52,11 @@ export function placeInTurn(
   // A function that the loop calls may have an event loop of its own, so a new request can wake it
   // even while the turn is busy.
   const isIdle = isNewTurn || (!isBlocked && (!isBusy || (call !== loop && !isReply && !isOwn)));
-  const isWoken = hasWaited && cause !== undefined && cause !== turn.draft;
+  const isWoken = hasWaited && !mayHaveBacklog && cause !== undefined && cause !== turn.draft;
   if (isWoken && isIdle && (loop.isWorker || !isReply)) return "cause";
   if (!loop.isWorker) return undefined;
-  if (isNewTurn) return hasTurnWaited ? "own" : undefined;
+  const isInBacklog = mayHaveBacklog || (isOwn && !hasHeaderWaited);
+  if (isNewTurn) return hasTurnWaited || isInBacklog ? "own" : undefined;
   if (isBusy || isBlocked || (isOwn && !hasWaited)) return "same";
   return hasWaited ? "own" : undefined;
 }

@@ -5,7 +5,7 @@
  * it started.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { type DraftLine, type RunRecords, type Statement, toLineKey } from "./drafts.ts";
+import { type DraftLine, listCallers, type RunRecords, type Statement, toLineKey } from "./drafts.ts";
 
 /** Shorter durations are ignored, because they may come from rounding. */
 const MIN_WAIT_NS: Nanoseconds = 500_000;
@@ -86,14 +86,19 @@ export class Waits {
     const duration = this.#run.now() - stop.since;
     if (duration < MIN_WAIT_NS) return;
     const line = next === undefined ? stop.line : this.#locate(stop.line, next);
-    if (line !== undefined && !this.#isDispatch(stop.line)) line.waited = (line.waited ?? 0) + duration;
+    if (line === undefined || this.#isDispatch(stop.line)) return;
+    line.waited = (line.waited ?? 0) + duration;
+    for (const waiter of [line, ...listCallers(line)]) {
+      if (waiter.thread === thread) waiter.wokeAt = this.#run.now();
+    }
   }
 
-  /** Discards the current wait, because time spent preempted does not count. */
-  notePreemption(thread: number = this.#latestThread): void {
+  /** Discards the current wait, because time spent preempted does not count. Returns the thread's line. */
+  notePreemption(thread: number = this.#latestThread): DraftLine | undefined {
     const stop = this.#stops.get(thread);
     if (stop !== undefined) stop.line.isPreempted = true;
     this.discard(thread);
+    return stop?.line;
   }
 
   /** Forgets where a thread stands, for example because its function has returned to a library. */

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type ExecutedLine, typeOf } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { Recorder } from "../../src/record/recorder.ts";
+import { listMisplacedReplies } from "../misplaced-replies.ts";
 import { loadJudged, readFixture } from "./record-python.ts";
 import { describeOnPythons } from "./run-python.ts";
 
@@ -203,5 +204,83 @@ describeOnPythons("a recorded program", (createProgram) => {
     expect(listing[0]).toBe("count = count + 1 | count = 1 (was 0)");
     expect(lines.filter(({ role }) => role === "major")).toHaveLength(1);
     expect(source).toMatch(/^print/);
+  });
+
+  test("records each turn of a preempted worker apart from other messages", async () => {
+    const program = createProgram(`
+      import json, sys, threading
+
+      requests, arrived = [], threading.Event()
+      count = 0
+
+      def answer(request):
+          global count
+          count += 1
+          body = {"type": request["body"]["type"] + "_ok", "in_reply_to": request["body"]["msg_id"], "id": count}
+          print(json.dumps({"src": "n0", "dest": request["src"], "body": body}), flush=True)
+
+      def own():
+          while True:
+              while not requests:
+                  arrived.wait()
+                  arrived.clear()
+              answer(requests.pop(0))
+
+      threading.Thread(target=own, daemon=True).start()
+      for line in sys.stdin:
+          requests.append(json.loads(line))
+          arrived.set()`);
+    const recorder = new Recorder();
+    const flags = "--node-count 1 --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
+    const { events } = await loadJudged(program)(flags, 1, recorder);
+    expect(listMisplacedReplies(recorder, events)).toEqual([]);
+  });
+
+  test.each([
+    ["is duplicated", "repeat n1->n0 0.1s"],
+    ["answers a duplicated request", "repeat n0->n1 0.1s"],
+    ["follows the timeout", "delay n1->n0 700ms"],
+  ])("does not record a reply that %s under the request that made the call", async (_, fault) => {
+    const program = createProgram(`
+      import asyncio, json, sys
+
+      pending = {}
+
+      def send(request, dest, body):
+          print(json.dumps({"src": request["dest"], "dest": dest, "body": body}), flush=True)
+
+      async def rpc(request, dest, body):
+          pending[1] = asyncio.Future()
+          send(request, dest, body)
+          await asyncio.wait([pending[1]], timeout=0.5)
+          pending.clear()
+
+      async def handle(request):
+          body = request["body"]
+          if body["type"] == "ping_ok":
+              unexpected = body["type"]
+              return
+          if body["type"] == "generate":
+              await rpc(request, "n1", {"type": "ping", "msg_id": 1})
+          send(request, request["src"], {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], "id": 1})
+
+      async def main():
+          while line := await asyncio.to_thread(sys.stdin.readline):
+              request = json.loads(line)
+              if request["body"].get("in_reply_to") in pending:
+                  pending.pop(1).set_result(None)
+              else:
+                  asyncio.create_task(handle(request))
+
+      asyncio.run(main())`);
+    const recorder = new Recorder();
+    const flags = ["--node-count", "2", "--at", `0-2s ${fault}`, "--at", "1s n0 generate"];
+    const { events } = await loadJudged(program)(flags, 1, recorder);
+    const sent = events.filter((event) => event.kind === "send");
+    const unexpected = recorder
+      .select({ messages: new Set(sent.map(({ id }) => id)), visits: [] })
+      .filter(({ lines }) => lines.some(({ values }) => values.some(({ name }) => name === "unexpected")))
+      .map(({ message }) => sent.filter(({ id }) => id === message).map(typeOf));
+    expect(unexpected).toEqual([["ping_ok"]]);
   });
 });

@@ -24,9 +24,10 @@ export function locate(text: string, name: string): string {
 export function loadJudged(program: PythonProgram) {
   const loaded = loadPython(program);
   onTestFinished(loaded.close);
-  return async (flags: string, seed = 1, recorder?: Recorder) => {
-    const workload = flags.startsWith("-w") ? [] : ["-w", "unique-ids"];
-    const options = parseTestArguments([...workload, "--module", program.root, ...flags.split(" ")]);
+  return async (flags: string | readonly string[], seed = 1, recorder?: Recorder) => {
+    const args = typeof flags === "string" ? flags.split(" ") : flags;
+    const workload = args[0] === "-w" ? [] : ["-w", "unique-ids"];
+    const options = parseTestArguments([...workload, "--module", program.root, ...args]);
     const environment = asGuests(loaded.prepareRun(options.preemptMs ?? 0, recorder));
     const outcome = await runAndJudge({ options, seed, environment, ...(recorder && { trace: recorder }) });
     if (outcome.kind === "crashed") throw new Error(outcome.reason);

@@ -129,11 +129,12 @@ export class ProcessRecorder implements ProcessObserver {
 
   notePreemption(): void {
     this.#preemptedCause = this.#cause;
-    this.#log.waits.notePreemption();
+    this.#log.notePreemption();
   }
 
   noteResumption(): void {
     this.#cause = this.#preemptedCause;
+    this.#log.noteResumption();
   }
 
   /**

@@ -9,7 +9,7 @@ import {
   type SourceLocation,
   WAIT_KINDS,
 } from "@gossip-glomers/history";
-import type { GuestSystem } from "../../host/guest.ts";
+import type { Chunk, GuestSystem } from "../../host/guest.ts";
 import type { PlannedPause, ProcessInstrumentation } from "../../process/instrumentation.ts";
 import { Pauses } from "../../process/pauses.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
@@ -52,9 +52,9 @@ export class PythonInstrumentation implements ProcessInstrumentation {
     this.#recorder = recorder?.addProcess(system, (log) => new PythonRecorder(log, this.#files));
   }
 
-  beginTurn(): PlannedPause | null {
+  beginTurn(input: Chunk): PlannedPause | null {
     this.#turnTimes.push(this.#system.now());
-    this.#recorder?.beginTurn();
+    this.#recorder?.beginTurn(input.messages);
     return this.#pauses.plan(SITE_COUNT);
   }
 

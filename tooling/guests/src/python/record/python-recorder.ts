@@ -102,7 +102,12 @@ export class PythonRecorder implements ProcessObserver {
     this.#files = files;
   }
 
-  beginTurn(): void {
+  /** @param messages - the ids of the messages that arrive in this turn */
+  beginTurn(messages: readonly number[]): void {
+    // The second copy of a reply has the id of the first, but does not continue the request's execution.
+    for (const id of messages) {
+      if (this.#drafts.get(id)?.message !== id) this.#drafts.delete(id);
+    }
     this.#turn = {};
     this.#log.beginTurn();
     this.#log.endStalls();
@@ -110,11 +115,12 @@ export class PythonRecorder implements ProcessObserver {
 
   notePause(): void {
     this.#pausedTurn = { ...this.#turn };
-    this.#log.waits.notePreemption();
+    this.#log.notePreemption();
   }
 
   noteResumption(): void {
     this.#turn = this.#pausedTurn;
+    this.#log.noteResumption();
   }
 
   apply(effect: Effect): void {
