@@ -90,7 +90,8 @@ test("a restarted node gets copies of its files, so that the killed node's locks
 test("explore falls back if only another order makes the call", async () => {
   const source = `import { isIP } from "node:net";
     import { echo, message } from "@gossip-glomers/protocol";
-    const [first, second] = [message("first"), message("second")];
+    const first = message("first");
+    const second = message("second");
     export function server(node) {
       let hasFirst = false;
       node.on(first, () => { hasFirst = true; });
