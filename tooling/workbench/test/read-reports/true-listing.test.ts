@@ -70,3 +70,78 @@ test("the check of listings requires the last write between a write and a read o
   expect(checkHandlers([1, 2, 3])).toEqual([]);
   expect(checkHandlers([1, 3])).toEqual(["Line 2 reads total = 2, but the last listed write left 1"]);
 });
+
+interface Access {
+  readonly state: string;
+  readonly first: string;
+  readonly second: string;
+  readonly read: string;
+  readonly readFields?: object;
+}
+
+/** Messages 1 and 2 write the state, and message 3 reads it. Each of the notes is `name = value`. */
+function checkAccess(
+  { state, first, second, read, readFields }: Access,
+  listed: readonly number[],
+): string[] {
+  const notes = [first, second, read];
+  const executions = notes.map((note, index) => {
+    const [name, text] = note.split(" = ");
+    const fields = index < 2 ? { writes: [state] } : { reads: [state], ...readFields };
+    const values = [{ name, text, ...(index < 2 && { before: "0" }) }];
+    const line = { file: "main.mjs", line: index + 1, order: index + 1, messages: [], values, ...fields };
+    return { node: "n0", message: index + 1, at: 0, lines: [line] };
+  });
+  const folder = createProject({ "store/latest/code.json": JSON.stringify({ sources: [], executions }) });
+  const rows = listed.map(
+    (id) => `  n0 handles message ${id}\n    main.mjs:${id}  run();  // ${notes[id - 1]}`,
+  );
+  return findFalseListings(rows.join("\n"), folder);
+}
+
+test.each<Access>([
+  { state: ".commit", first: "r.commit = 1", second: "r.commit = 2", read: "r.commit = 2" },
+  {
+    state: "store",
+    first: "store = {1 => 0}",
+    second: "store = {1 => 1}",
+    read: "found = 1",
+    readFields: { assigns: ["found"] },
+  },
+  {
+    state: ".topics",
+    first: "topic = [3]",
+    second: "topic = [3, 4]",
+    read: "topic = [3, 4]",
+    readFields: { assigns: ["topic"] },
+  },
+])("the check of listings requires the write between $first and $read", (access) => {
+  expect(checkAccess(access, [1, 2, 3])).toEqual([]);
+  expect(checkAccess(access, [1, 3])).toEqual([expect.stringContaining(`reads ${access.read}`)]);
+});
+
+test("the check of listings requires the last write before a read whose handler goes on to write", () => {
+  const accesses = [STORE, STORE, LOAD, { ...STORE, line: 3 }];
+  const lines = ["1", "2", "2", "3"].map((text, index) => ({
+    ...accesses[index],
+    values: [{ name: "total", text }],
+    order: index + 1,
+  }));
+  const executions = [lines.slice(0, 1), lines.slice(1, 2), lines.slice(2)].map((own, index) => ({
+    node: "n0",
+    message: index + 1,
+    at: 0,
+    lines: own,
+  }));
+  const folder = createProject({ "store/latest/code.json": JSON.stringify({ sources: [], executions }) });
+  const rows = [
+    "  n0 handles message 1",
+    "    main.mjs:1  run();  // total = 1",
+    "  n0 handles message 3",
+    "    main.mjs:2  run();  // total = 2",
+    "    main.mjs:3  run();  // total = 3",
+  ];
+  expect(findFalseListings(rows.join("\n"), folder)).toEqual([
+    "Line 2 reads total = 2, but the last listed write left 1",
+  ]);
+});

@@ -106,8 +106,8 @@ function findUnlistedMark(
 
 /**
  * If a node's rows show a write of a variable, and then a read with another value, the last write is missing.
- * A read is exempt if its own execution goes on to write the variable. Otherwise each write that is listed for
- * this reason would require the one before it.
+ * A read is exempt if it may enclose a write of the variable. Otherwise each write that is listed for this reason
+ * would require the one before it.
  */
 function findUnlistedWrites(rows: readonly ListedRow[], executions: readonly Execution[]): string[] {
   const listVisits = (row: ListedRow): ExecutedLine[] =>
@@ -115,42 +115,103 @@ function findUnlistedWrites(rows: readonly ListedRow[], executions: readonly Exe
       .filter((execution) => belongsTo(row, execution))
       .flatMap(({ lines }) => lines.filter((line) => agrees(row, line)));
   const listWrites = (row: ListedRow): string[] => listVisits(row).flatMap(({ writes = [] }) => writes);
-  const written = new Map<string, string | undefined>();
+  const written = new Map<string, Value | undefined>();
   const problems: string[] = [];
   for (const [index, row] of rows.entries()) {
     const visits = listVisits(row);
+    const shown = listShownValues(row, visits);
     const rest = rows
       .slice(index)
       .filter(({ message, start }) => message === row.message && start === row.start);
-    const updated = new Set(rest.flatMap(listWrites));
-    for (const name of new Set(visits.flatMap(({ reads = [] }) => reads))) {
-      const [before, now] = [written.get(name), findShownValue(row, visits, name)];
-      if (before !== undefined && now !== undefined && now !== before && !updated.has(name))
-        problems.push(`Line ${row.line} reads ${name} = ${now}, but the last listed write left ${before}`);
+    const mayEnclose = visits.some(opensBlock) || (rest[1]?.depth ?? 0) > row.depth;
+    const updated = new Set((mayEnclose ? rest : [row]).flatMap(listWrites));
+    for (const state of new Set(visits.flatMap(({ reads = [] }) => reads))) {
+      const before = written.get(state);
+      if (before === undefined || updated.has(state)) continue;
+      const last = findLastRecordedWrite(executions, row.node, visits, state);
+      const isRecorded = ({ text }: Value): boolean =>
+        last?.values.some((stored) => stored.name === before.name && holds(stored, text)) === true;
+      const isMissing = (value: Value): boolean => {
+        if (value.name === before.name && isNamedAfter(value.name, state)) {
+          // The recorder keeps a sample of the executions, which may lack the write before an update.
+          const isUpdate = rest.flatMap(listWrites).includes(state);
+          return toOutermost(value.text) !== toOutermost(before.text) && (!isUpdate || isRecorded(value));
+        }
+        // A local variable counts as a lookup only if the last write contains its value.
+        const isLocal = visits.some(({ assigns }) => assigns?.includes(value.name));
+        return isLocal && isRecorded(value) && !holds(before, value.text);
+      };
+      const read = shown.find(isMissing);
+      if (read !== undefined)
+        problems.push(
+          `Line ${row.line} reads ${read.name} = ${read.text}, but the last listed write left ${before.text}`,
+        );
     }
-    for (const name of listWrites(row)) written.set(name, findShownValue(row, visits, name));
+    for (const state of listWrites(row)) {
+      const whole = shown.find(({ name }) => isNamedAfter(name, state));
+      written.set(state, whole ?? shown.find(({ before }) => before !== undefined));
+    }
   }
   return problems;
 }
 
-/**
- * Returns the value of a variable or a field, if the row shows it in full. Omits nested objects, because a write
- * through an alias has no name in the recording. Sorts the rest, because Go shuffles maps.
- */
-function findShownValue(row: ListedRow, visits: readonly ExecutedLine[], state: string): string | undefined {
+type Value = ExecutedLine["values"][number];
+
+function opensBlock({ action, isFalse }: ExecutedLine): boolean {
+  return action === "guard"
+    ? isFalse !== true
+    : action === "branch" || action === "check" || action === "pass";
+}
+
+/** Whether a value's name is that of a variable, or of a field such as `self.total` or `r.total`. */
+function isNamedAfter(name: string, state: string): boolean {
+  return name.replace(/^\w+\./, ".") === state;
+}
+
+/** Whether a stored value is `text`, or contains it as an element. Keys do not count. */
+function holds(stored: Value, text: string): boolean {
+  return stored.text === text || [",", "}", "]"].some((end) => stored.text.includes(text + end));
+}
+
+function findLastRecordedWrite(
+  executions: readonly Execution[],
+  node: string,
+  reads: readonly ExecutedLine[],
+  state: string,
+): ExecutedLine | undefined {
+  const readAt = Math.min(...reads.map(({ order = 0 }) => order));
+  return executions
+    .filter((execution) => execution.node === node)
+    .flatMap(({ lines }) =>
+      lines.filter(({ writes, order = 0 }) => writes?.includes(state) && order < readAt),
+    )
+    .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
+    .at(-1);
+}
+
+/** Returns the values that the row shows in full. */
+function listShownValues(row: ListedRow, visits: readonly ExecutedLine[]): Value[] {
   const notes = `${row.text.replace(/ +(│ +)*(\/\/|#) /g, ", ")},`;
-  const shown = visits
-    .flatMap(({ values }) => values)
-    .filter(({ name }) => name === state || name.replace(/^(self|this)\./, ".") === state)
-    .find(({ name, text }) => [",", " (was"].some((end) => notes.includes(`, ${name} = ${text}${end}`)));
+  // The listing omits the note of an assignment such as `role = "leader";`, whose code shows the value.
+  const isShown = ({ name, text }: Value): boolean =>
+    [",", " (was"].some((end) => notes.includes(`, ${name} = ${text}${end}`)) ||
+    row.text.replace(/;$/, "") === `${name} = ${text}`;
+  return visits.flatMap(({ values }) => values).filter(isShown);
+}
+
+/**
+ * Omits nested objects, because a write through an alias may have no name in the recording. Sorts the rest, because
+ * Go shuffles maps.
+ */
+function toOutermost(text: string): string {
   let depth = 0;
   let outermost = "";
-  for (const character of shown?.text ?? "") {
+  for (const character of text) {
     if ("[{(".includes(character)) depth += 1;
     if (depth <= 1 || ("[{(".includes(character) && depth === 2)) outermost += character;
     if ("]})".includes(character)) depth -= 1;
   }
-  return shown && outermost.split(/[{} ]/).sort().join(" ").trim();
+  return outermost.split(/[{} ]/).sort().join(" ").trim();
 }
 
 /** @param stack - the latest line that is shown at each depth */
