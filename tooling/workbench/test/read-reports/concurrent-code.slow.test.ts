@@ -167,6 +167,13 @@ serve({
     expect(marked, out).toEqual([expect.stringContaining("pending = 0")]);
   });
 
+  test("in an earlier pass of a loop does not hide the pass that sent the marked message", async () => {
+    const args = "test -w g-counter --node-count 2 --concurrency 4n --rate 100 --latency 20 --time-limit 3";
+    const { out, listing } = await report("capped-batch.mjs", args.split(" "));
+    const [, from, to] = /^▶.* from (\d+) to\s[\s│]*(\d+)/m.exec(out) ?? [];
+    expect(listing, out).toContain(`"from":${from},"to":${to}`);
+  });
+
   test("is listed without a mark if the other handler only gave up", async () => {
     const { out, listing, marked } = await report("sending-flag.mjs", ["challenges", "3c"]);
     expect(listing).toMatch(/await call.*queue\.push.*if \(link\.sending\) return.*link\.sending = false;/s);
