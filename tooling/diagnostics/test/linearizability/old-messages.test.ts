@@ -57,7 +57,7 @@ test("ordinary gossip that arrives while a node answers alone is no cause", () =
 });
 
 /** n0 sends to n1 during a read, and the message is still in flight when n0 returns a stale value. */
-function explainReadAfterSend({ hearsFromPeer }: { readonly hearsFromPeer: boolean }) {
+function explainReadAfterSend({ hearsFromPeer = false, thenWaitsMs = 0 }) {
   const run = new RunBuilder();
   for (const value of [1, 2])
     run.reply(run.wait(1).callRegister("n1", { type: "write", key: 0, value }), { type: "write_ok" });
@@ -65,12 +65,18 @@ function explainReadAfterSend({ hearsFromPeer }: { readonly hearsFromPeer: boole
   run.sendInFlight("n0", "n1", { type: "append" });
   run.wait(300);
   if (hearsFromPeer) run.send("n1", "n0", { type: "append" });
+  run.wait(thenWaitsMs);
   run.reply(read, { type: "read_ok", value: 1 }, { type: "ok", value: [0, 1] });
   return run.diagnose((built) => checkLinearizableByKey(built))[0]?.story.because;
 }
 
 test("a missing round trip is no cause if the node sent to a peer, and replied only after hearing from it", () => {
   expect(explainReadAfterSend({ hearsFromPeer: true })).toBe("After write(2), the state is 2.");
+});
+
+test("a missing round trip is the cause if a peer's message arrived, but did not prompt the reply", () => {
+  const cause = explainReadAfterSend({ hearsFromPeer: true, thenWaitsMs: 100 });
+  expect(cause).toMatch(/^n0 handled the read request without a round/);
 });
 
 test("a missing round trip is the cause if the node sent to a peer, and replied without hearing from it", () => {
