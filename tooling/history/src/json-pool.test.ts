@@ -32,3 +32,9 @@ test("overlapping slices of a log share their common entries", () => {
   );
   expect(new Set(slices.filter(isExactList).flat()).size).toBe(log.length);
 });
+
+test("a pool stops looking for equal values if hardly any repeat", () => {
+  const pool = new JsonPool();
+  pool.share(Array.from({ length: 100_000 }, (_, id) => [id]));
+  expect(pool.share([0])).not.toBe(pool.share([0]));
+});

@@ -6,21 +6,41 @@
 import { Float, setOwn } from "./datum.ts";
 import { type ExactJson, type ExactRecord, isExactList, isExactRecord } from "./exact-json.ts";
 
+/** Pooling costs time, so it applies only to long texts, and only once they add up to this much. */
+const MIN_TEXT_CHARS = 2_000;
+const MIN_TOTAL_CHARS = 64 * 2 ** 20;
+
 /** Limits the pool to a million values. A collision replaces the older value, which only loses some sharing. */
 const HASH_MASK = 2 ** 20 - 1;
 
-/** A hash covers this many items of a list or object, so that hashing a long one is cheap. */
+/** A hash covers only the start of a long list, object or string, so that it is cheap. */
 const HASHED_ITEMS = 8;
+const HASHED_CHARS = 64;
+
+/** The pool gives up once its misses outnumber its hits by this many, because it then only costs time. */
+const MAX_EXCESS_MISSES = 50_000;
 
 export class JsonPool {
   readonly #valuesByHash = new Map<number, ExactJson>();
+  #excessMisses = 0;
+  #totalChars = 0;
+
+  /** Like `share`, but does nothing while the values take little memory. `chars` is the length of the value's text. */
+  shareIfHeavy(value: ExactJson, chars: number): ExactJson {
+    if (chars < MIN_TEXT_CHARS) return value;
+    this.#totalChars += chars;
+    return this.#totalChars < MIN_TOTAL_CHARS ? value : this.share(value);
+  }
 
   /** Returns a value that prints exactly like `value`, built from earlier values where possible. */
   share(value: ExactJson): ExactJson {
     if (!isExactList(value) && !isExactRecord(value)) return value;
+    if (this.#excessMisses > MAX_EXCESS_MISSES) return value;
     const hash = computeHash(value) & HASH_MASK;
     const earlier = this.#valuesByHash.get(hash);
-    if (earlier !== undefined && printsAlike(earlier, value)) return earlier;
+    const isHit = earlier !== undefined && printsAlike(earlier, value);
+    this.#excessMisses += isHit ? -1 : 1;
+    if (isHit) return earlier;
     const shared = this.#shareItems(value);
     this.#valuesByHash.set(hash, shared);
     return shared;
@@ -37,8 +57,9 @@ export class JsonPool {
 function computeHash(value: ExactJson | undefined): number {
   if (typeof value === "number") return value | 0;
   if (typeof value === "string") {
-    let hash = 0;
-    for (let index = 0; index < value.length; index++) hash = mix(hash, value.charCodeAt(index));
+    let hash = value.length;
+    const count = Math.min(value.length, HASHED_CHARS);
+    for (let index = 0; index < count; index++) hash = mix(hash, value.charCodeAt(index));
     return hash;
   }
   const items = isExactRecord(value) ? Object.values(value) : value;

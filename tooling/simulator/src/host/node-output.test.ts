@@ -207,15 +207,15 @@ describe("sendOutputLine", () => {
     expect(setUp()("n0", "n0")).toBeNull();
   });
 
-  test("keeps one copy of a large body that is sent twice", () => {
+  test("keeps one copy of a repeated body, but only once the traffic is heavy", () => {
     const events: TraceEvent[] = [];
     const send = setUp((event) => events.push(event));
-    const body = { values: Array.from({ length: 1_000 }, (_, index) => index) };
-    send("n0", "n0", body);
-    send("n0", "n0", body);
-    const [first, second] = events.filter((event) => event.kind === "send");
-    expect(first?.body).toEqual(body);
-    expect(second?.body).toBe(first?.body);
+    const body = { state: "x".repeat(2 ** 22) };
+    for (let count = 0; count < 18; count++) send("n0", "n0", body);
+    const bodies = events.filter((event) => event.kind === "send").map((event) => event.body);
+    expect(bodies[1] === bodies[0]).toBe(false);
+    expect(bodies.at(-1) === bodies.at(-2)).toBe(true);
+    expect(bodies.at(-1)).toEqual(body);
   });
 
   test("reports an unknown source or destination", () => {

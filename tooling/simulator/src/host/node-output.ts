@@ -126,9 +126,6 @@ export function sendIfFaultless(
   return true;
 }
 
-/** Shorter messages take little memory, so pooling them would only cost time. */
-const MIN_POOLED_CHARS = 2_000;
-
 /** Sends the message on a line of output, and reports any faults. */
 export function sendOutputLine(
   line: string,
@@ -142,7 +139,7 @@ export function sendOutputLine(
     return;
   }
   const { message, trailing } = output;
-  const body = line.length < MIN_POOLED_CHARS ? message.body : network.bodies.share(message.body);
+  const body = network.bodies.shareIfHeavy(message.body, line.length);
   try {
     network.send({ src: message.src, dest: message.dest, body }, source, faults.node);
   } catch (error) {
