@@ -29,12 +29,12 @@ export class LatencyMeter implements TraceSink {
   readonly #values = new Map<Datum, Value>();
   readonly #readStarts = new Map<Operation["process"], Nanoseconds>();
   #max: Nanoseconds = 0;
-  #now: Nanoseconds = 0;
+  /** Only a successful read can show that a value has spread. */
+  #lastReadStart: Nanoseconds = 0;
 
   write(event: TraceEvent): void {
     if (event.kind !== "op") return;
     const { type, f, process, value, time } = event.op;
-    this.#now = time;
     if (f === "broadcast" && type === "ok") this.#values.set(value, { acknowledgedAt: time, latency: 0 });
     if (f === "read" && type === "invoke") this.#readStarts.set(process, time);
     if (f === "read" && type === "ok" && Array.isArray(value))
@@ -44,7 +44,7 @@ export class LatencyMeter implements TraceSink {
   /** Omits recent values, whose latency may still grow. Returns null until there are enough others. */
   estimate(): { readonly medianMs: number; readonly maxMs: number } | null {
     const settled = [...this.#values.values()].filter(
-      ({ acknowledgedAt }) => this.#now - acknowledgedAt > this.#max,
+      ({ acknowledgedAt }) => this.#lastReadStart - acknowledgedAt > this.#max,
     );
     if (settled.length < MIN_VALUES) return null;
     const latencies = settled.map(({ latency }) => latency).sort((a, b) => a - b);
@@ -53,6 +53,7 @@ export class LatencyMeter implements TraceSink {
   }
 
   #noteRead(present: ReadonlySet<Datum>, startedAt: Nanoseconds): void {
+    this.#lastReadStart = Math.max(this.#lastReadStart, startedAt);
     for (const [element, value] of this.#values) {
       if (present.has(element)) continue;
       value.latency = Math.max(value.latency, startedAt - value.acknowledgedAt);
