@@ -3,8 +3,11 @@ import {
   bodyField,
   type ExecutedLine,
   type Execution,
+  groupBy,
   type InterferencePart,
   isService,
+  Journal,
+  printExactJson,
   type Run,
 } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
@@ -64,12 +67,16 @@ export function findCulprit(
   return inputs.includes(culprit) || (isStore && inputs.some(readsState)) ? culprit : undefined;
 }
 
-/** A rejected cas does not count if a later one succeeded, as in a retry loop. */
+/** A rejected cas does not count if a later one on that key succeeded, as in a retry loop. */
 function endsWithRejectedCas({ lines }: Execution, run: Run): boolean {
   const exchanged = lines.flatMap(({ messages }) => messages).flatMap((id) => run.messages.get(id) ?? []);
-  const replies = exchanged.filter(({ src }) => isService(src)).sort((a, b) => a.id - b.id);
-  const lastRejection = replies.findLastIndex((reply) => bodyField(reply, "code") === PRECONDITION_FAILED);
-  return lastRejection > replies.findLastIndex((reply) => bodyField(reply, "type") === "cas_ok");
+  const requests = exchanged.filter((sent) => isService(sent.dest) && bodyField(sent, "type") === "cas");
+  const byKey = groupBy(requests, (request) => printExactJson(bodyField(request, "key") ?? null));
+  return [...byKey.values()].some((attempts) => {
+    const last = attempts.reduce((a, b) => (a.id > b.id ? a : b));
+    const reply = Journal.of(run).replyTo(last);
+    return reply !== undefined && bodyField(reply, "code") === PRECONDITION_FAILED;
+  });
 }
 
 /** The three lines of an interference that did harm, in the order in which they ran. */
