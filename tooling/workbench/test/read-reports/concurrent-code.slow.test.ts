@@ -162,6 +162,15 @@ serve({
     expect(out).not.toContain("changed the same state");
   });
 
+  test("on a cache is not the cause if only a cas on another key follows the rejected one", async () => {
+    const rejected = "cas($1, null, msg, { createIfNotExists: true }).catch(() => {})";
+    const unrelated = 'await linKv.cas("used", true, true, { createIfNotExists: true })';
+    const { out } = await report("harmless-hint.mjs", ["challenges", "5a"], (source) =>
+      source.replace(/write\((.*), msg\)/, `${rejected};\n    ${unrelated}`),
+    );
+    expect(out).not.toContain("changed the same state");
+  });
+
   test("is still marked if the handler's rejected cas succeeded on a retry", async () => {
     const { out, marked } = await report("retried-cas.mjs", ["challenges", "4"]);
     expect(marked, out).toEqual([expect.stringContaining("pending = 0")]);
@@ -172,6 +181,7 @@ serve({
     const { out, listing } = await report("capped-batch.mjs", args.split(" "));
     const [, from, to] = /^▶.* from (\d+) to\s[\s│]*(\d+)/m.exec(out) ?? [];
     expect(listing, out).toContain(`"from":${from},"to":${to}`);
+    expect(listing).toContain("batch = 9");
   });
 
   test("is listed without a mark if the other handler only gave up", async () => {
