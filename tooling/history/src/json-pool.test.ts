@@ -35,6 +35,6 @@ test("overlapping slices of a log share their common entries", () => {
 
 test("a pool stops looking for equal values if hardly any repeat", () => {
   const pool = new JsonPool();
-  pool.share(Array.from({ length: 100_000 }, (_, id) => [id]));
+  pool.share(Array.from({ length: 600_000 }, (_, id) => [id]));
   expect(pool.share([0])).not.toBe(pool.share([0]));
 });

@@ -17,8 +17,11 @@ const HASH_MASK = 2 ** 20 - 1;
 const HASHED_ITEMS = 8;
 const HASHED_CHARS = 64;
 
-/** The pool gives up once its misses outnumber its hits by this many, because it then only costs time. */
-const MAX_EXCESS_MISSES = 50_000;
+/**
+ * The pool gives up once its misses outnumber its hits by this many, because it then only costs time. The first
+ * copy of every node's state misses, so this is far more than the clients of an official test create.
+ */
+const MAX_EXCESS_MISSES = 500_000;
 
 export class JsonPool {
   readonly #valuesByHash = new Map<number, ExactJson>();
