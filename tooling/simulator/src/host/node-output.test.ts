@@ -1,5 +1,6 @@
 import {
   Float,
+  JsonPool,
   type NodeFault,
   readExactJson,
   type TraceEvent,
@@ -195,10 +196,12 @@ describe("sendOutputLine", () => {
     for (const address of ["n0", "n1", "c0"]) network.attach(address, () => {});
     network.detach("c0");
     network.detach("n1");
+    const bodies = new JsonPool();
     return (src: string, dest: string, body = {}): NodeFault | null => {
       const reported: NodeFault[] = [];
       const events = { log: () => {}, fault: (_: string, fault: NodeFault) => reported.push(fault) };
-      sendOutputLine(JSON.stringify({ src, dest, body }), network, new FaultReporter("n0", events, false));
+      const faults = new FaultReporter("n0", events, false);
+      sendOutputLine(JSON.stringify({ src, dest, body }), network, faults, undefined, bodies);
       return reported[0] ?? null;
     };
   }

@@ -4,6 +4,7 @@ import {
   type ExactRecord,
   isClient,
   isExactRecord,
+  type JsonPool,
   type NodeFault,
   type SourceLocation,
   schemaView,
@@ -126,12 +127,17 @@ export function sendIfFaultless(
   return true;
 }
 
-/** Sends the message on a line of output, and reports any faults. */
+/**
+ * Sends the message on a line of output, and reports any faults.
+ *
+ * @param bodies - lets large messages share memory. Only real time needs it, because it has no output limit.
+ */
 export function sendOutputLine(
   line: string,
   network: SimulatedNetwork,
   faults: FaultReporter,
   source?: SourceLocation,
+  bodies?: JsonPool,
 ): void {
   const output = parseOutputLine(line);
   if ("fault" in output) {
@@ -139,7 +145,7 @@ export function sendOutputLine(
     return;
   }
   const { message, trailing } = output;
-  const body = network.bodies.shareIfHeavy(message.body, line.length);
+  const body = bodies?.shareIfHeavy(message.body, line.length) ?? message.body;
   try {
     network.send({ src: message.src, dest: message.dest, body }, source, faults.node);
   } catch (error) {

@@ -11,7 +11,6 @@ import {
   createSendEvent,
   type DropReason,
   involvesClient,
-  JsonPool,
   type LinkFault,
   type Nanoseconds,
   NS_PER_MS,
@@ -96,8 +95,6 @@ export interface SimulatedNetworkOptions {
 }
 
 export class SimulatedNetwork {
-  /** Lets the bodies of this run's large messages share memory. */
-  readonly bodies: JsonPool = new JsonPool();
   readonly #clock: Clock;
   readonly #trace: TraceSink;
   readonly #sampleLatency: LatencySampler;

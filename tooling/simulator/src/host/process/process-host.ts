@@ -4,7 +4,7 @@ import { access } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { printReceivedLine } from "@gossip-glomers/history";
+import { JsonPool, printReceivedLine } from "@gossip-glomers/history";
 import { adviseOnSystemError } from "@gossip-glomers/history/store";
 import type { Clock } from "../../clock/clock.ts";
 import type { Envelope } from "../../network/message.ts";
@@ -50,6 +50,7 @@ const DEFAULT_MAX_LINE_LENGTH = 2 ** 25;
 
 export class ProcessHost implements Host {
   readonly #options: ProcessHostOptions;
+  readonly #bodies = new JsonPool();
 
   constructor(options: ProcessHostOptions) {
     this.#options = options;
@@ -68,6 +69,7 @@ export class ProcessHost implements Host {
       name,
       clock,
       network,
+      bodies: this.#bodies,
       events,
       faults: new FaultReporter(name, events, muteOnFault),
       limits: { rateLimit, maxLineLength },
@@ -122,6 +124,7 @@ interface NodeContext {
   readonly name: string;
   readonly clock: Clock;
   readonly network: SimulatedNetwork;
+  readonly bodies: JsonPool;
   readonly events: HostEvents;
   readonly faults: FaultReporter;
   readonly limits: ReadLimits;
@@ -205,7 +208,7 @@ class NodeProcess implements HostedNode {
   #handleStdoutLine(line: string): void {
     const { network, faults } = this.#context;
     if (this.#killing !== null || faults.isMuted) return;
-    sendOutputLine(line, network, faults);
+    sendOutputLine(line, network, faults, undefined, this.#context.bodies);
   }
 
   #read(stream: StreamName, readable: Readable, handleLine: (line: string) => void): LineReader {
