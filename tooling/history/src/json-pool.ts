@@ -1,7 +1,8 @@
 /**
- * Stores equal lists and objects only once (hash consing). A run keeps all its messages in memory, where parsed
- * JSON takes five times the size of its text. Heavy traffic mostly repeats itself, as when a node gossips its
- * whole state or resends a log, so sharing saves most of that memory, and the time to collect garbage in it.
+ * Stores equal lists and objects only once (hash consing). A run keeps all its messages in memory, where
+ * parsed JSON takes five times the size of its text. Heavy traffic mostly repeats itself, as when a node
+ * gossips its whole state or resends a log, so sharing saves most of that memory, and the time to collect
+ * garbage in it.
  */
 import { Float, setOwn } from "./datum.ts";
 import { type ExactJson, type ExactRecord, isExactList, isExactRecord } from "./exact-json.ts";
@@ -10,7 +11,9 @@ import { type ExactJson, type ExactRecord, isExactList, isExactRecord } from "./
 const MIN_TEXT_CHARS = 2_000;
 const MIN_TOTAL_CHARS = 64 * 2 ** 20;
 
-/** Limits the pool to a million values. A collision replaces the older value, which only loses some sharing. */
+/**
+ * Limits the pool to a million values. A collision replaces the older value, which only loses some sharing.
+ */
 const HASH_MASK = 2 ** 20 - 1;
 
 /** A hash covers only the start of a long list, object or string, so that it is cheap. */
@@ -18,8 +21,8 @@ const HASHED_ITEMS = 8;
 const HASHED_CHARS = 64;
 
 /**
- * The pool gives up once its misses outnumber its hits by this many, because it then only costs time. The first
- * copy of every node's state misses, so this is far more than the clients of an official test create.
+ * The pool gives up once its misses outnumber its hits by this many, because it then only costs time. Each
+ * value misses once, so the limit must exceed the number of distinct values in the nodes' state.
  */
 const MAX_EXCESS_MISSES = 500_000;
 
@@ -28,7 +31,7 @@ export class JsonPool {
   #excessMisses = 0;
   #totalChars = 0;
 
-  /** Like `share`, but does nothing while the values take little memory. `chars` is the length of the value's text. */
+  /** Like `share`, but only for heavy traffic. `chars` is the length of the value's JSON text. */
   shareIfHeavy(value: ExactJson, chars: number): ExactJson {
     if (chars < MIN_TEXT_CHARS) return value;
     this.#totalChars += chars;

@@ -101,8 +101,9 @@ function explainImbalance(run: Run, balance: Balance): Cause {
 }
 
 /**
- * Cites the first add that the node did not store in full, since its two sums last agreed. Marks the last update
- * that the add's handler sent. If it sent none, a background task stores the adds, and no message is to blame.
+ * Cites the first add that the node did not store in full, since its two sums last agreed. Marks the last
+ * update that the add's handler sent. If it sent none, a background task stores the adds, and no message is
+ * to blame.
  */
 function citeMisstoredAdd(run: Run, { node, changes }: Balance): Pick<Cause, "cited" | "isInternal"> {
   const journal = Journal.of(run);

@@ -53,7 +53,9 @@ export function isAbortedRead({ id, params }: HeadlinePhrase): boolean {
   return id === "txn-aborted-read" || id === "failed-send-polled";
 }
 
-/** If a node never resent a lost value or request, returns the id of the last message that may have had it. */
+/**
+ * If a node never resent a lost value or request, returns the id of the last message that may have had it.
+ */
 export function findLastAttempt(
   { steps, phrases: { headline, because } }: Story,
   run: Run,

@@ -29,7 +29,7 @@ export class LatencyMeter implements TraceSink {
   readonly #values = new Map<Datum, Value>();
   readonly #readStarts = new Map<Operation["process"], Nanoseconds>();
   #max: Nanoseconds = 0;
-  /** Only a successful read can show that a value has spread. */
+  /** When the latest successful read started. Only such a read can show that a value has spread. */
   #lastReadStart: Nanoseconds = 0;
 
   write(event: TraceEvent): void {
@@ -93,7 +93,9 @@ interface Schedule {
   readonly recoverySeconds: number;
 }
 
-/** Predicts the final messages per operation. Idle traffic during the recovery counts too, as on Maelstrom. */
+/**
+ * Predicts the final messages per operation. Idle traffic during the recovery counts too, as on Maelstrom.
+ */
 export function predictMessagesPerOp(
   { messages, operations }: Counts,
   elapsedSeconds: number,

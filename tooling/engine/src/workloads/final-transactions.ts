@@ -28,8 +28,8 @@ const RULES: FinalPhaseRules = {
 const ROUND_COUNT = 2;
 
 /**
- * For each round, which of a node's keys each of its transactions writes. A node that replicates only one write
- * of a transaction, or only one transaction of a batch, loses a key in the second round.
+ * For each round, which of a node's keys each of its transactions writes. A node that replicates only one
+ * write of a transaction, or only one transaction of a batch, loses a key in the second round.
  */
 const TRANSACTIONS_BY_ROUND = [[[0]], [[0, 1], [2]]];
 

@@ -195,8 +195,8 @@ export class ProcessLog {
 
   /**
    * Returns the execution that handles a message. For a reply, this is the execution that sent the request,
-   * so that an RPC and its callback are listed together. A repeated reply, or one that follows a timeout, gets
-   * its own execution, because the sender no longer waits for it.
+   * so that an RPC and its callback are listed together. A repeated reply, or one that follows a timeout,
+   * gets its own execution, because the sender no longer waits for it.
    *
    * @param id - undefined if it is unknown which of several messages is being handled
    */
@@ -295,8 +295,9 @@ export class ProcessLog {
   }
 
   /**
-   * Marks a statement as plumbing if it writes no state, and runs for both `init` and a later request. Such code
-   * only reads input, dispatches or replies. A loop that `init` started is exempt, because it does the node's work.
+   * Marks a statement as plumbing if it writes no state, and runs for both `init` and a later request. Such
+   * code only reads input, dispatches or replies. A loop that `init` started is exempt, because it does the
+   * node's work.
    */
   markIfSharedWithInit({ statement, draft }: DraftLine, call: RunningCall, init: Draft | undefined): void {
     if (draft.isSetup || draft.message === null || !init?.counts.has(statement)) return;

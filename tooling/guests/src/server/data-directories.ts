@@ -56,7 +56,8 @@ function ignoreLateError(error: unknown): void {
 
 /**
  * Returns a view of `process` that selects the current directory again whenever `env` is read. After an
- * `await`, the variable may already belong to another node. `env` itself stays real, as a proxy cannot be cloned.
+ * `await`, the variable may already belong to another node. `env` itself stays real, as a proxy cannot be
+ * cloned.
  */
 export function scopeProcess(): NodeJS.Process {
   if (current === undefined) return process;

@@ -44,7 +44,8 @@ export function listBlamed(failure: Failure, executions: readonly Execution[], r
   const step = rankSteps(failure).find((each) => findActors(each, executions, run).length > 0);
   if (step === undefined) return proven;
   const blamed = [...findActors(step, executions, run), ...proven];
-  // If the nodes fell silent, the only recorded timers are those that sent the last messages, or failed to retry.
+  // If the nodes fell silent, the only recorded timers are those that sent the last messages, or failed to
+  // retry.
   if (failure.healedAt !== undefined)
     return [...blamed, ...executions.filter(({ message }) => message === null)];
   if (step.precedesSilence !== true) return blamed;
@@ -55,9 +56,9 @@ export function listBlamed(failure: Failure, executions: readonly Execution[], r
 }
 
 /**
- * Finds an execution with a recorded problem. Prefers the executions in the story. Any other must have thrown,
- * because a problem such as a missing reply is normal for gossip. Data that it lost counts only if the story
- * blames no step but the wrong one, because nodes also ignore fields on purpose.
+ * Finds an execution with a recorded problem. Prefers the executions in the story. Any other must have
+ * thrown, because a problem such as a missing reply is normal for gossip. Data that it lost counts only if
+ * the story blames no step but the wrong one, because nodes also ignore fields on purpose.
  */
 export function findFaulty(
   { steps }: Failure,

@@ -33,7 +33,9 @@ export class FoldCache {
     });
   }
 
-  /** Makes sure that an execution's folded lines include this visit, beside any other visit of its statement. */
+  /**
+   * Makes sure that an execution's folded lines include this visit, beside any other visit of its statement.
+   */
   include(execution: Execution, line: ExecutedLine): void {
     const { lines, tree } = this.fold(execution, line);
     if (lines.includes(line)) return;

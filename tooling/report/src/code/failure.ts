@@ -24,7 +24,9 @@ export interface Failure {
   readonly subject: FailureSubject;
   /** The id of the last message that contained a lost value, if the node then stopped resending it. */
   readonly lastAttempt?: number | undefined;
-  /** If the nodes fell silent after a loss, when the fault ended. A retry could have succeeded from then on. */
+  /**
+   * If the nodes fell silent after a loss, when the fault ended. A retry could have succeeded from then on.
+   */
   readonly healedAt?: Nanoseconds | undefined;
   /** Whether a read saw a write that was reported as failed. */
   readonly readsFailedWrite?: boolean;

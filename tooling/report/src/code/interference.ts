@@ -1,4 +1,7 @@
-/** Selects and describes the lines of an interference that the recorder has found. */
+/**
+ * Selects and describes the lines of an interference: one execution read some state and waited, another
+ * changed that state, and the first then carried on.
+ */
 import {
   bodyField,
   type ExecutedLine,

@@ -20,7 +20,9 @@ export function layOutCommand(text: string, output: Width): string {
   return renderCommand("", text, getCommandColumns(output), 0);
 }
 
-/** Puts the command on a line of its own unless all fits on one, so that only the command gets backslashes. */
+/**
+ * Puts the command on a line of its own unless all fits on one, so that only the command gets backslashes.
+ */
 export function layOutOffer(sentence: string, command: string, output: Width): string {
   const line = `${sentence} ${command}`;
   if (line.length <= getCommandColumns(output)) return layOutCommand(line, output);

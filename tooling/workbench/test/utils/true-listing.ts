@@ -1,7 +1,8 @@
 /**
  * Checks a printed listing against its recording. Within one node, statements must appear in the order in
  * which they ran. Statements that are shown as one call, or as one turn of a loop, must belong to one.
- * The listing must also agree with the diagram, and with itself: see `findUnlistedMark` and `findUnlistedWrites`.
+ * The listing must also agree with the diagram, and with itself: see `findUnlistedMark` and
+ * `findUnlistedWrites`.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -106,8 +107,8 @@ function findUnlistedMark(
 
 /**
  * If a node's rows show a write of a variable, and then a read with another value, the last write is missing.
- * A read is exempt if it may enclose a write of the variable. Otherwise each write that is listed for this reason
- * would require the one before it.
+ * A read is exempt if it may enclose a write of the variable. Otherwise each write that is listed for this
+ * reason would require the one before it.
  */
 function findUnlistedWrites(rows: readonly ListedRow[], executions: readonly Execution[]): string[] {
   const listVisits = (row: ListedRow): ExecutedLine[] =>
@@ -200,8 +201,8 @@ function listShownValues(row: ListedRow, visits: readonly ExecutedLine[]): Value
 }
 
 /**
- * Omits nested objects, because a write through an alias may have no name in the recording. Sorts the rest, because
- * Go shuffles maps.
+ * Omits nested objects, because a write through an alias may have no name in the recording. Sorts the rest,
+ * because Go shuffles maps.
  */
 function toOutermost(text: string): string {
   let depth = 0;

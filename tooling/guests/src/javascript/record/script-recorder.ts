@@ -343,7 +343,8 @@ export class ScriptRecorder implements ProcessObserver {
     const { source } = message;
     const { lines } = draft;
     const isOwn = ({ statement }: DraftLine): boolean => !this.#log.run.plumbing.has(statement);
-    // Skip the lines of a worker that the handler started or woke. Its last line usually just waits for more work.
+    // Skip the lines of a worker that the handler started or woke. Its last line usually just waits for more
+    // work.
     const handlerTurn = lines.find(isOwn)?.turn;
     const isWorkers = (line: DraftLine): boolean =>
       line.turn !== handlerTurn || (draft.isSetup && !!line.isInTick);

@@ -69,8 +69,8 @@ export function replacePrototypes<T>(root: T, replacements: ReadonlyMap<unknown,
 }
 
 /**
- * A quick check that spares most clones the slower `replacePrototypes`. It does not track visited objects, so it
- * answers true for a cycle, and for anything else that is very deep or long.
+ * A quick check that spares most clones the slower `replacePrototypes`. It does not track visited objects, so
+ * it answers true for a cycle, and for anything else that is very deep or long.
  */
 export function mayHoldBinary(value: unknown, realm: typeof globalThis): boolean {
   const plainConstructor = realm.Object;
