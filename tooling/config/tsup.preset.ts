@@ -23,6 +23,14 @@ const common: Options = {
   esbuildPlugins: [licenceNotices],
 };
 
+/** tsup sets the mode only of a new file, and `turbo prune --docker` leaves an empty one for each bin. */
+const makeExecutable: NonNullable<Options["plugins"]>[number] = {
+  name: "make-executable",
+  async buildEnd({ writtenFiles }) {
+    for (const { name } of writtenFiles) await chmod(name, 0o755);
+  },
+};
+
 /** A library: its own files bundled by entry, its dependencies left as imports. */
 export function library(entry: Record<string, string>): Options {
   return { ...common, entry };
@@ -45,11 +53,9 @@ export function bin(entry: Record<string, string>): Options {
  */
 export function challenge({ attemptsFrom = "19" } = {}): Options[] {
   const banner = { js: renderNodeCheck(attemptsFrom) };
-  // tsup sets the mode only of a new file, and `turbo prune --docker` leaves an empty one for each bin.
-  const onSuccess = (): Promise<void> => chmod("dist/bin.js", 0o755);
   // Both builds write to one folder concurrently, so neither may clean away the other's output.
   return [
     { ...library({ index: "src/index.ts" }), clean: ["!bin.js"] },
-    { ...bin({ bin: "src/bin.ts" }), target: SYNTAX_TARGET, banner, clean: false, onSuccess },
+    { ...bin({ bin: "src/bin.ts" }), target: SYNTAX_TARGET, banner, clean: false, plugins: [makeExecutable] },
   ];
 }
