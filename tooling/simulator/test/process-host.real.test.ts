@@ -414,3 +414,15 @@ function isAlive(pid: number): boolean {
   const { stdout } = spawnSync("ps", ["-o", "stat=", "-p", String(pid)], { encoding: "utf8" });
   return stdout.trim() !== "" && !stdout.trim().startsWith("Z");
 }
+
+test("the trace keeps one copy of a body that a node sends over and over", async () => {
+  const message = { src: "n0", dest: "c0", body: { state: "x".repeat(2 ** 22) } };
+  await writeFile(join(directory, "line"), `${JSON.stringify(message)}\n`);
+  const bin = await writeScript(`#!/bin/sh\n${"cat line\n".repeat(18)}cat\n`);
+  const harness = createHarness({ bin, cwd: directory });
+  started.push(await harness.start("n0"));
+  await harness.waitFor(() => harness.events.filter((event) => "from" in event).length === 18);
+  const bodies = harness.trace.filter((event) => event.kind === "send").map(({ body }) => body);
+  expect(bodies).toHaveLength(18);
+  expect(bodies.at(-1) === bodies.at(-2)).toBe(true);
+});
