@@ -1,4 +1,6 @@
-import { resolve } from "node:path";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import {
   createCrashedOutcome,
   decide,
@@ -6,7 +8,7 @@ import {
   parseTestArguments,
   planRuns,
 } from "@gossip-glomers/engine";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { Interruption } from "../../cli/interruption.ts";
 import { createBuiltInTest } from "../../run/test.ts";
 import { getPart } from "../results.fixture.ts";
@@ -43,7 +45,9 @@ const CONTEXT: PartContext = {
   async waitUntilAlone() {},
 };
 
-it("stores a run that overloaded the workbench, and reports nothing about its nodes", async () => {
+it("stores a run that overloaded the workbench as not judged, and reports nothing about its nodes", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "overload-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
   const runs = planRuns(PART, { isOfficialOnly: true }).map(
     (planned): ExecutedRun => ({
       planned,
@@ -65,12 +69,18 @@ it("stores a run that overloaded the workbench, and reports nothing about its no
       signs: { hasFailed: true },
       unexplained: [],
       moved: null,
-      save: () => resolve("store/run"),
+      save: () => directory,
       close() {},
     }),
   );
   const verdict = decide(PART, listEvidence(runs));
   expect(verdict.outcome).toBe("not judged");
   const report = await explainVerdict(verdict, runs, TASK, CONTEXT, () => {});
-  expect(report).toMatchObject({ text: "", findings: [], store: "store/run", again: "again" });
+  expect(report).toMatchObject({
+    text: "",
+    findings: [],
+    store: expect.stringContaining("overload-"),
+    again: "again",
+  });
+  expect(readFileSync(join(directory, "row.json"), "utf8")).toContain("not judged");
 });
