@@ -36,7 +36,10 @@ export interface Raft {
   hasCommittedInTerm(): boolean;
 }
 
-/** @param apply Gets each committed command, in order. After a restart, it gets them all again. */
+/**
+ * Call this in `node.onInit`, when the node knows its peers.
+ * @param apply Gets each committed command, in order. After a restart, it gets them all again.
+ */
 export function startRaft(node: Node, storage: Storage, apply: (command: Command) => void): Raft {
   const state = new State(storage, apply);
   let electionTimer: Timer | undefined;
@@ -61,7 +64,7 @@ export function startRaft(node: Node, storage: Storage, apply: (command: Command
     return state.commitIndex > 0 && state.getTerm(state.commitIndex) === state.currentTerm;
   }
 
-  node.onInit(resetElectionTimer);
+  resetElectionTimer();
 
   node.on(requestVote, (request, { src }) => {
     const reply = handleRequestVote(state, request, src);
