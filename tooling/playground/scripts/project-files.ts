@@ -8,9 +8,9 @@ import { dirname, join, posix, relative } from "node:path";
 import { build } from "esbuild";
 import { PROJECT_TEMPLATE } from "./sources.ts";
 
-/** The entry points that the user's code can import, plus those that `bin.ts` needs to run it. */
+/** The entry points that the user's code can import, plus those that `bin.ts` and `kv-client` need. */
 const ENTRY_POINTS_BY_PACKAGE: Readonly<Record<string, readonly string[]>> = {
-  protocol: [".", "./console-to-stderr", "./gossip", "./stdio", "./topology"],
+  protocol: [".", "./console-to-stderr", "./gossip", "./internal", "./stdio", "./topology"],
   "kv-client": ["."],
 };
 

@@ -4,7 +4,7 @@
  */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
-import type { SeqKvPolicy } from "@gossip-glomers/protocol/services";
+import type { SeqKvPolicy } from "@gossip-glomers/protocol/internal";
 
 /** Converts seconds to whole nanoseconds. */
 export function seconds(count: number): Nanoseconds {

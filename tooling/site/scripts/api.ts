@@ -27,9 +27,9 @@ interface Manifest {
 function listEntryPoints(library: string): string[] {
   const folder = join(root, "packages", library);
   const { exports }: Manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-  // Skip the other exports: JSON files and a side-effect-only module.
+  // Skip the other exports: JSON files, a side-effect-only module and the internal entry points.
   return Object.values(exports).flatMap(({ types }) =>
-    types?.endsWith("/index.d.ts") ? [join(folder, types)] : [],
+    types?.endsWith("/index.d.ts") && !types.includes("/internal/") ? [join(folder, types)] : [],
   );
 }
 
@@ -72,9 +72,6 @@ export async function writeApi(folder: string): Promise<void> {
   };
   const app = await Application.bootstrapWithPlugins(options);
   app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => {
-    for (const reflection of Object.values(project.reflections)) {
-      if (reflection.isDeprecated()) project.removeReflection(reflection);
-    }
     // Remove `/dist`, because TypeDoc names modules by folder, as in `protocol/dist/gossip`.
     for (const module of project.getChildrenByKind(ReflectionKind.Module)) {
       module.name = module.name.replace("/dist", "");

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { createLogCluster } from "../../test/log-cluster.ts";
-import { probe, type SentMessage, TestRuntime } from "../testing/index.ts";
+import { probe, type SentMessage } from "../testing/index.ts";
+import { TestRuntime } from "../testing/test-runtime.ts";
 import { GossipLog } from "./gossip-log.ts";
 
 const OPTIONS = { intervalMs: 1_000, batchDelayMs: 100 };

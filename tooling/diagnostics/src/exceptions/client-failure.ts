@@ -15,7 +15,7 @@ import {
   senderOf,
   typeOf,
 } from "@gossip-glomers/history";
-import { errorDefinition } from "@gossip-glomers/protocol";
+import { errorDefinition } from "@gossip-glomers/protocol/internal";
 import { nameNode } from "../evidence/operations.ts";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

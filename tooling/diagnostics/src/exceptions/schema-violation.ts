@@ -21,7 +21,8 @@ import {
   schemaView,
   typeOf,
 } from "@gossip-glomers/history";
-import { type WorkloadName, workloadContracts } from "@gossip-glomers/protocol";
+import type { WorkloadName } from "@gossip-glomers/protocol";
+import { workloadContracts } from "@gossip-glomers/protocol/internal";
 import { parseJsonPointer } from "../wording/violations.ts";
 import { REPLY_SHAPES, type ReplyShape } from "./reply-shapes.ts";
 

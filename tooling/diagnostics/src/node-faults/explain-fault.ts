@@ -19,7 +19,7 @@ import {
   typeOf,
   type UnquotedLine,
 } from "@gossip-glomers/history";
-import { checkEnvelope } from "@gossip-glomers/protocol";
+import { checkEnvelope } from "@gossip-glomers/protocol/internal";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { explainExit } from "../crashes/crash.ts";
 import { findPrecedingInput } from "../evidence/request-trail.ts";

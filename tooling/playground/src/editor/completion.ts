@@ -6,7 +6,8 @@ import {
   completeAnyWord,
   snippetCompletion,
 } from "@codemirror/autocomplete";
-import { type WorkloadName, workloadContracts } from "@gossip-glomers/protocol";
+import type { WorkloadName } from "@gossip-glomers/protocol";
+import { workloadContracts } from "@gossip-glomers/protocol/internal";
 import { REFERENCE, type ReferenceEntry } from "../lessons/reference.ts";
 import { findRequestAt } from "./request-fields.ts";
 

@@ -2,7 +2,7 @@
  * Records errors and likely mistakes in the user's code. Keeps the first of each kind, which explains a
  * failure best, and prefers an uncaught error to a logged one.
  */
-import { isInvalidArgumentError } from "@gossip-glomers/protocol";
+import { isInvalidArgumentError } from "@gossip-glomers/protocol/internal";
 import { createStoppedRun, type LineNote, type StoppedRun } from "@gossip-glomers/report/play";
 import { createCodeErrorRun, describeError } from "./explain-error.ts";
 import { findSourceLines, replaceUselessStack } from "./stack.ts";

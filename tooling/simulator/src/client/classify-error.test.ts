@@ -1,5 +1,6 @@
 import { keyword } from "@gossip-glomers/history";
-import { errorRegistry, RpcError } from "@gossip-glomers/protocol";
+import { RpcError } from "@gossip-glomers/protocol";
+import { errorRegistry } from "@gossip-glomers/protocol/internal";
 import { describe, expect, test } from "vitest";
 import type { ErrorHandling } from "../run/workload.ts";
 import { classifyError, MalformedReply } from "./call.ts";

@@ -3,7 +3,8 @@
  * user's stack frames, so they are the same on every machine and host.
  */
 import { isFailedAssertion, type SourceLocation, type ThrownException } from "@gossip-glomers/history";
-import { describeException, isRpcError, type NodeException } from "@gossip-glomers/protocol";
+import { isRpcError, type NodeException } from "@gossip-glomers/protocol";
+import { describeException } from "@gossip-glomers/protocol/internal";
 import type { HostEvents } from "./host.ts";
 
 /** Returns a thrown value's stack frames in the user's code, innermost first. */

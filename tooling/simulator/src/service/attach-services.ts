@@ -9,7 +9,7 @@ import {
   printExactJson,
   withField,
 } from "@gossip-glomers/history";
-import { type ServiceName, serviceContracts } from "@gossip-glomers/protocol";
+import type { ServiceName } from "@gossip-glomers/protocol";
 import {
   createLinKv,
   createLinTso,
@@ -18,7 +18,8 @@ import {
   type Draw,
   type SeqKvPolicy,
   type Service,
-} from "@gossip-glomers/protocol/services";
+  serviceContracts,
+} from "@gossip-glomers/protocol/internal";
 import { type SimulatedNetwork, UnknownAddressError } from "../network/simulated-network.ts";
 import type { Random } from "../random/random.ts";
 import { EXACT_VALUES } from "./exact-values.ts";

@@ -1,5 +1,5 @@
 import { type ExactJson, type ExactRecord, Float, readExactJson } from "@gossip-glomers/history";
-import { createLinKv, createLwwKv, createSeqKv } from "@gossip-glomers/protocol/services";
+import { createLinKv, createLwwKv, createSeqKv } from "@gossip-glomers/protocol/internal";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { areEqual, EXACT_VALUES, toCanonicalJson } from "./exact-values.ts";

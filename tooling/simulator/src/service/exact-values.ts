@@ -8,7 +8,7 @@ import {
   printEdn,
   printExactJson,
 } from "@gossip-glomers/history";
-import type { ValueType } from "@gossip-glomers/protocol/services";
+import type { ValueType } from "@gossip-glomers/protocol/internal";
 
 export const EXACT_VALUES: ValueType<ExactJson> = { areEqual, encode: toCanonicalJson, format: formatAsEdn };
 

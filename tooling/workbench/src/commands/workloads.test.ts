@@ -1,5 +1,5 @@
 import { tmpdir } from "node:os";
-import { serviceContracts, workloadContracts } from "@gossip-glomers/protocol";
+import { serviceContracts, workloadContracts } from "@gossip-glomers/protocol/internal";
 import { expect, test } from "vitest";
 import { glomers } from "../../test/utils/glomers.ts";
 

@@ -13,7 +13,7 @@ import {
   type RpcReference,
   serviceReferences,
   workloadReferences,
-} from "@gossip-glomers/protocol/reference";
+} from "@gossip-glomers/protocol/internal/reference";
 import { wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";

@@ -1,4 +1,4 @@
-import { workloadContracts } from "@gossip-glomers/protocol";
+import { workloadContracts } from "@gossip-glomers/protocol/internal";
 import { expect, test } from "vitest";
 import { REQUESTS } from "./requests.ts";
 

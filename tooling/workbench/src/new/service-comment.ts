@@ -1,6 +1,6 @@
 /** Renders a comment with example key-value store messages, for nodes whose challenge uses a store. */
 import type { ServiceName, WorkloadName } from "@gossip-glomers/protocol";
-import { formatExamples, serviceReferences } from "@gossip-glomers/protocol/reference";
+import { formatExamples, serviceReferences } from "@gossip-glomers/protocol/internal/reference";
 
 /** The service that each workload's official challenge introduces. */
 export const SERVICE_OF_WORKLOAD: { readonly [workload in WorkloadName]?: ServiceName } = {

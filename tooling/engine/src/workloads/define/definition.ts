@@ -2,7 +2,7 @@
  * Validates the argument of `defineWorkload`. Workload files run without type checking, and may be plain
  * JavaScript. Without validation, a typo such as `invariants` for `invariant` would make every run pass.
  */
-import { errorRegistry, workloadContracts } from "@gossip-glomers/protocol";
+import { errorRegistry, workloadContracts } from "@gossip-glomers/protocol/internal";
 import { type Fields, isPlainObject, isSchema, type Schema, t } from "./schema.ts";
 import { quote } from "./user-code.ts";
 import { createWorkloadError, type Locate, type PartPath } from "./workload-error.ts";

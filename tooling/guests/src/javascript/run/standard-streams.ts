@@ -6,7 +6,7 @@
 import { Readable, Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { SourceLocation } from "@gossip-glomers/history";
-import { isReceivedMessage } from "@gossip-glomers/protocol";
+import { isReceivedMessage } from "@gossip-glomers/protocol/internal";
 import type { ProcessSystem } from "./process-system.ts";
 import { CallHistory, type SourceLocator } from "./source-locator.ts";
 

@@ -5,7 +5,7 @@ import {
   type Reference,
   serviceReferences,
   workloadReferences,
-} from "@gossip-glomers/protocol/reference";
+} from "@gossip-glomers/protocol/internal/reference";
 import { createStyle, type PartStatus, renderStatusSuffix, wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../../cli/cli-name.ts";
 import { labelCommand, layOutCommand } from "../../cli/command-layout.ts";
