@@ -28,12 +28,13 @@ function findPrecomputedRun(workspace: Workspace): DisplayedRun | null {
 }
 
 async function start(root: HTMLElement): Promise<void> {
-  const [workspace] = await Promise.all([loadWorkspace(location.hash), fontsLoaded]);
+  const [loaded] = await Promise.all([loadWorkspace(location.hash), fontsLoaded]);
+  const { workspace } = loaded;
   root.textContent = "";
   const programJson = readEmbedded("program");
   if (programJson === "") {
     const initialRun = findPrecomputedRun(workspace);
-    render(<App createWorker={createWorker} initialWorkspace={workspace} initialRun={initialRun} />, root);
+    render(<App createWorker={createWorker} initialWorkspace={loaded} initialRun={initialRun} />, root);
   } else {
     const program = JSON.parse(programJson);
     render(

@@ -7,14 +7,8 @@ import { getStep } from "../src/lessons/steps.ts";
 import { decodeLink, encodeLink } from "../src/workspace/share-link.ts";
 import { createWorkspace } from "../src/workspace/workspace.ts";
 import { NEVER_RECEIVED } from "./expected-failures.ts";
-import { browserTest, openIsolatedPage, openPage, PAGE_URL, waitForStatus } from "./page.ts";
+import { browserTest, openIsolatedPage, openPage, PAGE_URL, readCode, waitForStatus } from "./page.ts";
 import { RELEASED_LINKS } from "./released-links.ts";
-
-/** CodeMirror renders only the lines near the viewport, so this finds its state as `EditorView.findFromDOM` does. */
-const readCode = (page: Page): Promise<string> =>
-  page
-    .locator(".cm-content")
-    .evaluate((content) => String(Reflect.get(content, "cmTile").root.view.state.doc));
 
 const hasFocusWithin = (page: Page, selector: string): Promise<boolean> =>
   page.evaluate((wanted) => document.activeElement?.closest(wanted) != null, selector);
@@ -93,7 +87,7 @@ browserTest(
     await page.getByRole("button", { name: "Show a solution" }).focus();
     await page.keyboard.press("Enter");
     await expect.poll(() => readCode(page)).not.toBe(ownCode);
-    // The button has disappeared. From its position, Tab moves into the editor and out again.
+    // The button is now disabled. From the panel, Tab moves into the editor and out again.
     expect(await hasFocusWithin(page, ".code")).toBe(true);
     while (!(await hasFocusWithin(page, ".editor"))) await page.keyboard.press("Tab");
     await page.keyboard.press("Tab");
@@ -140,7 +134,7 @@ browserTest("a link that opens in the same tab leaves the learner's saved code a
   const workspace = createWorkspace(getStep("1"));
   await page.goto(`${PAGE_URL}${await encodeLink({ ...workspace, code: `// theirs\n${workspace.code}` })}`);
   await page.locator(".cm-line", { hasText: "// theirs" }).waitFor();
-  expect(await page.evaluate(() => localStorage.getItem("glomers code 1"))).toContain("// mine");
+  expect(await page.evaluate(() => localStorage.getItem("glomers editor 1"))).toContain("// mine");
 });
 
 browserTest(
@@ -158,6 +152,7 @@ browserTest(
     expect(await readCode(page)).toBe(code);
     await page.getByRole("button", { name: "Reset code" }).click();
     await page.getByRole("button", { name: "Restore my code" }).click();
+    await page.getByRole("button", { name: "Restore this version" }).click();
     await expect.poll(() => readCode(page)).toBe("// mine");
     expect(errors).toEqual([]);
   },
@@ -260,7 +255,15 @@ browserTest("axe finds no accessibility violation in any state of the page", asy
     ["a failing run", () => page.locator(".cm-line.has-note").waitFor()],
     ["dark", () => page.emulateMedia({ colorScheme: "dark" })],
     ["the reference and the settings", () => press("Reference").then(() => press("Settings"))],
-    ["the messages", () => press("Messages")],
+    [
+      "the list of versions",
+      async () => {
+        await page.locator(".cm-content").press("Space");
+        await press("Reset code");
+        await press("Restore my code");
+      },
+    ],
+    ["the messages", () => press("Cancel").then(() => press("Messages"))],
     ["at 200 %", () => page.setViewportSize({ width: 720, height: 450 })],
     [
       "a lesson on a phone",

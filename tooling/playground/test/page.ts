@@ -108,3 +108,10 @@ export async function servePage(restReleased: Promise<void> = Promise.resolve())
 export function waitForStatus(page: Page, text: RegExp): Promise<void> {
   return page.locator(".visually-hidden[role=status]", { hasText: text }).waitFor({ state: "attached" });
 }
+
+/** CodeMirror renders only the lines near the viewport, so this finds its state as `EditorView.findFromDOM` does. */
+export function readCode(page: Page): Promise<string> {
+  return page
+    .locator(".cm-content")
+    .evaluate((content) => String(Reflect.get(content, "cmTile").root.view.state.doc));
+}

@@ -19,6 +19,9 @@ browserTest(
       await page.getByRole("button", { name: `of 4: ${stage}` }).click();
       await page.locator(".hint:focus", { hasText: stage }).waitFor();
     }
+    await page.getByRole("button", { name: "Reference" }).click();
+    await page.getByRole("button", { name: "Task" }).click();
+    expect(await page.locator(".hint").count()).toBe(4);
     await page.getByRole("button", { name: "Show a solution" }).click();
     await page.locator(".grade", { hasText: "Solved. This node passes the official test" }).waitFor();
     await page.locator(".step-summary", { hasText: /flooding.*packages\/broadcast/ }).waitFor();
@@ -98,7 +101,7 @@ browserTest("an uncaught rpc timeout is marked, with advice", async () => {
   await page.locator(".cm-line.has-note", { hasText: "node.rpc(" }).waitFor();
 });
 
-browserTest("a slow run hides the last result, and a failed extra test is shown unasked", async () => {
+browserTest("a slow run hides the last result, and a failed extra test can be shown", async () => {
   const step = getStep("3d");
   const { page, errors } = await openPage(`${PAGE_URL}#3d`);
   await waitForStatus(page, /the limit is 30/);
@@ -119,6 +122,7 @@ browserTest("a slow run hides the last result, and a failed extra test is shown 
   // One second is enough, and takes a third of the time.
   const options = withOption(step.options, "--time-limit", "1");
   await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);
+  await page.getByRole("button", { name: "Show that run" }).click();
   await page.locator(".grade", { hasText: "n0 is partitioned from the other nodes" }).waitFor();
   await page.locator(".explanation h1", { hasText: NEVER_RECEIVED }).waitFor();
   await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();
@@ -150,10 +154,11 @@ browserTest(
     await page.keyboard.insertText("if (Date.now() < (seen.since ??= Date.now()) + 15_000) ");
     const waitForSettings = (text: string) =>
       page.locator(".explanation header", { hasText: text }).waitFor();
+    await page.getByRole("button", { name: "Show that run" }).click();
     await waitForSettings("20 s");
     await page.locator(".steps button", { hasText: "3a" }).locator(".check-mark").waitFor();
-    await page.keyboard.press("ControlOrMeta+z");
     await page.locator(".cm-content").click();
+    await page.keyboard.press("ControlOrMeta+z");
     await page.keyboard.type(" ");
     await waitForSettings("10 s");
     expect(errors).toEqual([]);

@@ -10,11 +10,13 @@ import { describeFailure } from "../lessons/grading.ts";
 import { createUncheckedRule, listRules } from "../lessons/rules.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
 import { WorkerRunner } from "../runner/worker-runner.ts";
+import type { LoadedWorkspace } from "../workspace/load-workspace.ts";
 import { getPartition } from "../workspace/options.ts";
-import { loadCode } from "../workspace/storage.ts";
-import type { Workspace } from "../workspace/workspace.ts";
+import { savedWork } from "../workspace/saved-work.ts";
+import type { RunSettings } from "../workspace/workspace.ts";
 import { Actions } from "./actions.tsx";
 import { ChallengeNav } from "./challenge-nav.tsx";
+import { CodeNotices } from "./code-notices.tsx";
 import { CodePanel } from "./code-panel.tsx";
 import type { DisplayedRun } from "./displayed-run.ts";
 import { GradeBanner } from "./grade-banner.tsx";
@@ -22,23 +24,25 @@ import { Layout } from "./layout.tsx";
 import { Lesson } from "./lesson.tsx";
 import { type Pane, PaneLinks, PaneNav } from "./pane-nav.tsx";
 import { RunPanel } from "./run-panel.tsx";
+import { SettingsNotice } from "./settings-notice.tsx";
 import { UploadedRun } from "./uploaded-run.tsx";
 import { type Grading, type GradingFailure, hasPassed, useGrading } from "./use-grading.ts";
 import { useRecordedCode } from "./use-recorded-code.ts";
 import { type RunState, useRun } from "./use-run.ts";
+import { useSession } from "./use-session.ts";
 import { useUpload } from "./use-upload.ts";
-import { useWorkspace } from "./use-workspace.ts";
 
 interface Props {
   readonly createWorker: () => Worker;
-  readonly initialWorkspace: Workspace;
+  readonly initialWorkspace: LoadedWorkspace;
   /** The precomputed run of the initial workspace, if there is one. */
   readonly initialRun: DisplayedRun | null;
 }
 
 export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.Element {
-  const controls = useWorkspace(initialWorkspace);
-  const { workspace } = controls;
+  const controls = useSession(initialWorkspace);
+  const { session, update } = controls;
+  const { workspace, link, isLinkCode } = session;
   const step = getStep(workspace.step);
 
   const runner = useMemo(() => new WorkerRunner(createWorker), [createWorker]);
@@ -46,9 +50,14 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
   const incompleteCode = useRef<string | null>(null);
   const runState = useRun(runner, workspace, initialRun, incompleteCode);
   const recordedCode = useRecordedCode(createWorker, runState);
-  const grading = useGrading(() => new WorkerRunner(createWorker), workspace, runState.displayed);
+  const submission = { step: step.id, code: workspace.code, isLinkCode };
+  const grading = useGrading(() => new WorkerRunner(createWorker), submission, runState.displayed);
 
   const [pane, setPane] = useState<Pane>("lesson");
+  // A phone shows one pane, and the message about an unreadable link is in the code pane.
+  useEffect(() => {
+    if (link === "damaged" || link === "newer") setPane("code");
+  }, [link]);
   const [highlightedLine, setHighlightedLine] = useState<number | null>(null);
   const { upload, openUpload, closeUpload } = useUpload(() => setPane("run"));
   const codePanel = useRef<HTMLElement>(null);
@@ -66,18 +75,14 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
   const showFailedRun = ({ run, displayed }: GradingFailure): void => {
     const { options, seed } = run;
     if (displayed !== null) runState.display(displayed);
-    // Show official tests and the smoke run as a temporary preview, without replacing the user's short run.
-    // An official test is too long to work with, and the smoke run has too few requests to measure limits.
+    // An official test is too long to repeat after every edit, and the smoke run has too few requests to
+    // measure limits.
     const { planned } = run;
-    const isPreview = planned !== null && (planned.kind !== "extra" || planned.name === "smoke");
-    if (isPreview) controls.startPreview({ options, seed });
-    else controls.changeSettings({ options, seed });
+    const endsOnEdit = planned !== null && (planned.kind !== "extra" || planned.name === "smoke");
+    update(() => session.startPreview({ options, seed }, endsOnEdit));
   };
-  // Automatically show the run that failed grading, which is more useful than the short run that passed.
-  const gradingFailure = grading?.failure ?? null;
-  useEffect(() => {
-    if (gradingFailure?.displayed != null) showFailedRun(gradingFailure);
-  }, [gradingFailure]);
+  const changeSettings = (settings: Partial<RunSettings>): void =>
+    update(() => session.changeSettings(settings));
 
   const visibleRun = runState.isSlow ? null : runState.displayed;
   const stepRun = visibleRun?.workspace.step === step.id ? visibleRun : null;
@@ -105,24 +110,40 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
           sectionRef={codePanel}
           step={step}
           code={workspace.code}
-          codeRevision={controls.codeRevision}
+          codeRevision={session.codeRevision}
           note={runState.pendingError ?? runNote}
           isStale={runState.isStale}
           highlightedLine={stepRun === null ? null : highlightedLine}
           onChange={(code, isIncomplete) => {
             incompleteCode.current = isIncomplete ? code : null;
-            controls.editCode(code);
+            update(() => session.editCode(code));
           }}
-          onReplace={controls.replaceCode}
+          onReplace={(code) => update(() => session.replaceCode(code))}
           onRun={runState.runNow}
-        />
+        >
+          <CodeNotices
+            link={link}
+            isLinkCode={isLinkCode}
+            isSavingRefused={savedWork.hasUnsavedChanges}
+            onLeaveLink={() => goToStep(step)}
+          />
+        </CodePanel>
         {upload !== null && <UploadedRun upload={upload} runner={runner} onClose={returnToCode} />}
         {upload === null && (
           <RunPanel
             workspace={workspace}
             runState={runState}
             recordedCode={recordedCode}
-            onChangeSettings={controls.changeSettings}
+            onChangeSettings={changeSettings}
+            notice={
+              <SettingsNotice
+                workspace={workspace}
+                isRunStopped={stepRun?.response.kind === "stopped" && stepRun.response.line === null}
+                isPreview={session.isPreview}
+                onEndPreview={() => update(() => session.endPreview())}
+                onChangeSettings={changeSettings}
+              />
+            }
             onHighlightLine={setHighlightedLine}
           >
             {grading !== null && (
@@ -132,7 +153,6 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
                 displayed={stepRun}
                 onSelectStep={goToStep}
                 onShowFailure={showFailedRun}
-                onEndPreview={controls.endPreview}
               />
             )}
           </RunPanel>
@@ -147,8 +167,8 @@ export function App({ createWorker, initialWorkspace, initialRun }: Props): JSX.
 }
 
 /** A step stays solved even if the user edits its code afterwards. */
-function isStepSolved({ id }: Step): boolean {
-  return loadCode("solved", id) !== null;
+function isStepSolved(step: Step): boolean {
+  return savedWork.loadSolvedCode(step) !== null;
 }
 
 /** Returns the limits as measured by the displayed run, or by the official test if grading failed. */
@@ -188,5 +208,6 @@ function describeStatus(runState: RunState, stepRun: DisplayedRun | null, gradin
   if (grading?.failure != null) {
     return `The run is valid, but another test failed: ${grading.failure.headline}`;
   }
-  return grading !== null && hasPassed(grading) ? "Solved." : "The run is valid.";
+  if (grading === null || !hasPassed(grading)) return "The run is valid.";
+  return grading.isLinkCode ? "Passed." : "Solved.";
 }

@@ -15,8 +15,6 @@ interface Props {
   readonly displayed: DisplayedRun | null;
   readonly onSelectStep: (step: Step) => void;
   readonly onShowFailure: (failure: GradingFailure) => void;
-  /** Returns to the short run. Null if that is shown already. */
-  readonly onEndPreview: (() => void) | null;
 }
 
 /** Returns a prefix for the failure's headline, and an introduction to use when the run is displayed. */
@@ -46,6 +44,16 @@ function describeRun(run: GradingRun): { readonly condition: string; readonly in
 export function GradeBanner(props: Props): JSX.Element {
   const { grading } = props;
   if (grading.failure !== null) return <Failed {...props} failure={grading.failure} />;
+  if (hasPassed(grading) && grading.isLinkCode) {
+    return (
+      <p class="grade">
+        <span>
+          <b class="good">Passed.</b> This node passes the official test. It came from a link, so it does not
+          solve the step for you.
+        </span>
+      </p>
+    );
+  }
   if (hasPassed(grading)) return <Solved {...props} />;
   return (
     <p class="grade">
@@ -63,7 +71,7 @@ export function GradeBanner(props: Props): JSX.Element {
 }
 
 function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Element {
-  const { failure, displayed, onShowFailure, onEndPreview } = props;
+  const { failure, displayed, onShowFailure } = props;
   const { options, seed } = failure.run;
   const { condition, introduction } = describeRun(failure.run);
   const isDisplayed = displayed?.workspace.options === options && displayed.workspace.seed === seed;
@@ -73,11 +81,6 @@ function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Elemen
         <span>
           <b class="bad">Not solved yet.</b> {introduction}
         </span>
-        {onEndPreview !== null && (
-          <button type="button" class="button" onClick={onEndPreview}>
-            Back to the short run
-          </button>
-        )}
       </p>
     );
   }

@@ -1,6 +1,6 @@
 /** Reveals a step's hints one at a time, from a question to the solution. */
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { getGuide } from "../lessons/guides.ts";
 import type { Step } from "../lessons/steps.ts";
 import { CodeBlock, Markup } from "./markup.tsx";
@@ -18,19 +18,21 @@ const LANGUAGE_INDEPENDENT_STAGES = STAGES.slice(0, 2);
 interface Props {
   readonly step: Step;
   readonly isExternalProgram: boolean;
+  readonly revealedCount: number;
+  readonly onReveal: () => void;
 }
 
-/** Render this with `key={step.id}`, so that each step starts with no hint shown. */
-export function Hints({ step, isExternalProgram }: Props): JSX.Element {
+/** Render this with `key={step.id}`, so that changing the step does not move the focus to a hint. */
+export function Hints({ step, isExternalProgram, revealedCount, onReveal }: Props): JSX.Element {
   const guide = getGuide(step);
   const stages = isExternalProgram ? LANGUAGE_INDEPENDENT_STAGES : STAGES;
-  const [revealedCount, setRevealedCount] = useState(0);
   const next = stages[revealedCount];
 
   // Focus the new hint so that screen readers announce it, and scroll it into view.
   const latestHint = useRef<HTMLDivElement>(null);
+  const initialCount = useRef(revealedCount);
   useEffect(() => {
-    if (revealedCount === 0) return;
+    if (revealedCount === initialCount.current) return;
     latestHint.current?.focus({ preventScroll: true });
     latestHint.current?.scrollIntoView({ block: "nearest" });
   }, [revealedCount]);
@@ -50,7 +52,7 @@ export function Hints({ step, isExternalProgram }: Props): JSX.Element {
       })}
       {next !== undefined && (
         <p class="next-hint">
-          <button type="button" class="link" onClick={() => setRevealedCount(revealedCount + 1)}>
+          <button type="button" class="link" onClick={onReveal}>
             Hint {revealedCount + 1} of {stages.length}: {next.label}
           </button>
         </p>

@@ -20,6 +20,10 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
   const { step, onSelectStep, isExternalProgram = false } = taskProps;
   const [tab, setTab] = useState<Tab>("Task");
   const [isCollapsed, setIsCollapsed] = useState(false);
+  // The counts are kept here, so that hints stay open while the user visits another tab or step.
+  const [hintCounts, setHintCounts] = useState<Readonly<Record<string, number>>>({});
+  const hintCount = hintCounts[step.id] ?? 0;
+  const revealHint = (): void => setHintCounts({ ...hintCounts, [step.id]: hintCount + 1 });
   const section = useRef<HTMLElement>(null);
   const previousStep = useRef(step);
   // When the step changes, scroll to the top. Also move the focus, so that a screen reader starts there too.
@@ -71,7 +75,7 @@ export function Lesson({ isSolved, children, ...taskProps }: Props): JSX.Element
       {tab === "Task" && (
         <>
           {hasSeveralSteps && title}
-          <Task {...taskProps} />
+          <Task {...taskProps} hintCount={hintCount} onRevealHint={revealHint} />
           {children}
         </>
       )}

@@ -48,7 +48,9 @@ export function continueDrag(
  * from the other edge.
  */
 export function nudgeEdge({ from, to }: Interval, edge: Edge, delta: number, runLength: number): Interval {
-  if (edge === "from") return { from: roundToTenths(clamp(from + delta, 0, to - MIN_DURATION_SECONDS)), to };
+  // Shortening the run can shrink the interval below the minimum.
+  const latestStart = Math.max(to - MIN_DURATION_SECONDS, 0);
+  if (edge === "from") return { from: roundToTenths(clamp(from + delta, 0, latestStart)), to };
   return { from, to: roundToTenths(clamp(to + delta, from + MIN_DURATION_SECONDS, runLength)) };
 }
 

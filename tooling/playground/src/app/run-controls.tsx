@@ -1,18 +1,12 @@
 /** The network diagram, the timeline and the settings. They stay in view while the explanation scrolls. */
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import {
-  getDurationSeconds,
-  getNumberOption,
-  getPartition,
-  listNodes,
-  withOption,
-  withPartition,
-} from "../workspace/options.ts";
+import { getDurationSeconds, getPartition, listNodes, withPartition } from "../workspace/options.ts";
 import { listCrossingLinks, type Partition } from "../workspace/partition.ts";
 import type { RunSettings, Workspace } from "../workspace/workspace.ts";
 import type { DisplayedRun } from "./displayed-run.ts";
 import { NetworkDiagram } from "./network-diagram.tsx";
+import { SettingsForm } from "./settings-form.tsx";
 import { Timeline } from "./timeline.tsx";
 import { measureTraffic } from "./traffic.ts";
 import type { RunState } from "./use-run.ts";
@@ -78,7 +72,7 @@ export function RunControls(props: RunControlsProps): JSX.Element {
           partition={partition}
           onChange={canPartition ? editPartition : null}
         />
-        {areSettingsOpen && <Settings workspace={workspace} onChangeSettings={onChangeSettings} />}
+        {areSettingsOpen && <SettingsForm workspace={workspace} onChange={onChangeSettings} />}
       </div>
       {pendingError !== null && (
         <p class="pending-error">
@@ -95,7 +89,7 @@ export function RunControls(props: RunControlsProps): JSX.Element {
 /** Isolates the first node during the middle of the run. */
 function createDefaultPartition(nodes: readonly string[], durationSeconds: number): Partition {
   const links = listCrossingLinks(nodes.slice(0, 1), nodes);
-  return { from: durationSeconds * 0.2, to: durationSeconds * 0.6, links };
+  return { from: durationSeconds / 5, to: (durationSeconds * 3) / 5, links };
 }
 
 function describeRunStatus({ workspace, runState, displayed, isRealTime }: RunControlsProps): string {
@@ -108,40 +102,4 @@ function describeRunStatus({ workspace, runState, displayed, isRealTime }: RunCo
   const elapsed =
     elapsedMs < 1000 ? `${Math.round(elapsedMs)}\u00a0ms` : `${(elapsedMs / 1000).toFixed(1)}\u00a0s`;
   return `${duration} simulated in\u00a0${elapsed}`;
-}
-
-const NUMBER_SETTINGS = [
-  { flag: "--node-count", label: "Nodes", unit: "", min: 1, max: 50 },
-  { flag: "--latency", label: "Latency", unit: "ms", min: 0, max: 2000 },
-  { flag: "--rate", label: "Requests", unit: "per second", min: 1, max: 1000 },
-  { flag: "--time-limit", label: "Duration", unit: "s", min: 1, max: 60 },
-] as const;
-
-function Settings(props: Pick<RunControlsProps, "workspace" | "onChangeSettings">): JSX.Element {
-  const { workspace, onChangeSettings } = props;
-  return (
-    <div class="settings">
-      {NUMBER_SETTINGS.map(({ flag, label, unit, min, max }) => (
-        <label key={flag}>
-          {label}
-          <input
-            type="number"
-            min={min}
-            max={max}
-            value={getNumberOption(workspace.options, flag, 0)}
-            onChange={({ currentTarget: { value } }) => {
-              if (value !== "") onChangeSettings({ options: withOption(workspace.options, flag, value) });
-            }}
-          />
-          {unit}
-        </label>
-      ))}
-      <p>
-        <button type="button" class="link" onClick={() => onChangeSettings({ seed: workspace.seed + 1 })}>
-          New seed
-        </button>{" "}
-        The seed determines which requests clients send, and when.
-      </p>
-    </div>
-  );
 }

@@ -10,6 +10,8 @@ import { RunControls, type RunControlsProps } from "./run-controls.tsx";
 interface Props extends Omit<RunControlsProps, "displayed"> {
   readonly recordedCode?: RunCode | null;
   readonly onHighlightLine?: (line: number | null) => void;
+  /** Shown below the controls, even during a slow run. */
+  readonly notice?: ComponentChildren;
   /** Shown above the explanation. */
   readonly children?: ComponentChildren;
 }
@@ -17,6 +19,7 @@ interface Props extends Omit<RunControlsProps, "displayed"> {
 export function RunPanel({
   recordedCode = null,
   onHighlightLine,
+  notice,
   children,
   ...controlsProps
 }: Props): JSX.Element {
@@ -35,6 +38,7 @@ export function RunPanel({
   return (
     <section class="run-panel" aria-label="Run" ref={panel}>
       <RunControls {...controlsProps} displayed={displayed} />
+      {notice}
       <div class={pendingError !== null || isStale ? "explanation stale" : "explanation"}>
         {isSlow ? <h1>{describeSlowRun(workspace.options, isRealTime)}</h1> : children}
         {displayed !== null && (

@@ -16,10 +16,15 @@ export interface TaskProps {
   readonly isExternalProgram?: boolean;
 }
 
+interface Props extends TaskProps {
+  readonly hintCount: number;
+  readonly onRevealHint: () => void;
+}
+
 /** The first step links to this one, which shows best what the playground can do. */
 const PREVIEW_STEP = getStep("3c");
 
-export function Task(props: TaskProps): JSX.Element {
+export function Task(props: Props): JSX.Element {
   const { step, onSelectStep, limits, hasPartition, isExternalProgram = false } = props;
   const { goal } = getTask(step.id);
   return (
@@ -33,7 +38,13 @@ export function Task(props: TaskProps): JSX.Element {
           <Markup text={step.starterText} />
         </p>
       )}
-      <Hints key={step.id} step={step} isExternalProgram={isExternalProgram} />
+      <Hints
+        key={step.id}
+        step={step}
+        isExternalProgram={isExternalProgram}
+        revealedCount={props.hintCount}
+        onReveal={props.onRevealHint}
+      />
       {step === FIRST_STEP && !isExternalProgram && (
         <p>
           <button type="button" class="link" onClick={() => onSelectStep(PREVIEW_STEP)}>

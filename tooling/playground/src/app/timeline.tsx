@@ -166,7 +166,8 @@ function AxisLabels({ scale }: { readonly scale: Scale }): JSX.Element {
 }
 
 function chooseTickInterval(durationSeconds: number): number {
-  if (durationSeconds > 12) return 5;
+  // A link may contain any duration, so keep the number of ticks bounded.
+  if (durationSeconds > 12) return 5 * Math.ceil(durationSeconds / 60);
   return durationSeconds > 6 ? 2 : 1;
 }
 

@@ -1,20 +1,34 @@
-/** Runs the grading in the background, in a worker of its own, once the short run has passed. */
+/**
+ * Runs the grading in the background, in a worker of its own, once the short run has passed.
+ *
+ * Only a change to a step's code cancels its grading, so a user who moves on still gets the check mark. Steps are
+ * graded one at a time, because an official test needs a lot of memory.
+ */
 
 import type { FinishedRun, LimitResult, RunResponse } from "@gossip-glomers/report/play";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { countGradingRuns, describeFailure, type GradingRun, gradeStep } from "../lessons/grading.ts";
-import { getStep, type Step } from "../lessons/steps.ts";
+import { getStep } from "../lessons/steps.ts";
 import type { Runner } from "../runner/runner.ts";
 import type { LimitExplanation } from "../worker/messages.ts";
 import { getDurationSeconds } from "../workspace/options.ts";
-import { loadCode, saveCode } from "../workspace/storage.ts";
+import { savedWork } from "../workspace/saved-work.ts";
 import type { Workspace } from "../workspace/workspace.ts";
 import { createDisplayedRun, type DisplayedRun } from "./displayed-run.ts";
 
-/** The progress or result of grading one version of the code. */
-export interface Grading {
+interface Submission {
   readonly step: string;
   readonly code: string;
+  /** Someone else's code is graded too, but does not solve the step. */
+  readonly isLinkCode: boolean;
+}
+
+interface Job extends Submission {
+  readonly controller: AbortController;
+}
+
+/** The progress or result of grading one version of the code. */
+export interface Grading extends Submission {
   readonly passedRuns: number;
   readonly totalRuns: number;
   /** The fraction of the current run that has been simulated. */
@@ -42,59 +56,57 @@ export function hasPassed({ passedRuns, totalRuns }: Grading): boolean {
 /** Returns the grading of the workspace's code, or null if that code has not been graded. */
 export function useGrading(
   createRunner: () => Runner,
-  workspace: Workspace,
+  submission: Submission,
   displayed: DisplayedRun | null,
 ): Grading | null {
-  const { step, code } = workspace;
-  const [latest, setLatest] = useState<Grading | null>(null);
+  const { step, code, isLinkCode } = submission;
+  const [gradingsByStep, setGradingsByStep] = useState<Readonly<Record<string, Grading>>>({});
+  const { current: jobsByStep } = useRef(new Map<string, Job>());
   const runner = useRef<Runner | null>(null);
-  const controller = useRef<AbortController | null>(null);
-  const openStep = useRef(step);
-  openStep.current = step;
+  const queue = useRef(Promise.resolve());
 
-  const grading = latest?.step === step && latest.code === code ? latest : null;
-  const isComplete = grading !== null && (grading.failure !== null || hasPassed(grading));
-  const isSavedAsSolved = loadCode("solved", step) === code;
+  const isSavedAsPassed = savedWork.hasPassed(getStep(step), code);
   const hasShortRunPassed =
     displayed?.workspace.step === step &&
     displayed.workspace.code === code &&
     describeFailure(displayed.response) === null;
 
-  const cancel = (): void => {
-    controller.current?.abort();
-    runner.current?.cancel();
-  };
   useEffect(() => {
-    if (!hasShortRunPassed || isComplete || isSavedAsSolved) return;
-    cancel();
-    runner.current ??= createRunner();
-    controller.current = new AbortController();
-    void grade(runner.current, getStep(step), code, controller.current.signal, setLatest);
-    return () => {
-      // Cancel only if this step is still open. A user who has moved on should still get the step's check
-      // mark.
-      if (openStep.current === step) cancel();
-    };
-  }, [hasShortRunPassed, step, code]);
+    const previous = jobsByStep.get(step);
+    if (previous !== undefined && isSameSubmission(previous, submission)) return;
+    previous?.controller.abort();
+    jobsByStep.delete(step);
+    if (!hasShortRunPassed || isSavedAsPassed) return;
 
-  // An unfinished grading is cancelled when the short run stops passing. Do not return a cancelled grading.
-  if (isComplete || (grading !== null && hasShortRunPassed)) return grading;
-  return isSavedAsSolved
-    ? { step, code, passedRuns: 1, totalRuns: 1, runProgress: 0, failure: null, warning: null, limits: [] }
-    : null;
+    const controller = new AbortController();
+    jobsByStep.set(step, { ...submission, controller });
+    const report = (grading: Grading): void => {
+      if (!controller.signal.aborted) setGradingsByStep((current) => ({ ...current, [step]: grading }));
+    };
+    const start = (): Promise<void> => {
+      runner.current ??= createRunner();
+      return grade(runner.current, submission, controller.signal, report);
+    };
+    report(createGrading(submission));
+    queue.current = queue.current.then(start).catch(reportError);
+  }, [hasShortRunPassed, step, code, isLinkCode]);
+
+  const latest = gradingsByStep[step];
+  const grading = latest !== undefined && isSameSubmission(latest, submission) ? latest : null;
+  if (grading !== null && (grading.failure !== null || hasPassed(grading))) return grading;
+  if (isSavedAsPassed) return { ...createGrading(submission), passedRuns: 1, totalRuns: 1 };
+  // The progress begins with "The short run passed", so hide it above a run that fails.
+  return hasShortRunPassed ? grading : null;
 }
 
-async function grade(
-  runner: Runner,
-  step: Step,
-  code: string,
-  signal: AbortSignal,
-  onProgress: (grading: Grading) => void,
-): Promise<void> {
-  const totalRuns = countGradingRuns(step);
-  let grading: Grading = {
-    step: step.id,
-    code,
+function isSameSubmission(a: Submission, b: Submission): boolean {
+  return a.step === b.step && a.code === b.code && a.isLinkCode === b.isLinkCode;
+}
+
+function createGrading(submission: Submission): Grading {
+  const totalRuns = countGradingRuns(getStep(submission.step));
+  return {
+    ...submission,
     passedRuns: 0,
     totalRuns,
     runProgress: 0,
@@ -102,9 +114,23 @@ async function grade(
     warning: null,
     limits: [],
   };
+}
+
+async function grade(
+  runner: Runner,
+  submission: Submission,
+  signal: AbortSignal,
+  onProgress: (grading: Grading) => void,
+): Promise<void> {
+  const { code } = submission;
+  const step = getStep(submission.step);
+  let grading = createGrading(submission);
+  const { totalRuns } = grading;
   let lastRunMs = 0;
   const toWorkspace = ({ options, seed }: GradingRun): Workspace => ({ step: step.id, code, options, seed });
 
+  const cancel = (): void => runner.cancel();
+  signal.addEventListener("abort", cancel);
   const result = await gradeStep(step, async (run) => {
     onProgress(grading);
     const request = await runner.prepare(toWorkspace(run));
@@ -126,11 +152,13 @@ async function grade(
     grading = { ...grading, passedRuns: Math.min(grading.passedRuns + 1, totalRuns - 1) };
     return response;
   });
+  // The runner is about to grade another step, which this signal must not cancel.
+  signal.removeEventListener("abort", cancel);
   if (result === null) return;
 
   const { failure, warning } = result;
   if (failure === null) {
-    saveCode("solved", step.id, code);
+    if (!submission.isLinkCode) savedWork.savePassedCode(step, code);
     onProgress({ ...grading, passedRuns: totalRuns, warning });
     return;
   }

@@ -35,6 +35,29 @@ test("a loop reports each iteration, with or without braces", () => {
 });
 
 test.each([
+  "let n = 0; while (n++ < 2);",
+  "for (let n = 0; n < 2; n++);",
+  "for (const a of [1, 2]) ;",
+  "let n = 0; do; while (++n < 2);",
+  "let n = 0; do /* twice */ n++; while (n < 2)",
+  "let n = 0; do {} while (++n < 2);",
+  "let n = 0; while (n++ < 2) var last = n;",
+  "let n = 0; while (n++ < 2) if (n);",
+])("%s reports both iterations", (source) => expect(traceProbes(source)).toEqual(["loop 1", "loop 1"]));
+
+test.each([
+  'call();\ncall("a);\ncall("b");\n',
+  "call();\nconst a = 'a;\nconst b = 'b;\n",
+  'call();\ncall({ type: "a\\" });\ncall();',
+  'call();\nconst a = "',
+  "call();\ncall(`a);\ncall();\n",
+])("the unterminated string in %j is reported on its own line", (source) => {
+  expect(compile(source)).toEqual({ ok: false, error: expect.stringContaining("closing quote"), line: 2 });
+});
+
+test.each([
+  `call("it's", '"', "\\\\", "a\\\nb", /["']/); // it's`,
+  "const a = `'\n`",
   "call(...[1, 2]);",
   "call(1, 2,);",
   "call(/* nothing */);",

@@ -21,6 +21,7 @@ import { transform } from "sucrase";
 import { isSubjectOfFeatureTest } from "./feature-tests.ts";
 import { findMisplacedAwait, MISPLACED_AWAIT_ERROR } from "./misplaced-await.ts";
 import { findMissingSyntax } from "./missing-syntax.ts";
+import { findUnterminatedString } from "./unterminated-string.ts";
 
 const typescriptParser = parser.configure({ dialect: "ts" });
 
@@ -34,6 +35,10 @@ const SUCRASE_ERROR = /^(?:Error transforming [^:]*: )?(.*) \((\d+):\d+\)$/;
 export function compile(source: string): CompileResult {
   try {
     const tree = typescriptParser.parse(source);
+    const unterminated = findUnterminatedString(tree, source);
+    if (unterminated !== null) {
+      return { ok: false, error: "This string has no closing quote", line: getLine(unterminated, source) };
+    }
     const { code } = transform(instrument(source, tree), { transforms: ["typescript", "imports"] });
     const missing = findMissingSyntax(tree);
     if (missing !== null) return { ok: false, error: missing.error, line: getLine(missing.node, source) };
@@ -152,8 +157,9 @@ const LOOP_STATEMENTS = new Set(["ForStatement", "WhileStatement", "DoStatement"
 function isLoopBody(node: SyntaxNode): boolean {
   const { parent } = node;
   if (parent === null || !LOOP_STATEMENTS.has(parent.name) || node.type.isError) return false;
-  if (parent.name === "DoStatement") return node.prevSibling?.name === "do";
-  return node.nextSibling === null && (node.name === "Block" || node.name.endsWith("Statement"));
+  // A lone semicolon is an empty body, unless it ends a `do` statement.
+  const isStatement = node.type.is("Statement") || node.name === ";";
+  return isStatement && (parent.name !== "DoStatement" || node.nextSibling !== null);
 }
 
 function isLoopBodyWithoutBraces(node: SyntaxNode): boolean {

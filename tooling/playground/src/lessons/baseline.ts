@@ -1,5 +1,5 @@
 import { getOfficialLimits } from "@gossip-glomers/report/play";
-import { loadCode } from "../workspace/storage.ts";
+import { savedWork } from "../workspace/saved-work.ts";
 import { getSolution, isSolution } from "./sources.ts";
 import { getStep } from "./steps.ts";
 
@@ -14,5 +14,5 @@ export function findBaselineSource(stepId: string, code: string): string | null 
   // If the code is one of our 5b solutions, use it as its own baseline. Otherwise an earlier release's 5b
   // would pass 5c, because it sends fewer messages than the current 5b.
   const ourSolution = isSolution(baseline, code) ? code : getSolution(baseline);
-  return loadCode("solved", baseline.id) ?? ourSolution;
+  return savedWork.loadSolvedCode(baseline) ?? ourSolution;
 }

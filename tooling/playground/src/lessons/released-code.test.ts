@@ -9,7 +9,7 @@ import { loadWorkspace } from "../workspace/load-workspace.ts";
 import { describeFailure } from "./grading.ts";
 
 async function runLink(link: string): Promise<FinishedRun> {
-  const workspace = await loadWorkspace(link);
+  const { workspace } = await loadWorkspace(link);
   expect(workspace.code).toContain("export function server(node) {");
   const response = await runWorkspace(workspace);
   assertFinished(response);

@@ -12,7 +12,7 @@ const TSC = join(import.meta.dirname, "../../../../node_modules/.bin/tsc");
 const ESBUILD = join(import.meta.dirname, "../../node_modules/esbuild");
 const TYPE_ROOTS = join(import.meta.dirname, "../../node_modules/@types");
 
-const { code: javaScriptOf3c } = await loadWorkspace(RELEASED_LINKS.solutionOf3c);
+const { code: javaScriptOf3c } = (await loadWorkspace(RELEASED_LINKS.solutionOf3c)).workspace;
 
 test("a project has the learner's node, and says how to test it", () => {
   const project = unzipProject("3c");

@@ -3,7 +3,7 @@
  * phrases by id to use JavaScript notation. The overrides never name the API that solves a step. Only the
  * step's third hint reveals that API.
  */
-import { type Overrides, phrase, type RenderOptions, render } from "@gossip-glomers/diagnostics";
+import type { Overrides, RenderOptions } from "@gossip-glomers/diagnostics";
 import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";
 import type { SimulateRequest } from "./messages.ts";
 
@@ -13,14 +13,6 @@ const JAVASCRIPT_WORDING: Overrides = {
   "advice-maelstrom-mutes-node": "",
 
   // Broadcast
-  "value-missing": (params) => {
-    // Write "the number 0", because "n0 never showed 0" could be misread as "n0 showed nothing".
-    const isMissingEverywhere = params.nodeCount > 1 && params.nodes.length === params.nodeCount;
-    const needsNoun = params.absence === "never-read" && !isMissingEverywhere;
-    return render(
-      phrase("value-missing", needsNoun ? { ...params, value: `the number ${params.value}` } : params),
-    );
-  },
   "topology-named-neighbours": "",
   "advice-maelstrom-misses-stale-reads": "",
 };

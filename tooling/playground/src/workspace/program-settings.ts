@@ -4,12 +4,11 @@
  * They are deliberately not in the URL: a link from another site could then choose the options with which the
  * server runs the program.
  */
-import type { RunSettings } from "./workspace.ts";
+import { parseSettings, type RunSettings } from "./workspace.ts";
 
 export function loadProgramSettings(stepId: string): RunSettings | null {
   try {
-    const { options, seed } = JSON.parse(sessionStorage.getItem(`glomers program ${stepId}`) ?? "{}");
-    return typeof options === "string" && typeof seed === "number" ? { options, seed } : null;
+    return parseSettings(sessionStorage.getItem(`glomers program ${stepId}`));
   } catch {
     return null;
   }

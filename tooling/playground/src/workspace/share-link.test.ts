@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { RELEASED_LINKS } from "../../test/released-links.ts";
 import { loadWorkspace } from "./load-workspace.ts";
 import { decodeLink, encodeLink } from "./share-link.ts";
 
@@ -25,17 +26,38 @@ test.each([
   [2, "-w echo --start-date 2026-01-01"],
   [3, "-w echo"],
 ])("a link of version %d gets the defaults that its author had", async (version, options) => {
-  expect(await loadWorkspace(`#1=${version}.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA`)).toMatchObject({ options });
+  const { workspace } = await loadWorkspace(`#1=${version}.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA`);
+  expect(workspace.options).toBe(options);
 });
 
 test("any code survives a round trip through a link", async () => {
   await fc.assert(
     fc.asyncProperty(fc.string({ unit: "grapheme" }), fc.nat(), async (code, seed) => {
       const workspace = { step: "6c", code, options: "-w echo", seed };
-      expect(await loadWorkspace(await encodeLink(workspace))).toEqual(workspace);
+      expect(await loadWorkspace(await encodeLink(workspace))).toEqual({ workspace, link: "opened" });
     }),
   );
 });
+
+test("a link that is cut off anywhere after its step is reported as damaged", async () => {
+  const link = RELEASED_LINKS.starterOf3c;
+  for (let length = "#3c=".length; length < link.length; length++) {
+    expect(await loadWorkspace(link.slice(0, length))).toMatchObject({
+      workspace: { step: "3c" },
+      link: "damaged",
+    });
+  }
+});
+
+test.each([
+  ["", null],
+  ["#3c", null],
+  ["#3c=9.FcpBCsI", "newer"],
+  ["#7=3.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA", "damaged"],
+  ["#1%3D3.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA", "damaged"],
+])("the link status of %j is %j", async (hash, link) =>
+  expect(await loadWorkspace(hash)).toMatchObject({ link }),
+);
 
 test.each(["", "#3c", "#3c=1.", "#3c=1.AAAA", "#3c=9.FcpBCsI", "#3c=1.i0YCAA", "#__proto__=1.x"])(
   "%j decodes to null",

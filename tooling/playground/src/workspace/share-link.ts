@@ -11,11 +11,21 @@
 import type { Workspace } from "./workspace.ts";
 
 const LINK_PATTERN = /^#(\w+)=(\d+)\.([\w-]+)$/;
+const CURRENT_VERSION = 3;
 
 export async function encodeLink({ step, code, options, seed }: Workspace): Promise<string> {
   const json = JSON.stringify([code, options, seed]);
   const bytes = await pipeThrough(new CompressionStream("deflate-raw"), json);
-  return `#${step}=3.${toBase64Url(bytes)}`;
+  return `#${step}=${CURRENT_VERSION}.${toBase64Url(bytes)}`;
+}
+
+/** Whether a fragment has more than a step's id. The link may be damaged. */
+export function isLink(hash: string): boolean {
+  return !/^#?\w*$/.test(hash);
+}
+
+export function isNewerLink(hash: string): boolean {
+  return Number(LINK_PATTERN.exec(hash)?.[2]) > CURRENT_VERSION;
 }
 
 /** Returns null if the fragment has no payload, or one that cannot be decoded. */
@@ -46,7 +56,7 @@ async function decodePayload(step: string, payload: string): Promise<Workspace |
 }
 
 function toBase64Url(bytes: Uint8Array): string {
-  const base64 = btoa(String.fromCharCode(...bytes));
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
   return base64.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
 }
 

@@ -1,42 +1,51 @@
-/** Saves the user's work in `localStorage`. Never rename the keys, or users will lose their saved work. */
+/** Wraps `localStorage`, which a browser may deny or fill up at any time. */
 
-/**
- * Each step has three slots. `code` is the editor's content. `solved` is the last code that passed grading.
- * `earlier` is the user's own code from before a solution, a reset or a shared link replaced it.
- */
-type Slot = "code" | "solved" | "earlier";
+export type BrowserStorage = Pick<Storage, "getItem" | "setItem" | "key" | "length">;
 
-const LAST_STEP_KEY = "glomers step";
+/** Keeps the writes that the browser refuses in memory, and retries them on every later write. */
+export class BufferedStorage {
+  readonly #getStorage: () => BrowserStorage;
+  /** In the order of their last write. */
+  readonly #unsaved = new Map<string, string>();
 
-export function loadCode(slot: Slot, stepId: string): string | null {
-  return getItem(`glomers ${slot} ${stepId}`);
-}
-
-export function saveCode(slot: Slot, stepId: string, code: string): void {
-  setItem(`glomers ${slot} ${stepId}`, code);
-}
-
-/** Returns the id of the step that was open last, or null on the first visit. */
-export function loadLastStep(): string | null {
-  return getItem(LAST_STEP_KEY);
-}
-
-export function saveLastStep(stepId: string): void {
-  setItem(LAST_STEP_KEY, stepId);
-}
-
-function getItem(key: string): string | null {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null;
+  /** @param getStorage is a function, because even reading the variable `localStorage` can throw */
+  constructor(getStorage: () => BrowserStorage) {
+    this.#getStorage = getStorage;
   }
-}
 
-function setItem(key: string, value: string): void {
-  try {
-    localStorage.setItem(key, value);
-  } catch {
-    // A private window may deny storage. The work then lasts only as long as the page.
+  get(key: string): string | null {
+    try {
+      return this.#unsaved.get(key) ?? this.#getStorage().getItem(key);
+    } catch {
+      return null;
+    }
+  }
+
+  set(key: string, value: string): void {
+    this.#unsaved.delete(key);
+    this.#unsaved.set(key, value);
+    try {
+      for (const [unsavedKey, unsavedValue] of this.#unsaved) {
+        this.#getStorage().setItem(unsavedKey, unsavedValue);
+        this.#unsaved.delete(unsavedKey);
+      }
+    } catch {
+      // Stop at the first refusal, because a later write may overwrite the code that this one backs up.
+    }
+  }
+
+  listKeys(): readonly string[] {
+    const keys = new Set(this.#unsaved.keys());
+    try {
+      const storage = this.#getStorage();
+      for (let index = 0; index < storage.length; index++) keys.add(storage.key(index) ?? "");
+    } catch {
+      // The browser denies storage, so all keys are in memory.
+    }
+    return [...keys];
+  }
+
+  listUnsavedKeys(): readonly string[] {
+    return [...this.#unsaved.keys()];
   }
 }

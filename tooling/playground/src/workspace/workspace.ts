@@ -1,7 +1,6 @@
 /** The user's input. Everything else on the page is derived from it, and a shared link holds exactly this. */
 import { getStarterCode } from "../lessons/sources.ts";
 import type { Step } from "../lessons/steps.ts";
-import { loadCode } from "./storage.ts";
 
 export interface Workspace {
   /** The id of the step. */
@@ -20,12 +19,20 @@ export function createWorkspace(step: Step): Workspace {
   return { step: step.id, code: getStarterCode(step), options: step.options, seed: DEFAULT_SEED };
 }
 
-/** Returns the workspace of a step, with the saved code if there is any. */
-export function restoreWorkspace(step: Step): Workspace {
-  const workspace = createWorkspace(step);
-  return { ...workspace, code: loadCode("code", step.id) ?? workspace.code };
+export function isSameWorkspace(a: Workspace, b: Workspace): boolean {
+  return a.step === b.step && a.code === b.code && isSameSettings(a, b);
 }
 
-export function isSameWorkspace(a: Workspace, b: Workspace): boolean {
-  return a.step === b.step && a.code === b.code && a.options === b.options && a.seed === b.seed;
+export function isSameSettings(a: RunSettings, b: RunSettings): boolean {
+  return a.options === b.options && a.seed === b.seed;
+}
+
+/** Parses stored settings. Returns null if there are none, or they are malformed. */
+export function parseSettings(json: string | null): RunSettings | null {
+  try {
+    const { options, seed }: Record<string, unknown> = JSON.parse(json ?? "null") ?? {};
+    return typeof options === "string" && typeof seed === "number" ? { options, seed } : null;
+  } catch {
+    return null;
+  }
 }

@@ -3,9 +3,7 @@
  * common mistakes.
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { getStep, STEPS } from "../../src/lessons/steps.ts";
-import { encodeLink } from "../../src/workspace/share-link.ts";
-import { createWorkspace } from "../../src/workspace/workspace.ts";
+import { STEPS } from "../../src/lessons/steps.ts";
 import { AWAIT_WITHOUT_CATCH, STARTER_FAILURES, WRONG_SOLUTIONS } from "../expected-failures.ts";
 import { type PageServer, servePage } from "../page.ts";
 import { type Edit, editSolution, editStarter } from "../run-in-node.ts";
@@ -143,13 +141,17 @@ export function describeLessons(name: keyof typeof ENGINES): void {
         `[...document.querySelectorAll(${JSON.stringify(selector)})].map((e) => e.textContent).join(" ")`,
       );
 
-    /** Opens code through a link, and returns what the page says when it has run and graded it. */
+    /** Opens code as the user's own, and returns what the page says when it has run and graded it. */
     async function judge(stepId: string, code: string): Promise<string> {
       // Navigating to another fragment would not reload the page.
       await tab.goto(`${server.baseUrl}blank`);
       await tab.evaluate("localStorage.clear()");
-      await tab.goto(`${server.baseUrl}${await encodeLink({ ...createWorkspace(getStep(stepId)), code })}`);
+      await tab.evaluate(`localStorage.setItem("glomers editor ${stepId}", ${JSON.stringify(code)})`);
+      await tab.goto(`${server.baseUrl}#${stepId}`);
       await expect.poll(() => readText(".grade b, .explanation .verdict"), POLLING).toMatch(FINAL_VERDICT);
+      // Press "Show that run", if grading failed.
+      await tab.evaluate(`document.querySelector(".grade .button")?.click()`);
+      await expect.poll(() => readText(".grade .button"), POLLING).toBe("");
       return readText(".grade, .explanation h1, .explanation .because");
     }
 

@@ -1,0 +1,54 @@
+/** Says where the editor's code came from, and warns if the browser does not save it. */
+import type { JSX } from "preact";
+import type { LinkStatus } from "../workspace/load-workspace.ts";
+
+interface Props {
+  readonly link: LinkStatus | null;
+  readonly isLinkCode: boolean;
+  readonly isSavingRefused: boolean;
+  readonly onLeaveLink: () => void;
+}
+
+export function CodeNotices({ link, isLinkCode, isSavingRefused, onLeaveLink }: Props): JSX.Element {
+  return (
+    <>
+      {isSavingRefused && (
+        <p class="notice problem" role="alert">
+          <span>
+            <b>The playground cannot save your work.</b> This browser’s storage is full or blocked. Your code
+            and its earlier versions last until you close or reload this tab. To keep your code, press{" "}
+            <b>Download project</b>.
+          </span>
+        </p>
+      )}
+      {link === "damaged" && (
+        <p class="notice problem" role="alert">
+          <span>
+            <b>This link is damaged.</b> Check that you copied all of it. The page shows your own work
+            instead.
+          </span>
+        </p>
+      )}
+      {link === "newer" && (
+        <p class="notice problem" role="alert">
+          <span>
+            <b>This link needs a newer playground.</b> The page shows your own work instead.
+          </span>
+        </p>
+      )}
+      {link === "opened" && (
+        <p class="notice">
+          <span>
+            <b>This code came from a link.</b>{" "}
+            {isLinkCode ? "Your own work is unchanged." : "Your edits are saved as a separate version."}
+          </span>
+          {isLinkCode && (
+            <button type="button" class="link" onClick={onLeaveLink}>
+              Back to my code
+            </button>
+          )}
+        </p>
+      )}
+    </>
+  );
+}
