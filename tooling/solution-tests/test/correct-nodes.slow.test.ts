@@ -46,7 +46,7 @@ test.each([
   { name: "unique-ids", server: uniqueIds, workload: "unique-ids", faults: WITH_KILLS, testArguments: [] },
   { name: "broadcast", server: broadcast, workload: "broadcast", faults: NETWORK_FAULTS, testArguments: [] },
   { name: "g-counter", server: gCounter, workload: "g-counter", faults: WITH_KILLS, testArguments: [] },
-  { name: "kafka", server: kafka, workload: "kafka", faults: NETWORK_FAULTS, testArguments: [] },
+  { name: "kafka", server: kafka, workload: "kafka", faults: WITH_KILLS, testArguments: [] },
   {
     name: "txn",
     server: txn,

@@ -66,3 +66,10 @@ export function findRegisterLagMs(run: SimulatedRun): number {
   }
   return lagMs;
 }
+
+/** Returns the median time for which a client waited for the reply to a kafka send. */
+export function findMedianSendMs({ operations }: SimulatedRun): number {
+  const sends = operations.filter(({ f }) => f === "send");
+  const durationsMs = sends.map(({ startedAt, endedAt }) => endedAt - startedAt).toSorted((a, b) => a - b);
+  return durationsMs[Math.floor(durationsMs.length / 2)] ?? Number.NaN;
+}

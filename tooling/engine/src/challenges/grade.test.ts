@@ -99,7 +99,7 @@ describe("a requirement is undecided, and not a shortfall", () => {
     const measures = new Map<MetricName, number>([
       ["msgs/op", 0.05],
       ["server bytes", 1000],
-      ["worst lag", 0.1],
+      ["worst lag", 0],
     ]);
     const compare = (figure: number, isSameProgram = false) =>
       gradeRun(findPart("5c"), true, measures, () => ({
