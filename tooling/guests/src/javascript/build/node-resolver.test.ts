@@ -1,12 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { resolveMainModule } from "./node-resolver.ts";
+import { resolveMainModule, searchWithoutAliases } from "./node-resolver.ts";
 
 /** Returns the folder of a package that has not been built. A file of the same name lies beside it. */
-function createPackage(manifest: object): string {
-  const parent = mkdtempSync(join(tmpdir(), "glomers-package-"));
+function createPackage(manifest: object, prefix = "glomers-package-"): string {
+  const parent = mkdtempSync(join(tmpdir(), prefix));
   onTestFinished(() => rmSync(parent, { recursive: true }));
   const folder = join(parent, "echo");
   mkdirSync(folder);
@@ -36,3 +36,11 @@ it.each([{ exports: {} }, { exports: { "./x": "./x.js" } }, { exports: { ".": { 
     expect(await resolveMainModule(createPackage(manifest))).toBeNull();
   },
 );
+
+it("resolves a package and an import in a folder whose name contains #", async () => {
+  const folder = createPackage({ main: "main.js" }, "Challenge #1");
+  const path = join(folder, "main.js");
+  writeFileSync(path, "");
+  expect(await resolveMainModule(folder)).toEqual({ path, exists: true });
+  expect(searchWithoutAliases(join(folder, "node.js"), "./main.js")).toBe(realpathSync(path));
+});

@@ -13,6 +13,10 @@ export const PURE_MODULES: Subject = {
       import util from "node:util";
       util.futureHelper = () => "polyfill";
       return util.futureHelper();`,
+    "process has the tag by which packages detect Node": {
+      code: "return Object.prototype.toString.call(process);",
+      hosts: ["function", "shared", "isolated"],
+    },
     "assert can be called": `
       import assert from "node:assert/strict";
       assert(true);
