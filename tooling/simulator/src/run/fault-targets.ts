@@ -10,10 +10,23 @@ export const PARTITION_KINDS = ["one", "majority", "minority-third", "majorities
 
 export type PartitionKind = (typeof PARTITION_KINDS)[number];
 
-/**
- * Picks a random partition. As in Maelstrom, some partitions cut no links: `minority-third` with up to three
- * nodes, and every kind in a one-node cluster.
- */
+/** The smallest cluster in which each kind of partition cuts a link. */
+const MIN_NODES: { readonly [kind in PartitionKind]: number } = {
+  one: 2,
+  majority: 2,
+  "minority-third": 4,
+  "majorities-ring": 3,
+};
+
+/** Picks a kind of partition that cuts a link. A single node has no links, so any kind will do there. */
+export function drawCuttingKind(nodeCount: number, random: Random): PartitionKind {
+  for (;;) {
+    const kind = random.choice(PARTITION_KINDS);
+    if (nodeCount === 1 || nodeCount >= MIN_NODES[kind]) return kind;
+  }
+}
+
+/** Picks a random partition of the given kind. In a small cluster, it may cut no links. */
 export function drawGrudge(kind: PartitionKind, nodes: readonly string[], random: Random): Grudge {
   switch (kind) {
     case "one":

@@ -13,7 +13,7 @@ import type { Random } from "../random/random.ts";
 import { type FaultKind, seconds } from "../vocabulary.ts";
 import type { AimedKind } from "./aimed-faults.ts";
 import type { SimulationConfig } from "./config.ts";
-import { NODE_SPECS, ONE_WAY_KINDS, PARTITION_KINDS } from "./fault-targets.ts";
+import { drawCuttingKind, NODE_SPECS, ONE_WAY_KINDS, PARTITION_KINDS } from "./fault-targets.ts";
 import { createScriptGenerator, listHealingOps } from "./script.ts";
 import type { FinalStage } from "./workload.ts";
 
@@ -121,14 +121,22 @@ export function listRandomFaults({
 function createRandomFaults(config: SimulationConfig): Generator[] {
   const stream = config.random.split("faults");
   return listRandomFaults(config).timed.map(({ kind, interval }) =>
-    toggleFault(kind, interval, kind === "partition" ? stream : stream.split(kind)),
+    toggleFault(config, kind, interval, kind === "partition" ? stream : stream.split(kind)),
   );
 }
 
 /** Starts a fault immediately, and then stops and restarts it after random delays. */
-function toggleFault(kind: TimedKind, meanInterval: Nanoseconds, random: Random): Generator {
+function toggleFault(
+  config: SimulationConfig,
+  kind: TimedKind,
+  meanInterval: Nanoseconds,
+  random: Random,
+): Generator {
   const f = NEMESIS_OPERATIONS[kind].start;
-  const starts = repeat((context) => ({ f, value: keyword(context.random.choice(VARIANTS[kind])) }));
+  const mustCutLink = kind === "partition" && config.maelstromCompat !== true;
+  const drawVariant = (stream: Random): string =>
+    mustCutLink ? drawCuttingKind(config.nodes.length, stream) : stream.choice(VARIANTS[kind]);
+  const starts = repeat((context) => ({ f, value: keyword(drawVariant(context.random)) }));
   const stops = repeat(() => createStopOp(kind));
   return nemesis(withRandom(random, staggerEndless(meanInterval, flipFlop(starts, stops))));
 }
