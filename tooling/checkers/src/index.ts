@@ -70,6 +70,7 @@ export { countServerBytes } from "./net/server-bytes.ts";
 export { CLIENT_TIMEOUT_NS } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";
 export { findLateRequest, findUnrequestedReplyType, isLateReplyTo } from "./node-faults/late-reply.ts";
+export { hasMalformedReply, RACE_REPORT_START } from "./node-faults/mistakes.ts";
 export { checkNodeFaults, type NodeFaultsAnalysis } from "./node-faults/node-faults.ts";
 export { readQuotedMessage } from "./node-faults/quoted-message.ts";
 export { latencies, okLatenciesMs, quantiles } from "./perf/perf.ts";

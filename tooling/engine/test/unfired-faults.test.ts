@@ -1,4 +1,4 @@
-/** A scripted fault that never fired is a warning, which names its line and leaves the verdict alone. */
+/** A scripted fault that never fired leaves a run without a verdict, and a warning names its line. */
 import { echo, message, type Node } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { inVirtualTime, parseTestArguments, type RunResult, runAndJudge } from "../src/index.ts";
@@ -34,7 +34,7 @@ async function run(
 
 function expectUnfired({ valid, findings }: RunResult, lines: readonly string[]): void {
   const headline = { id: "scripted-faults-unfired", params: { lines } };
-  expect(valid).toBe(true);
+  expect(valid).toBe("unknown");
   expect(findings).toMatchObject([
     { kind: "unfired-fault", severity: "warning", story: { phrases: { headline } } },
   ]);

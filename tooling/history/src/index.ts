@@ -50,6 +50,7 @@ export {
   SERVICES,
 } from "./model/address.ts";
 export { type Call, completeOpenCalls, followCalls, isMarkedFinal, pairCalls } from "./model/calls.ts";
+export { isValidErrorCode } from "./model/error-code.ts";
 export {
   type Disturbance,
   type Fate,
@@ -143,7 +144,7 @@ export type { SetupFailure } from "./setup-failure.ts";
 export { parseFileAndLine, parseStack, parseStackFrame, type StackFrame } from "./stack-frame.ts";
 export { decodeText, excerpt } from "./text.ts";
 export { NS_PER_MS, NS_PER_SECOND } from "./time.ts";
-export { isFailedAssertion } from "./trace/assertion.ts";
+export { isFailedAssertion, readFailedAssertion } from "./trace/assertion.ts";
 export type {
   BlockedHandler,
   ConcurrencyFault,

@@ -29,6 +29,8 @@ export interface RegisterHistory {
 /** The key given to the only register of a history without keys. */
 const IMPLICIT_KEY = 0;
 
+const KEYED_CAS = "[key [from to]]";
+
 const OBSERVED_NIL: RegisterEffect = { expected: null, written: undefined };
 
 /**
@@ -52,21 +54,25 @@ export function addImplicitKey(history: readonly Operation[]): readonly Operatio
  * Returns the registers in the order of their keys.
  *
  * @param isKeyed the result of `hasKeys`
- * @throws {MalformedOperationError} for a missing key, or a function other than read, write and cas
+ * @throws {MalformedOperationError} for a missing key, a cas without two values, or a function other than read, write and cas
  */
 export function splitByKey(history: readonly Operation[], isKeyed: boolean): readonly RegisterHistory[] {
   const keyless = isKeyed
     ? history.find(({ process, value }) => process !== "nemesis" && !isPair(value))
     : undefined;
-  if (keyless !== undefined) throw new MalformedOperationError(keyless, "[key value]");
+  if (keyless !== undefined)
+    throw new MalformedOperationError(keyless, keyless.f === "cas" ? KEYED_CAS : "[key value]");
 
   const registers = new Map<Identity, { readonly key: Datum; readonly ops: ClientRegisterOp[] }>();
   for (const { invocation, completion } of pairCalls(history)) {
     const end = completion ?? invocation;
-    const { f, value } = end.type === "ok" ? end : invocation;
+    const source = end.type === "ok" ? end : invocation;
+    const { f, value } = source;
     const [key = null, argument = null] = isKeyed && isVector(value) ? value : [IMPLICIT_KEY, value];
     const { ops } = getOrAdd(registers, identityOf(key), () => ({ key, ops: [] }));
 
+    if (f === "cas" && !isPair(argument))
+      throw new MalformedOperationError(source, isKeyed ? KEYED_CAS : `[from to] or ${KEYED_CAS}`);
     const requested = effectOf(f, argument);
     if (requested === null) throw new MalformedOperationError(invocation, "that of a read, a write or a cas");
     const effect = actualEffect(f, requested, end);

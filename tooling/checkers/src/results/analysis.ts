@@ -7,6 +7,7 @@ import type { KafkaAnalysis } from "../maelstrom/kafka.ts";
 import type { LinearizabilityAnalysis } from "../maelstrom/lin-kv.ts";
 import type { SpecificationAnalysis } from "../model/check-specification.ts";
 import type { ModelError } from "../model/model-error.ts";
+import type { MistakesAnalysis } from "../node-faults/mistakes.ts";
 import type { NodeFaultsAnalysis } from "../node-faults/node-faults.ts";
 import type { QueueAnalysis } from "../queue/delivery.ts";
 import type { MalformedOperationError } from "../run/malformed-operation.ts";
@@ -48,6 +49,7 @@ export type AnyAnalysis =
   | ExceptionsAnalysis
   | FinalPhaseAnalysis
   | MalformedAnalysis
+  | MistakesAnalysis
   | ModelErrorAnalysis
   | NodeFaultsAnalysis
   | StatsAnalysis;

@@ -1,10 +1,10 @@
 /**
- * Warns if a node's stderr contains reports from Go's race detector (`go build -race`). The reports are easy
- * to miss: the program keeps running, and nobody reads the logs of a valid run.
+ * Explains the reports of Go's race detector (`go build -race`) in a node's stderr.
  *
  * A report lists two accesses, each with a header and a stack. The goroutines' creation stacks follow.
  */
 
+import { RACE_REPORT_START } from "@gossip-glomers/checkers";
 import { groupBy, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
@@ -13,8 +13,6 @@ import { FRAME_FORMATS, findOwner } from "../logs/frames.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { LoggedAccess } from "../wording/phrases/concurrency.ts";
-
-const REPORT_START = "WARNING: DATA RACE";
 
 /** Matches the end of the two access stacks: a separator line, or the first goroutine creation stack. */
 const REPORT_END = /^(={18}$|Goroutine \d+ )/;
@@ -76,7 +74,7 @@ function parseReports(run: Run, node: string): readonly RaceReport[] {
   let openReport: RaceReport | null = null;
   let previousLine = "";
   for (const { at, line } of run.logs.get(node) ?? []) {
-    if (line === REPORT_START) {
+    if (line === RACE_REPORT_START) {
       openReport = { node, at, stacks: [] };
       reports.push(openReport);
     } else if (openReport !== null) {

@@ -5,6 +5,7 @@
  * without a reply timed out, and one with a reply got an error or a body that violates the schema.
  */
 
+import { hasMalformedReply } from "@gossip-glomers/checkers";
 import {
   bodyField,
   findLastExchange,
@@ -30,6 +31,7 @@ export function classifyFailure(run: Run, op: Operation): Failure | null {
   // Some workloads record a timeout as an error, and others as an exception.
   if (op.error instanceof Keyword && op.error.name === "net-timeout") return "timeout";
   if (op.exception === undefined) return null;
+  if (hasMalformedReply(op)) return "malformed-reply";
   const { request, reply } = findLastExchange(run, op);
   // A history of the real Maelstrom may not link an operation to its request.
   if (request === undefined) return classifyMaelstromException(op.exception.message);

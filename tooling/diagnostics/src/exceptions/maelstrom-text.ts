@@ -2,17 +2,16 @@
  * Reads the exception messages in a history that the real Maelstrom wrote (MAELSTROM.md 7.1 and 7.2).
  *
  * Such a history does not link operations to network messages, so only the exception text says why an
- * operation failed. The text is part of Maelstrom's file format, and only this file parses it. Our own
+ * operation failed. The text is part of Maelstrom's file format, and this file parses it. Our own
  * clients' exceptions begin with the same words, but we analyse our runs from the trace.
  */
 import { type ExactRecord, isExactRecord, readPrintedRecord } from "@gossip-glomers/history";
 import type { MaelstromViolation } from "../wording/phrases/triage.ts";
 
-export type MaelstromException = "timeout" | "error-reply" | "malformed-reply" | "other";
+export type MaelstromException = "timeout" | "error-reply" | "other";
 
 export function classifyMaelstromException(message: string): MaelstromException {
   if (message.startsWith("Client read timeout")) return "timeout";
-  if (message.startsWith("Malformed RPC response")) return "malformed-reply";
   return readQuotedReply(message) === null ? "other" : "error-reply";
 }
 

@@ -1,5 +1,5 @@
 /**
- * Warns of error replies whose code is missing, is not an integer, or is unknown to Maelstrom.
+ * Explains error replies whose code is missing, is not an integer, or is unknown to Maelstrom.
  *
  * An invalid code makes the operation's outcome indeterminate (MAELSTROM.md 7.3). Suppose a node rejects half
  * of all cas requests with the string code `"22"`. The checker must then accept almost any result, so a pass
@@ -11,6 +11,7 @@ import {
   clientRequests,
   findOutcome,
   isClient,
+  isValidErrorCode,
   Journal,
   printExactJson,
   type Run,
@@ -26,19 +27,13 @@ import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
-/** The codes that Maelstrom's protocol defines. */
-const MAELSTROM_CODES: ReadonlySet<number> = new Set([0, 1, 10, 11, 12, 13, 14, 20, 21, 22, 30]);
-
-/** Maelstrom reserves error codes 0 to 999. Nodes may define their own codes outside that range. */
-const MAX_RESERVED_CODE = 999;
-
 /** Limits a quoted code, so that it fits into a headline. */
 const MAX_QUOTED_WORDS = 3;
 
 /** Returns one warning per node that sent invalid error codes to clients. */
 export function explainInvalidErrorCodes(run: Run): readonly Finding[] {
   const replies = [...run.messages.values()].filter(
-    (message) => isErrorToClient(message) && !hasValidCode(message),
+    (message) => isErrorToClient(message) && !isValidErrorCode(bodyField(message, "code")),
   );
   const getNode = (reply: SendEvent) => senderOf(reply);
   const explain = (reply: SendEvent) => buildInvalidCodeCase(run, reply);
@@ -47,15 +42,6 @@ export function explainInvalidErrorCodes(run: Run): readonly Finding[] {
 
 function isErrorToClient(message: SendEvent): boolean {
   return isClient(message.dest) && !isClient(message.src) && typeOf(message) === "error";
-}
-
-function hasValidCode(reply: SendEvent): boolean {
-  const code = bodyField(reply, "code");
-  // Like Maelstrom, reject floats such as 11.0. A trace stores them as objects, so the type check catches
-  // them.
-  if (typeof code !== "number" && typeof code !== "bigint") return false;
-  const isReserved = code >= 0 && code <= MAX_RESERVED_CODE;
-  return !isReserved || MAELSTROM_CODES.has(Number(code));
 }
 
 function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {

@@ -51,8 +51,8 @@ interface DiagnoseOptions extends CheckOptions {
    * index the whole trace. Applies only to a complete, valid run with no failed operations.
    */
   readonly omitsCostlyWarnings?: boolean;
-  /** Lists the lines of the run's script whose faults never fired. */
-  readonly listUnfiredFaults?: () => readonly UnfiredFault[];
+  /** The lines of the run's script whose faults never fired. */
+  readonly unfiredFaults?: readonly UnfiredFault[];
 }
 
 /** Explains a verdict. It never changes the verdict's validity. */
@@ -92,13 +92,23 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     ...(hasMaelstromVerdict
       ? explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat))
       : []),
-    ...explainSafely(run, () => explainUnfiredFaults(run, options.listUnfiredFaults?.() ?? [])),
+    ...explainSafely(run, () => explainUnfiredFaults(run, options.unfiredFaults ?? [])),
     // Put the uncaught-error warning last, so that it tops the report only if there are no other findings.
     ...explainSafely(run, () => explainUncaughtErrors(run)),
-  ];
+  ].map(
+    (finding): Finding => (isFatalMistake(finding, verdict) ? { ...finding, severity: "error" } : finding),
+  );
   if (!options.isCutShort) return triage(run, findings);
   const proven = findings.filter((finding) => !needsEndOfRun(finding));
   return triage(run, proven, { isCutShort: true });
+}
+
+/** Whether a search's warning reports a mistake that has made the run invalid. */
+function isFatalMistake(finding: Finding, { parts }: RunVerdict): boolean {
+  const { valid, analysis } = parts.get("mistakes") ?? {};
+  if (valid !== false || analysis?.kind !== "mistakes") return false;
+  const name = getTraits(finding).isFailedAssertion ? "failed-assertion" : finding.kind;
+  return analysis.mistakes.some((mistake) => mistake === name);
 }
 
 function isFlawless({ history }: Run, { valid }: RunVerdict): boolean {

@@ -108,6 +108,8 @@ function findOversight(parts: RunVerdict["parts"]): Oversight | undefined {
       if (analysis.found.transactions.some(findAlteredStep)) return "altered-reply";
       if (analysis.violated?.violation.kind === "garbage-read") return "garbage-read";
       return analysis.violated?.violation.kind === "internal" ? "internal" : "transactions";
+    case "mistakes":
+      return "node-faults";
     case "counter":
     case "final-phase":
     case "kafka":

@@ -46,6 +46,9 @@ export function explainVerdict(
       return explainLinearizability(run, analysis);
     case "malformed-operation":
       return explainMalformedOperation(run, analysis.error);
+    case "mistakes":
+      // The searches in diagnose.ts explain these, because they also report the cases that prove nothing.
+      return [];
     case "model-error":
       return explainModelError(run, analysis.error);
     case "node-faults":
@@ -57,9 +60,8 @@ export function explainVerdict(
     case "specification":
       return explainSpecification(run, analysis);
     case "stats":
-      // Downgrade to a warning if the verdict is valid. A history without a trace can be valid even if one
-      // kind of operation never succeeded.
-      return explainStats(run, analysis, valid === true ? "warning" : "error");
+      // A history without a trace is not invalid merely because one kind of operation never succeeded.
+      return explainStats(run, analysis, valid === false ? "error" : "warning");
     case "transactions":
       return explainTransactions(run, analysis, valid);
     case "uncheckable":

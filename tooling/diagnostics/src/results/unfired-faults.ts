@@ -1,4 +1,4 @@
-/** Warns about the lines of a script whose faults never fired. The engine finds them, because it reads scripts. */
+/** Explains the lines of a script whose faults never fired. The engine finds them, because it reads scripts. */
 import { type CrashPoint, isExactRecord, type Run } from "@gossip-glomers/history";
 import { type Finding, plainFinding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

@@ -69,7 +69,7 @@ function addExceptions(
   if (first === undefined) return findings;
   const isRestated = (finding: Finding) => exceptions.some((exception) => restates(finding, exception));
   const kept = findings.filter((finding) => finding.severity === "error" || !isRestated(finding));
-  const hasFailed = findings.some(
+  const hasFailed = [first, ...findings].some(
     (finding) => finding.severity === "error" || (isCutShort && isStormFinding(finding)),
   );
   if (!hasFailed) return [...exceptions, ...kept];
@@ -264,7 +264,7 @@ function sharesEvidence(cause: Finding, { operations, messages }: Finding): bool
 function isLessTellingThan(run: Run, finding: Finding, anomalies: readonly Finding[]): boolean {
   // Put a data race last, because it may be unrelated to the anomalies and must not hide them. Reports still
   // mention the race.
-  if (finding.kind === "data-race") return anomalies.length > 0;
+  if (getTraits(finding).question === "data-race") return anomalies.length > 0;
   if (finding.kind === "late-reply") {
     // A late reply cannot have caused an earlier anomaly.
     const repliedAt = finding.at ?? 0;

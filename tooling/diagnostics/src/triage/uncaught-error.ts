@@ -14,6 +14,7 @@ import {
   isFailedAssertion,
   Journal,
   type Run,
+  readFailedAssertion,
   type SendEvent,
   type ThrownException,
 } from "@gossip-glomers/history";
@@ -103,8 +104,8 @@ export function hasUncaughtError(run: Run, node: string): boolean {
 function readUncaughtError(entry: LogEntry): readonly UncaughtError[] {
   const { line, exception, thrown } = entry;
   if (thrown !== undefined && exception !== undefined) return [{ ...entry, error: exception }];
-  const message = UNCAUGHT.exec(line)?.[1];
-  if (message === undefined) return [];
+  const message = UNCAUGHT.exec(line)?.[1] ?? readFailedAssertion(entry);
+  if (message === null) return [];
   const frame = exception?.frame ?? null;
   return [{ ...entry, error: { message, frame, isInProject: frame !== null, excerpt: [line] } }];
 }

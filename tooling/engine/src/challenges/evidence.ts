@@ -9,7 +9,7 @@ import type { Interference } from "./attempts/attempt.ts";
 import { listRequirements, type Part } from "./challenges.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
-import { type ExtraTestVerdict, hasMalformedReply, judgeExtraTest } from "./judge-extra-test.ts";
+import { type ExtraTestVerdict, judgeExtraTest } from "./judge-extra-test.ts";
 import { examineLoad, excuseStart, type LoadEvidence } from "./machine-load.ts";
 import { exceedsBudget } from "./message-budget.ts";
 import {
@@ -125,8 +125,6 @@ export function examineRun(
   if (judged.fatalMistake !== undefined) {
     return { ...measured, problem: PROBLEMS_BY_MISTAKE[judged.fatalMistake], hasEndedEarly: true };
   }
-  if (!hasFailed(status) && hasMalformedReply(judged.findings))
-    return { ...measured, problem: "malformed reply" };
   if (measured.problem !== null) return measured;
 
   const ignored = kind === "extra" ? null : findIgnoredRequests(judged.run);
@@ -174,9 +172,7 @@ function isNodesFault(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed") return outcome.isNodesFault === true;
   const { status, findings, fatalMistake } = outcome.judged;
   if (fatalMistake !== undefined || status === "crashed" || hasEndedInStorm(outcome)) return true;
-  // An invalid run is blamed on the node only if the errors behind the verdict prove a bug. An unrelated
-  // malformed reply is not enough.
-  return status === "invalid" ? findings.some(provesBug) : hasMalformedReply(findings);
+  return status === "invalid" && findings.some(provesBug);
 }
 
 export function provesBug(finding: Finding): boolean {

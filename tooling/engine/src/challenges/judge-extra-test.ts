@@ -41,7 +41,7 @@ export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraT
     return isStale && pollsSeqKvInSetup(outcome.events) ? "waits for seq-kv" : "failed";
   }
   const { judged } = outcome;
-  if (judged.fatalMistake !== undefined || hasMalformedReply(judged.findings)) return "failed";
+  if (judged.fatalMistake !== undefined) return "failed";
   if (options.slowMs.size > 0 && mayFailFromTimeouts(judged)) return "too slow";
   if (judged.status === "crashed") return "failed";
   // If the run ended early, assume that a message storm stopped it. The only other possible cause is a user
@@ -56,14 +56,6 @@ export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraT
     return "waits for seq-kv";
   }
   return !hasStorm && lacksOnlySuccess(judged) && hasAnsweredRequest(judged.run) ? "too short" : "failed";
-}
-
-/**
- * A malformed reply violates the challenge's protocol, although Maelstrom only counts the operation as
- * indeterminate.
- */
-export function hasMalformedReply(findings: readonly Finding[]): boolean {
-  return findings.some(({ kind }) => kind === "malformed-reply");
 }
 
 /**

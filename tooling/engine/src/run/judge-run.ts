@@ -42,7 +42,7 @@ interface Circumstances {
   readonly isBareHistory?: boolean;
   /** Whether the run was stopped before its end. */
   readonly isCutShort?: boolean;
-  /** The header of the trace, for a warning about its script. Omit it if the test crashed. */
+  /** The header of the trace, to check that its scripted faults fired. Omit it if the test crashed. */
   readonly header?: TraceHeader | undefined;
   readonly monitor?: SearchMonitor;
   /** See `RunConfig`. */
@@ -62,15 +62,18 @@ interface Judgement {
 /** @throws {WorkloadError} if the workload's own code is at fault */
 export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumstances): Judgement {
   const options = { ...checks, lateness: milliseconds(run.machineLoad?.latestMs ?? 0) };
-  const verdict = runCheckers(run, workload, options);
-  const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
   const { header, isCutShort } = checks;
+  // In a run that was cut short, a fault might have fired later.
+  const unfiredFaults = header === undefined || isCutShort ? [] : listUnfiredLines(run, header, workload);
+  const verdict = runCheckers(run, workload, {
+    ...options,
+    unfiredLines: unfiredFaults.map(({ line }) => line),
+  });
+  const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
   const explained = diagnose(withReplies(run, workload), verdict, {
     ...options,
     isUnknownToMaelstrom,
-    // In a run that was cut short, a fault might have fired later.
-    listUnfiredFaults: () =>
-      header === undefined || isCutShort ? [] : listUnfiredLines(run, header, workload),
+    unfiredFaults,
   });
   return {
     valid: verdict.valid,
@@ -82,7 +85,11 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
   };
 }
 
-function runCheckers(run: Run, workload: Workload, checks: Checks & Circumstances): RunVerdict {
+function runCheckers(
+  run: Run,
+  workload: Workload,
+  checks: Checks & Circumstances & { readonly unfiredLines: readonly string[] },
+): RunVerdict {
   const { isAnswer, isRefusal } = workload;
   const isScripted = checks.hasScriptedOperations === true;
   const hasScriptedFaults = isScripted && hasFaults(run);

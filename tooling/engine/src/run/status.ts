@@ -1,6 +1,6 @@
 /** Decides how a run has ended. Exit codes, JSON, JUnit and the text of reports all derive from its status. */
 import type { Validity } from "@gossip-glomers/checkers";
-import type { Run } from "@gossip-glomers/history";
+import type { DatumRecord, Run } from "@gossip-glomers/history";
 
 /**
  * `crashed` means that the run could not finish, or that a node exited by itself. Maelstrom gives no verdict
@@ -23,6 +23,11 @@ type Outcome =
 
 export function getStatus(outcome: Outcome): Status {
   return outcome.kind === "crashed" ? "crashed" : outcome.judged.status;
+}
+
+/** Whether a fault in the run's script never fired. Such a run is never valid. */
+export function hasUnfiredFault({ results }: { readonly results: DatumRecord }): boolean {
+  return results.script !== undefined;
 }
 
 /** A run whose status is `unknown` has neither failed nor passed. */

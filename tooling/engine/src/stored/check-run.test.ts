@@ -129,3 +129,43 @@ describe("a history of logs", () => {
     expect(workload).not.toContain(":time");
   });
 });
+
+test("a history in which no operation succeeded is unknown", () => {
+  const timeout = call("write", "1").replace(":ok", ":info");
+  expect(check([timeout]).valid).toBe("unknown");
+  expect(check([call("read", "nil"), timeout]).valid).toBe(true);
+});
+
+test.each(['["a" 1 2]', '["a" 2]'])("a cas of %s is an input error that names the right form", (value) => {
+  expect(() => check([call("write", '["a" 1]'), call("cas", value)])).toThrow("[key [from to]]");
+});
+
+describe("a run's folder", () => {
+  function checkFolder(contents: Readonly<Record<string, string>>): CheckedRun {
+    const texts = new Map(Object.entries(contents).map(([name, text]) => [`run/${name}`, text]));
+    const files: Files = {
+      read: (path) => new TextEncoder().encode(texts.get(path)),
+      isFile: (path) => texts.has(path),
+      list(folder) {
+        const paths = [...texts.keys()].filter((path) => path.startsWith(`${folder}/`));
+        return paths.length === 0
+          ? null
+          : paths.map((path) => path.slice(folder.length + 1).replace(/\/.*/, ""));
+      },
+    };
+    return checkRun("run", NO_OVERRIDES, files);
+  }
+
+  test("from Jepsen is unknown if its registers seem to start at 0", () => {
+    const history = [call("read", "nil", "0"), call("write", "1")].join("\n");
+    expect(checkFolder({ "history.edn": history, "results.edn": "{:valid? true}" }).valid).toBe("unknown");
+  });
+
+  test.each([
+    ["unknown", "1", "unknown"],
+    ["invalid if its history is", "2", false],
+  ])("for which Maelstrom stored no results is %s", (_, read, valid) => {
+    const history = [call("write", "1"), call("read", "nil", read)].join("\n");
+    expect(checkFolder({ "history.edn": history, "node-logs/n0.log": "exiting" }).valid).toBe(valid);
+  });
+});

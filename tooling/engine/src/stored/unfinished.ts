@@ -13,6 +13,7 @@ import {
   summarizeException,
 } from "@gossip-glomers/diagnostics";
 import { lazily, type Run, type StoredRun, type TestCrash } from "@gossip-glomers/history";
+import type { RunLog } from "@gossip-glomers/maelstrom";
 
 export interface Unfinished {
   /** Whether the test itself crashed, as opposed to being stopped from outside. */
@@ -58,6 +59,23 @@ export function detectUnfinished(stored: StoredRun, run: Run, crash: TestCrash |
     why: "the test crashed",
     findings: [plainFinding("test-crashed", "error", content)],
   };
+}
+
+/**
+ * Whether Maelstrom stored a history, but never checked it. That happens if a node has exited, and only
+ * jepsen.log would say so.
+ */
+export function lacksMaelstromsResults(
+  { trace, results, journal, nodeLogs }: StoredRun,
+  log: RunLog | null,
+): boolean {
+  const isMaelstroms = trace === null && (journal !== null || nodeLogs.size > 0);
+  return isMaelstroms && results === null && log?.stage !== "analysing";
+}
+
+export function explainMissingResults(): Finding {
+  const because = [phrase("maelstrom-stored-no-results")];
+  return plainFinding("interrupted", "warning", { headline: phrase("run-incomplete"), because });
 }
 
 export function stoppedEarly(why: string, content: PlainContent): Unfinished {

@@ -9,7 +9,6 @@ import {
   decide,
   type Evidence,
   findNextRun,
-  hasMalformedReply,
   isAdvisory,
   type PlannedRun,
   planRuns,
@@ -56,7 +55,7 @@ export async function gradeStep(
   if (shortResponse === null) return null;
   let latest: GradedRun = { run: shortRun, response: shortResponse };
   let warning = findWarning(shortResponse);
-  if (describeProblem(shortResponse) !== null) return { failure: explainFailure(latest), warning };
+  if (describeFailure(shortResponse) !== null) return { failure: explainFailure(latest), warning };
 
   const part = getPart(step);
   const plan = planRuns(part);
@@ -73,7 +72,7 @@ export async function gradeStep(
       if (response === null) return null;
       latest = { run, response };
       warning ??= findWarning(response);
-      const advice = isAdvisory(planned.name) ? describeProblem(response) : null;
+      const advice = isAdvisory(planned.name) ? describeFailure(response) : null;
       if (advice !== null) warning ??= { headline: advice, because: planned.difference ?? "" };
       // A stopped run, such as an endless loop, returns no evidence, so count it as a crash.
       const facts = response.evidence ?? {
@@ -96,18 +95,11 @@ export async function gradeStep(
 function explainFailure(graded: GradedRun, verdict?: Verdict): StepGrade["failure"] {
   const violation = verdict?.violation;
   if (violation) return { ...graded, headline: violation.headline, because: violation.because };
-  const headline = describeProblem(graded.response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
+  const headline = describeFailure(graded.response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
   const cause = explainViolatedLimit(graded.response)?.because ?? "";
   const [close] = verdict === undefined ? [] : describeCloseVerdict(verdict);
   const because = close === undefined ? cause : `${cause} ${close.headline} ${close.cause}`.trim();
   return { ...graded, headline, because };
-}
-
-function describeProblem(response: RunResponse): string | null {
-  const warnings = response.kind === "finished" && response.data.valid === true ? response.data.findings : [];
-  return (
-    warnings.find((finding) => hasMalformedReply([finding]))?.story.headline ?? describeFailure(response)
-  );
 }
 
 /** Says in one sentence why a run does not pass. Returns null if it passes. */

@@ -47,7 +47,9 @@ export function renderVerdict(
   if (leadsWithError(valid, findings)) return renderLead(status, first.story, findings, style);
   const warnings = findings.length === 1 ? "a warning" : `${findings.length} warnings`;
   // Short reports omit later warnings, but must still say why there is no verdict.
-  const reason = findings.find((finding) => getTraits(finding).absence === "read");
+  const reason = findings.find(
+    (finding) => getTraits(finding).absence === "read" || finding.kind === "unfired-fault",
+  );
   const hasLaterReason = valid === "unknown" && reason !== undefined && reason !== first;
   return [
     renderStatusLine(status, `${escapeControls(summary)}, with ${warnings}.`, style),

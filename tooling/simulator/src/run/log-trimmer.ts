@@ -2,7 +2,7 @@
  * Bounds the node logs in a trace, which is held in memory. Once the size limit is reached, only the latest
  * lines of a verbose node are kept. They are added to the trace when the node exits or the run ends.
  */
-import { getOrAdd, isFailedAssertion, type ThrownException } from "@gossip-glomers/history";
+import { getOrAdd, readFailedAssertion, type ThrownException } from "@gossip-glomers/history";
 
 const MEGABYTE = 2 ** 20;
 
@@ -52,15 +52,14 @@ export class LogTrimmer {
     const log = getOrAdd(this.#logs, node, () => new NodeLog());
     log.printedBytes += this.#measure(line);
     this.#printedBytes += this.#measure(line);
-    const isFirstAssertion =
-      thrown !== undefined && !this.#hasWrittenAssertion && isFailedAssertion(thrown.message);
+    const isFirstAssertion = !this.#hasWrittenAssertion && readFailedAssertion({ line, thrown }) !== null;
     if (isFirstAssertion) this.#hasWrittenAssertion = true;
     if (this.#printedBytes <= this.#maxBytes || log.printedBytes <= KEPT_BYTES_PER_END) {
       this.#write(node, line, thrown);
       return false;
     }
     // Never trim the first failed assertion, because it fails a test. Its other lines are still buffered.
-    if (isFirstAssertion) this.#write(node, line, { ...thrown, lineCount: 1 });
+    if (isFirstAssertion) this.#write(node, line, thrown && { ...thrown, lineCount: 1 });
     log.tail.push(line);
     log.tailBytes += this.#measure(line);
     while (log.tailBytes > KEPT_BYTES_PER_END && log.tail.length > 1) {

@@ -234,10 +234,10 @@ describe("checking one run", () => {
     });
   });
 
-  test("sets agrees to null without a stored verdict", async () => {
+  test("gives no verdict on a run that Maelstrom aborted, and sets agrees to null", async () => {
     const { code, out } = await check(["defects/echo--exits-3"], {}, true);
-    expect(code).toBe(exitCode.valid);
-    expect(JSON.parse(out)).toMatchObject({ valid: true, agrees: null, differences: [] });
+    expect(code).toBe(exitCode.unknown);
+    expect(JSON.parse(out)).toMatchObject({ valid: "unknown", agrees: null, differences: [] });
   });
 
   test("warns that times are missing if there is only a history.txt", async () => {
@@ -311,7 +311,10 @@ describe("a history file", () => {
     expect((await checkFile("run/history.edn", REGISTER)).code).toBe(exitCode.invalid);
     expect((await check(["run"], {}, false, store)).code).toBe(exitCode.invalid);
     await checkFile("data/bad/1.edn", REGISTER);
-    await checkFile("data/2.json", '[{"type":"invoke","process":0,"f":"write","value":1}]');
+    await checkFile(
+      "data/2.json",
+      JSON.stringify(["invoke", "ok"].map((type) => ({ type, process: 0, f: "write", value: 1 }))),
+    );
     writeFileSync(join(store, "data/deps.edn"), "{:paths []}");
     const { out } = await check(["data"], {}, false, store);
     expect(out).toMatch(/data\/2\.json +lin-kv +VALID [\s\S]*data\/bad\/1\.edn +lin-kv +INVALID/);
@@ -330,10 +333,10 @@ describe("a history file", () => {
     expect(lines.filter((line) => line.includes('"kind":"op"'))).toHaveLength(4);
   });
 
-  test("in which nothing succeeded is valid, with a warning", async () => {
+  test("in which nothing succeeded is unknown, with a warning", async () => {
     const text = REGISTER.replaceAll(":type :ok", ":type :fail");
     const { code, out } = await checkFile("register.edn", text);
-    expect(code).toBe(exitCode.valid);
+    expect(code).toBe(exitCode.unknown);
     expect(out).toMatch(regex`WARNING {2}${phrase("never-succeeded", { type: "write", attemptCount: 1 })}`);
     expect(out).toMatch(regex`warning {2}${phrase("never-succeeded", { type: "read", attemptCount: 1 })}`);
   });

@@ -162,7 +162,7 @@ const command = defineCommand({
 In a project from glomers new, -w defaults to the project's workload, unless you pass --bin.
 
 Exit codes:
-  0 all runs were valid   1 a run was invalid   2 a run was unknown   254 bad arguments
+  0 no run failed   1 a run was invalid   2 a run was unknown   254 bad arguments
   255 a run crashed, or a node exited`,
   async read(line): Promise<SweepOptions & { readonly program: ChosenProgram }> {
     const { reader, programArgs } = line;

@@ -2,9 +2,9 @@
 import { resolve } from "node:path";
 import {
   buildRepeatCommand,
+  hasUnfiredFault,
   OptionError,
   parseTestArguments,
-  type RunOutcome,
   type TestOptions,
   type Workload,
 } from "@gossip-glomers/engine";
@@ -71,7 +71,10 @@ export async function exploreAndReport(
   const baseline = await runTest(scenario, { signal });
   const hasCrashed = baseline.outcome.kind === "crashed";
   const advice = adviseLateStart(baseline);
-  if (hasCrashed || advice !== null || exitCodeForOutcome(baseline.outcome) === exitCode.unknown) {
+  // A fault that did not fire in the default order may still fire in another.
+  const isTooShort =
+    exitCodeForOutcome(baseline.outcome) === exitCode.unknown && !hasUnfiredFault(baseline.outcome);
+  if (hasCrashed || advice !== null || isTooShort) {
     printRun(baseline, storeRun(baseline, storage), context);
     if (advice !== null) output.print(`\n${advice}`);
     return exitCodeForOutcome(baseline.outcome);
@@ -97,8 +100,8 @@ export async function exploreAndReport(
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));
   if (result.failure === null) {
-    for (const warning of warnOfUnfiredFaults(baseline.outcome)) output.print(warning);
-    return interruption.cause?.code ?? exitCode.valid;
+    if (!result.hasFiredFaults) printRun(baseline, storeRun(baseline, storage), context);
+    return interruption.cause?.code ?? (result.hasFiredFaults ? exitCode.valid : exitCode.unknown);
   }
   const failure = { ...scenario, subject: guest, again, ...result.failure };
 
@@ -115,13 +118,6 @@ export async function exploreAndReport(
   return interruption.cause?.code ?? exitCodeForOutcome(shrunk.outcome);
 }
 
-/** Names the order, because a kill that waits for an event may still fire in another one. */
-function warnOfUnfiredFaults(baseline: RunOutcome): readonly string[] {
-  if (baseline.kind === "crashed") return [];
-  const unfired = baseline.judged.findings.filter(({ kind }) => kind === "unfired-fault");
-  return unfired.map(({ summary }) => `WARNING  In the usual order: ${summary}`);
-}
-
 function assertNoMessageFaults(options: TestOptions): void {
   const fault = getScript(options).faults.find(({ verb }) => ["lose", "delay", "repeat"].includes(verb));
   if (fault !== undefined)
@@ -131,7 +127,7 @@ function assertNoMessageFaults(options: TestOptions): void {
 }
 
 export function describeResult(
-  { states, runs, deviations, failure }: ExploreResult<unknown>,
+  { states, runs, deviations, failure }: Omit<ExploreResult<unknown>, "hasFiredFaults">,
   elapsedSeconds: number,
 ): string {
   const effort = `${states} states in ${runs} runs, ${elapsedSeconds.toFixed(1)} s`;

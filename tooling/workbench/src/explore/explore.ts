@@ -8,7 +8,7 @@
  * A run is pruned when it reaches a state that was visited before, since its successors are already covered.
  */
 
-import { hasEndedInStorm, type RunOutcome, type TestOptions } from "@gossip-glomers/engine";
+import { hasEndedInStorm, hasUnfiredFault, type RunOutcome, type TestOptions } from "@gossip-glomers/engine";
 import { seconds } from "@gossip-glomers/simulator";
 import { failureCause } from "../run/cause.ts";
 import type { ExploreLimits, ExploreProgress, ExploreResult } from "../run/guest-jobs.ts";
@@ -47,23 +47,25 @@ export async function explore<Run extends FinishedRun>(
   const states = new StateSet();
   const queue: (readonly number[])[] = [[]];
   let runs = 0;
+  let hasFiredFaults = false;
   // The loop also visits the schedules that it appends.
   for (const choices of queue) {
     const deviations = choices.filter((choice) => choice > 0).length - 1;
     onProgress({ states: states.count, runs });
     if (runs > 0 && (signal.aborted || performance.now() > deadline))
-      return { states: states.count, runs, deviations, failure: null };
+      return { states: states.count, runs, deviations, hasFiredFaults, failure: null };
     const schedule = new Schedule(choices, bounds, states);
     const result = await runSchedule(schedule, target);
     runs += 1;
+    hasFiredFaults ||= !schedule.isPruned && !hasUnfiredFault(result.outcome);
     if (!schedule.isPruned && hasFailed(result, choices))
-      return { states: states.count, runs, deviations, failure: result };
+      return { states: states.count, runs, deviations, hasFiredFaults, failure: result };
     for (const { step, choices: count } of schedule.branches) {
       const defaults = Array.from({ length: step - choices.length }, () => 0);
       for (let other = 1; other < count; other += 1) queue.push([...choices, ...defaults, other]);
     }
   }
-  return { states: states.count, runs, deviations: Number.POSITIVE_INFINITY, failure: null };
+  return { states: states.count, runs, deviations: Number.POSITIVE_INFINITY, hasFiredFaults, failure: null };
 }
 
 async function runSchedule<Run>(schedule: Schedule, target: ExploreTarget<Run>): Promise<Run> {

@@ -65,6 +65,8 @@ export interface ExploreProgress {
 export interface ExploreResult<Run> extends ExploreProgress {
   /** All schedules with at most this many deviations were tried. Infinity if the search was exhaustive. */
   readonly deviations: number;
+  /** Whether all scripted faults fired in some schedule. */
+  readonly hasFiredFaults: boolean;
   /** Null if no schedule failed. */
   readonly failure: Run | null;
 }

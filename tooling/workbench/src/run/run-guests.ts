@@ -65,7 +65,12 @@ export async function exploreGuests(
   });
   // If the worker exceeded a limit, we stopped it before it could report its totals. Use its last progress
   // report instead, and add one for the unfinished run.
-  const effort = exploration ?? { states: latest.states, runs: latest.runs + 1, deviations: 0 };
+  const effort = exploration ?? {
+    states: latest.states,
+    runs: latest.runs + 1,
+    deviations: 0,
+    hasFiredFaults: false,
+  };
   return { ...effort, failure: run };
 }
 

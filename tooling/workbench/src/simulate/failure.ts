@@ -3,7 +3,7 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { describeOptionWarnings, getTraits, render } from "@gossip-glomers/diagnostics";
+import { describeOptionWarnings, render } from "@gossip-glomers/diagnostics";
 import { hasOperations, shellQuote } from "@gossip-glomers/engine";
 import { type RunCode, runOfEvents } from "@gossip-glomers/history";
 import {
@@ -21,7 +21,7 @@ import { failureCause } from "../run/cause.ts";
 import { isExcused } from "../run/real-modules.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { recordException, saveCode, saveSendingFiles } from "../run/save-code.ts";
+import { saveCode, saveSendingFiles } from "../run/save-code.ts";
 import { readCodeFile } from "../store/code-file.ts";
 import { WORKLOAD_PLACEHOLDER } from "./plan.ts";
 
@@ -37,8 +37,7 @@ interface Notes {
 export async function createSimulationError(result: CompletedRun, notes: Notes = {}): Promise<Error> {
   const folder = tryToStore(result);
   if (folder !== null) await saveCode(result, folder, new AbortController().signal);
-  const stored = folder !== null && result.subject.kind === "guest" ? readCodeFile(folder) : null;
-  const code = (await recordAssertion(result)) ?? stored;
+  const code = folder !== null && result.subject.kind === "guest" ? readCodeFile(folder) : null;
   const [headline, ...evidence] = explainFailure(result, code);
   const paragraphs = [headline, notes.lead, ...evidence, notes.closing, describeSeed(result, folder)];
   const text = paragraphs.filter((paragraph) => paragraph !== undefined && paragraph !== "").join("\n\n");
@@ -62,15 +61,6 @@ export function appendSeed(error: unknown, result: CompletedRun): unknown {
   // Update the stack's copy of the message too, because Node's test runner prints only the stack.
   if (stack !== undefined && message !== "") error.stack = stack.replace(message, () => extended);
   return error;
-}
-
-/** A valid run stores no listing, so record the code that led to its failed assertion. */
-async function recordAssertion(result: CompletedRun): Promise<RunCode | null> {
-  if (result.outcome.kind === "crashed") return null;
-  const { status, run, findings } = result.outcome.judged;
-  const [first] = findings;
-  if (status !== "valid" || first === undefined || !getTraits(first).isFailedAssertion) return null;
-  return recordException(result, run, first, new AbortController().signal);
 }
 
 function explainFailure({ outcome }: CompletedRun, code: RunCode | null): readonly string[] {

@@ -37,8 +37,8 @@ const OPTION_NAMES: readonly (keyof Options)[] = [
   "signal",
 ];
 
-/** The flags of `glomers test` that `simulate` ignores, and what to do instead. */
-const IGNORED_FLAGS: ReadonlyMap<string, string> = new Map([
+/** The flags of `glomers test` that `simulate` cannot use, and what to do instead. */
+const UNSUPPORTED_FLAGS: ReadonlyMap<string, string> = new Map([
   ["--seed", "To choose the seeds, pass a list, such as seeds: [9]."],
   ["--test-count", "To set the number of runs, pass a number, such as seeds: 50."],
   ["--store", "A failed run is stored in the temporary directory."],
@@ -50,8 +50,6 @@ export interface Plan {
   readonly workload: Workload;
   readonly seeds: readonly number[];
   readonly swarm: Swarm;
-  /** A sentence for each flag in `options` that has no effect. */
-  readonly notes: readonly string[];
 }
 
 /** @param file - the module's path, or null for a function */
@@ -60,23 +58,21 @@ export function planRuns(file: string | null, options: Options): Plan {
   const workload = resolveWorkload(options.workload);
   const range = toSweepRange(file, options);
   assertValidLoad(range);
+  assertSupportedFlags(range);
   const swarm = new Swarm(range, workload);
   // Every seed has the same subject, which includes the variables of `--env`.
   const { subject } = swarm.draw(0);
   if (file !== null && (subject.file !== file || subject.build !== undefined)) {
     throw new TypeError("options cannot contain --module or --build. Pass the module as the first argument.");
   }
-  return { subject, workload, seeds: listSeeds(options), swarm, notes: noteIgnoredFlags(range) };
+  return { subject, workload, seeds: listSeeds(options), swarm };
 }
 
-/** These flags are no error, because tests that contain them have always run. */
-function noteIgnoredFlags({ testArguments }: SweepRange): readonly string[] {
-  const notes: string[] = [];
-  for (const [flag, advice] of IGNORED_FLAGS) {
+function assertSupportedFlags({ testArguments }: SweepRange): void {
+  for (const [flag, advice] of UNSUPPORTED_FLAGS) {
     const isGiven = testArguments.some((word) => word === flag || word.startsWith(`${flag}=`));
-    if (isGiven) notes.push(`simulate ignores ${flag} in options. ${advice}`);
+    if (isGiven) throw new TypeError(`options cannot contain ${flag}. ${advice}`);
   }
-  return notes;
 }
 
 /**

@@ -1,7 +1,6 @@
 /** Classifies the runs of a sweep, and decides which of them are reported. */
 
 import { getStatus, type RunOutcome, readReportedMetrics, type Workload } from "@gossip-glomers/engine";
-import type { Nanoseconds } from "@gossip-glomers/history";
 import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
 import { addPowerLossWarning } from "../run/real-modules.ts";
@@ -39,19 +38,11 @@ export class SweepResults {
   /** The warnings of valid runs, by kind. */
   readonly warnings = new Map<string, SweepWarning>();
   readonly #maxFailures: number;
-  /**
-   * Runs that are invalid only because an operation never succeeded. Faults or bad luck could be the reason,
-   * so `settleUnavailableRuns` decides their status at the end.
-   */
-  readonly #unavailable: { readonly seed: number; readonly duration: Nanoseconds }[] = [];
+  readonly #unavailableSeeds: number[] = [];
   #firstUnavailable: CompletedRun | null = null;
 
   constructor(maxFailures: number) {
     this.#maxFailures = maxFailures;
-  }
-
-  get unavailableCount(): number {
-    return this.#unavailable.length;
   }
 
   /** @param again - the command that repeats the run */
@@ -66,7 +57,8 @@ export class SweepResults {
     const cause = sweepFailureCause(outcome);
     if (outcome.kind === "judged" && isMerelyUnavailable(outcome)) {
       this.#firstUnavailable ??= run;
-      this.#unavailable.push({ seed: run.seed, duration: outcome.judged.duration });
+      this.#unavailableSeeds.push(run.seed);
+      this.tally.add("unavailable", new Map(), outcome.judged.duration);
       return "discard";
     }
 
@@ -90,20 +82,19 @@ export class SweepResults {
   }
 
   /**
-   * Adds the unavailable runs to the tally, after all runs have finished. They count as valid if any other
-   * run was valid or failed differently. Otherwise the node probably never works, so they count as invalid.
+   * Call this after the last run. Faults or bad luck can make a correct node unavailable, so such runs neither
+   * pass nor fail. But if no run was valid or failed differently, the node probably never works, and they fail.
    *
-   * @returns null if the runs count as valid. Otherwise, the first unavailable run and the other runs' seeds.
+   * @returns null unless the runs fail. Otherwise, the first unavailable run and the other runs' seeds.
    */
   async settleUnavailableRuns(
     signal: AbortSignal,
   ): Promise<{ readonly first: CompletedRun; readonly otherSeeds: readonly number[] } | null> {
     const areExcused = this.tally.count("valid") > 0 || this.tally.failures > 0;
-    const failed = areExcused ? null : this.#firstUnavailable;
-    const first = failed && (await excuseRealIo(failed, { signal }));
-    const status = first === null ? "valid" : getStatus(first.outcome);
-    for (const { duration } of this.#unavailable) this.tally.add(status, new Map(), duration);
-    return first && { first, otherSeeds: this.#unavailable.slice(1).map(({ seed }) => seed) };
+    if (areExcused || this.#firstUnavailable === null) return null;
+    const first = await excuseRealIo(this.#firstUnavailable, { signal });
+    this.tally.countUnavailableAs(getStatus(first.outcome));
+    return { first, otherSeeds: this.#unavailableSeeds.slice(1) };
   }
 
   #addWarnings(headlines: ReadonlyMap<string, string>, again: string): void {

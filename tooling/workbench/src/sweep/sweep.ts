@@ -148,9 +148,7 @@ export async function runSweep(
     else if ("outcome" in result) record(result);
     else results.addPassed(result, result.again);
     if (shouldStop()) return;
-    showProgress(() =>
-      sweepProgressLine(tally, seeds.length, performance.now() - start, results.unavailableCount),
-    );
+    showProgress(() => sweepProgressLine(tally, seeds.length, performance.now() - start));
   });
 
   output.status(null);
@@ -163,8 +161,7 @@ export async function runSweep(
     print(first, folder);
   }
   output.print(sweepSummary(tally, performance.now() - start, output.colours));
-  const excusedCount = unavailable === null ? results.unavailableCount : 0;
-  const service = serviceText(tally, survival.listDeadlySettings(), excusedCount);
+  const service = serviceText(tally, survival.listDeadlySettings());
   if (service !== "") output.print(`\n${service}`);
   if (shortEndingCount > 0) output.print(`\n${shortEndingsText(shortEndingCount, options.recoverySeconds)}`);
   const seedsLeft = seeds.length - tally.runs;

@@ -1,7 +1,7 @@
-import type { Status } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { exitCode } from "../cli/exit-code.ts";
 import {
+  type SweepStatus,
   serviceText,
   shortEndingsText,
   stopText,
@@ -13,7 +13,7 @@ import {
 
 const HOUR = 3.6e12;
 
-function createTally(...runs: readonly (readonly [status: Status, messages: number])[]): Tally {
+function createTally(...runs: readonly (readonly [status: SweepStatus, messages: number])[]): Tally {
   const tally = new Tally();
   for (const [status, messages] of runs)
     tally.add(status, new Map([["msgs/op", messages] as const]), HOUR / 4);
@@ -40,8 +40,8 @@ test.each([
   expect(createTally(...statuses.map((status) => [status, 0] as const)).code).toBe(worst);
 });
 
-test("progress includes the runs whose verdict waits for the end of the sweep", () => {
-  expect(sweepProgressLine(createTally(["valid", 1]), 20, 1000, 2)).toBe(
+test("unavailable runs are not counted as valid", () => {
+  expect(sweepProgressLine(createTally(["valid", 1], ["unavailable", 1], ["unavailable", 1]), 20, 1000)).toBe(
     "3 of 20 seeds   3.0 runs/s   1 valid, 0 invalid, 0 unknown, 2 unavailable",
   );
 });
@@ -72,8 +72,8 @@ test("runs that ended early are counted, with the option that runs them in full"
 });
 
 test("valid runs in which an operation never succeeded are counted", () => {
-  expect(serviceText(new Tally(), [], 3)).toBe(
-    "In 3 of the valid runs, one type of operation never succeeded, which faults or bad luck can explain.",
+  expect(serviceText(createTally(["unavailable", 0], ["unavailable", 0]), [])).toBe(
+    "In 2 unavailable runs, one type of operation never succeeded, which faults or bad luck can explain.",
   );
 });
 

@@ -25,8 +25,11 @@ import type { SettingRecord } from "./network-survival.ts";
 /** Ordered from best to worst. */
 const STATUSES: readonly Status[] = ["valid", "unknown", "invalid", "crashed"];
 
+/** An unavailable run is invalid only because too few operations succeeded. */
+export type SweepStatus = Status | "unavailable";
+
 export class Tally {
-  readonly #counts = new Map<Status, number>();
+  readonly #counts = new Map<SweepStatus, number>();
   readonly #figures = new Map<ReportedMetricName, number[]>();
   #virtualTime: Nanoseconds = 0;
   #duringFaults: SuccessCount = { attempted: 0, succeeded: 0 };
@@ -35,7 +38,7 @@ export class Tally {
   /**
    * Counts a run. Keeps its metrics only if it is valid, because a broken run says nothing about efficiency.
    */
-  add(status: Status, figures: ReportedMetrics, duration: Nanoseconds): void {
+  add(status: SweepStatus, figures: ReportedMetrics, duration: Nanoseconds): void {
     this.#counts.set(status, this.count(status) + 1);
     this.#virtualTime += duration;
     if (status !== "valid") return;
@@ -44,6 +47,11 @@ export class Tally {
       if (values === undefined) this.#figures.set(name, [value]);
       else values.push(value);
     }
+  }
+
+  countUnavailableAs(status: Status): void {
+    this.#counts.set(status, this.count(status) + this.count("unavailable"));
+    this.#counts.delete("unavailable");
   }
 
   addService(service: Service): void {
@@ -62,7 +70,7 @@ export class Tally {
     return this.#deadRuns;
   }
 
-  count(status: Status): number {
+  count(status: SweepStatus): number {
     return this.#counts.get(status) ?? 0;
   }
 
@@ -80,10 +88,11 @@ export class Tally {
     return exitCode[STATUSES.findLast((status) => this.count(status) > 0) ?? "valid"];
   }
 
-  /** For example `1999 valid, 1 invalid, 0 unknown`. Crashes are listed only if there were any. */
+  /** For example `1999 valid, 1 invalid, 0 unknown`. Other runs are listed only if there were any. */
   get countsText(): string {
-    const statuses: Status[] = ["valid", "invalid", "unknown"];
+    const statuses: SweepStatus[] = ["valid", "invalid", "unknown"];
     if (this.count("crashed") > 0) statuses.push("crashed");
+    if (this.count("unavailable") > 0) statuses.push("unavailable");
     return statuses.map((status) => `${this.count(status)} ${status}`).join(", ");
   }
 
@@ -117,24 +126,16 @@ export interface Spread {
   readonly max: string;
 }
 
-/**
- * Formats the progress line: `312 of 2000 seeds   18.2 runs/s   311 valid, 1 invalid, 0 unknown`
- *
- * @param unavailable - the number of finished runs that get their verdict only when the sweep ends
- */
-export function sweepProgressLine(tally: Tally, seeds: number, elapsedMs: number, unavailable = 0): string {
-  const runs = tally.runs + unavailable;
-  const counts = unavailable === 0 ? tally.countsText : `${tally.countsText}, ${unavailable} unavailable`;
-  return `${runs} of ${seeds} seeds   ${rateText(runs, elapsedMs)}   ${counts}`;
+/** Formats the progress line: `312 of 2000 seeds   18.2 runs/s   311 valid, 1 invalid, 0 unknown` */
+export function sweepProgressLine({ runs, countsText }: Tally, seeds: number, elapsedMs: number): string {
+  return `${runs} of ${seeds} seeds   ${rateText(runs, elapsedMs)}   ${countsText}`;
 }
 
 /**
  * Describes how often operations succeeded, to show how much the sweep tested. Empty if there were no faults
  * and no dead runs.
- *
- * @param excusedCount - the number of valid runs in which one operation type never succeeded
  */
-export function serviceText(tally: Tally, deadly: readonly SettingRecord[], excusedCount: number): string {
+export function serviceText(tally: Tally, deadly: readonly SettingRecord[]): string {
   const { attempted, succeeded } = tally.duringFaults;
   const lines: string[] = [];
   if (attempted > 0)
@@ -149,9 +150,10 @@ export function serviceText(tally: Tally, deadly: readonly SettingRecord[], excu
     for (const { setting, runs, deadRuns } of deadly)
       lines.push(`  with ${setting}: ${deadRuns} of ${runs} runs`);
   }
-  if (excusedCount > 0) {
+  const unavailable = tally.count("unavailable");
+  if (unavailable > 0) {
     lines.push(
-      `In ${excusedCount} of the valid runs, one type of operation never succeeded, which faults or bad luck can explain.`,
+      `In ${pluralize(unavailable, "unavailable run")}, one type of operation never succeeded, which faults or bad luck can explain.`,
     );
   }
   return lines.join("\n");

@@ -115,20 +115,20 @@ test("Vitest relates the test to the module's imports", async () => {
   expect(vitest).toMatchObject({ status: 1, stderr: expect.stringContaining("SimulationError") });
 });
 
-test("a stored run keeps its warning about an unfired fault, and its exit code", async () => {
+test("a run with an unfired fault has no verdict, also when it is stored", async () => {
   const folder = createLibraryProject({ "server.js": SERVER, "schedule.js": saveAfter(5) });
   const line = "0.5-0.6s kill n0 after send ad_ok";
   const live = await glomers(folder, "test", ...COUNTER, "--time-limit", "2", "--at", line);
-  expect(live).toMatchObject({ code: 0, out: expect.stringContaining(line) });
+  expect(live).toMatchObject({ code: 2, out: expect.stringContaining(line) });
   expect(await readFindings(folder)).toMatchObject([{ kind: "unfired-fault", severity: "warning" }]);
   expect(readFileSync(join(folder, "store/latest/page.html"), "utf8")).toContain(line);
 });
 
-test("explore warns of an unfired fault, and keeps its exit code", async () => {
+test("explore gives no verdict if a fault fires in no order", async () => {
   const folder = createLibraryProject({ "server.js": SERVER, "schedule.js": saveAfter(5) });
   const line = "0-0.1s kill n0 after send ad_ok";
   const script = toArguments(["0s n0 add 4", line, "1s n0 read"]);
   const command = "explore -w g-counter --module server.js --node-count 1".split(" ");
   const explored = await glomers(folder, ...command, ...script);
-  expect(explored).toMatchObject({ code: 0, out: expect.stringContaining(`"${line}" never fired`) });
+  expect(explored).toMatchObject({ code: 2, out: expect.stringContaining(`"${line}" never fired`) });
 });

@@ -5,9 +5,8 @@ import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { serviceText, Tally } from "../../src/sweep/tally.ts";
 import { glomers, useTempDirectories } from "../utils/glomers.ts";
-import { ANY_NUMBER, toPattern } from "../utils/wording.ts";
+import { toPattern } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -70,5 +69,5 @@ test("a type of operation that misses out in a run with few successes does not f
   const range = "--node-counts 1 --rate 4 --time-limit 2 --faults slow --seeds 12";
   const { code, out } = await run(path, `sweep ${STORE} ${range}`);
   expect(code).toBe(exitCode.valid);
-  expect(out).toMatch(toPattern(serviceText(new Tally(), [], ANY_NUMBER)));
+  expect(out).toMatch(/\d+ unavailable/);
 });

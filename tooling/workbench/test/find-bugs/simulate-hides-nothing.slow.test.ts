@@ -110,21 +110,11 @@ describe("warnings", () => {
     ]);
   });
 
-  test("a scripted fault that never fired is printed, and the callback can forbid it", async () => {
+  test("a scripted fault that fires with only some seeds is printed, and the test passes", async () => {
     const readStderr = captureStderr();
-    const options = { ...ECHO, script: "0.5-0.6s kill n0 after send eko_ok" };
-    await simulate(createEcho(""), options);
-    expect(readStderr()).toContain(options.script);
-    const strict = simulate(createEcho(""), options, (run) => expect(run.warnings).toEqual([]));
-    await expect(strict).rejects.toMatchObject({ actual: [expect.stringContaining(options.script)] });
-  });
-
-  test("--seed is reported as ignored, and changes no run", async () => {
-    const readStderr = captureStderr();
-    const seeds: number[] = [];
-    await simulate(createEcho(""), { ...ECHO, options: "--seed 9" }, ({ seed }) => void seeds.push(seed));
-    expect(seeds).toEqual([1]);
-    expect(readStderr()).toContain("ignores --seed");
+    const script = "0.5-0.6s cut n0";
+    await simulate(createEcho(""), { ...ECHO, nodes: [1, 2], seeds: 8, script });
+    expect(readStderr()).toContain(script);
   });
 
   test("a correct node under faults gets none", async () => {
@@ -180,4 +170,14 @@ test("TypeScript blames a misspelt option, and not the module's URL", () => {
   const tsc = join(import.meta.dirname, "../../../../node_modules/typescript/bin/tsc");
   const args = [tsc, "--noEmit", "--module", "nodenext", "--skipLibCheck", "typo.ts"];
   expect(spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" }).stdout).toContain("'seeds'");
+});
+
+test("a scripted fault that fires with no seed fails the test", async () => {
+  captureStderr();
+  const script = "0.5-0.6s kill n0 after send eko_ok";
+  await expect(simulate(createEcho(""), { ...ECHO, script })).rejects.toThrow(script);
+});
+
+test("--seed is rejected, because it would select no run", async () => {
+  await expect(simulate(createEcho(""), { ...ECHO, options: "--seed 9" })).rejects.toThrow("seeds: [9]");
 });
