@@ -1,10 +1,12 @@
 /** Reduces one run of a challenge to the facts that its verdict rests on. */
-import { type Finding, getTraits, isReasonForVerdict, isStormFinding } from "@gossip-glomers/diagnostics";
+import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
 import type { MachineLoad } from "@gossip-glomers/history";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import type { TestOptions } from "../options/resolved-options.ts";
 import type { JudgedRun, RunOutcome } from "../run/outcome.ts";
+import { provesBug } from "../run/proof.ts";
 import { getStatus, hasFailed, type Status } from "../run/status.ts";
+import { describeSuspension } from "../run/suspension.ts";
 import type { Interference } from "./attempts/attempt.ts";
 import { listRequirements, type Part } from "./challenges.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
@@ -83,6 +85,9 @@ const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: string } = {
  * problem.
  */
 export function withLoad(evidence: Evidence, outcome: RunOutcome, machineLoad: MachineLoad | null): Evidence {
+  const { run, status } = evidence;
+  if (status === "unknown" && describeSuspension(machineLoad) !== null)
+    return { run, status, problem: PROBLEMS_BY_STATUS.unknown, metrics: [], machineLoad };
   if (evidence.problem === null || machineLoad === null) return { ...evidence, machineLoad };
   if (outcome.kind === "crashed") return { ...evidence, machineLoad, excusingWait: excuseStart(machineLoad) };
   return { ...evidence, machineLoad, ...examineLoad(machineLoad, outcome.judged) };
@@ -125,7 +130,8 @@ export function examineRun(
   if (judged.fatalMistake !== undefined) {
     return { ...measured, problem: PROBLEMS_BY_MISTAKE[judged.fatalMistake], hasEndedEarly: true };
   }
-  if (measured.problem !== null) return measured;
+  // Maelstrom does not check the further requirements of a challenge's page.
+  if (measured.problem !== null || options.maelstromCompat) return measured;
 
   const ignored = kind === "extra" ? null : findIgnoredRequests(judged.run);
   const violation = findRequirementViolation(part, judged) ?? (planned.demandsAnswers ? ignored : null);
@@ -173,10 +179,6 @@ function isNodesFault(outcome: RunOutcome): boolean {
   const { status, findings, fatalMistake } = outcome.judged;
   if (fatalMistake !== undefined || status === "crashed" || hasEndedInStorm(outcome)) return true;
   return status === "invalid" && findings.some(provesBug);
-}
-
-export function provesBug(finding: Finding): boolean {
-  return isReasonForVerdict(finding) && !getTraits(finding).mayBeDueToLoad;
 }
 
 /**

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
+import { CLIENT_TIMEOUT_MS } from "../run/suspension.ts";
 import { hasDemand, PARTS } from "./challenges.ts";
 import { listExtraTests } from "./extra-tests.ts";
-import { CLIENT_TIMEOUT_MS } from "./machine-load.ts";
 
 const parse = (args: readonly string[]) => parseTestArguments([...args, "--bin", "any"]);
 

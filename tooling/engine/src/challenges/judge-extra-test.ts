@@ -14,6 +14,7 @@ import {
 } from "@gossip-glomers/history";
 import type { TestOptions } from "../options/resolved-options.ts";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
+import { isWrongAnswer } from "../run/proof.ts";
 import { hasFailed } from "../run/status.ts";
 import { isNodesFault } from "../run/unsupported-calls.ts";
 import { isOnlyLateAcrossPartitions } from "./consecutive-partitions.ts";
@@ -51,6 +52,7 @@ export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraT
   if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
   if (
     isStale &&
+    !judged.findings.some(isWrongAnswer) &&
     (hasStorm || pollsSeqKv(judged) || pollsSeqKvUntilTimeout(judged) || waitsForSeqKvAtEnd(judged))
   ) {
     return "waits for seq-kv";

@@ -19,6 +19,7 @@ import {
   type Run,
 } from "@gossip-glomers/history";
 import type { RunResult } from "../run/outcome.ts";
+import { CLIENT_TIMEOUT_MS } from "../run/suspension.ts";
 import type { Requirement } from "./challenges.ts";
 import { type Metrics, toMilliseconds } from "./metrics.ts";
 
@@ -57,8 +58,6 @@ interface ExaminedRun extends Pick<RunResult, "valid" | "run"> {
  * sample covers Maelstrom and all its nodes.
  */
 export const ANY_NODE = "*";
-
-export const CLIENT_TIMEOUT_MS = 5000;
 
 /**
  * Ignore CPU waits below this fraction of a timeout. We use a fixed fraction, because we cannot know how

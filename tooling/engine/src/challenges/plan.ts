@@ -33,24 +33,20 @@ export interface PlannedRun extends Omit<ExtraTest, "name" | "changes"> {
   readonly endsAtFatalMistake?: boolean;
   /** Set if this run uses real time while the rest of the plan uses virtual time. */
   readonly clock?: "real";
-  /** If set, skip this run unless a node used a file or a socket in another run. */
-  readonly needsIo?: boolean;
 }
-
-export type ProcessRunNeed = "always" | "after I/O";
 
 interface PlanOptions {
   /** Plans only Maelstrom's own test, without extra tests or a final phase. */
   readonly isOfficialOnly?: boolean;
   readonly isRealTime?: boolean;
-  /** Says when to confirm a virtual-time pass by also running real processes. The default is never. */
-  readonly processRun?: ProcessRunNeed | undefined;
+  /** Whether to confirm a virtual-time pass by also running real processes. */
+  readonly hasProcessRun?: boolean | undefined;
 }
 
 /** Returns a part's runs, in the order in which their results are considered. */
 export function planRuns(
   part: Part,
-  { isOfficialOnly = false, isRealTime = false, processRun }: PlanOptions = {},
+  { isOfficialOnly = false, isRealTime = false, hasProcessRun = false }: PlanOptions = {},
 ): readonly PlannedRun[] {
   const maelstromRun: PlannedRun = {
     name: "official",
@@ -83,7 +79,7 @@ export function planRuns(
   const runs = isHealthy ? [...extraTests, official] : [...extraTests, official, followUp];
   if (isRealTime) return runs.map((run) => withoutNeedlessWaits(run, part));
   const virtualRuns = runs.map((run) => withStaggeredStart(run, part));
-  return processRun === undefined ? virtualRuns : [...virtualRuns, planProcessRun(part, processRun)];
+  return hasProcessRun ? [...virtualRuns, planProcessRun(part)] : virtualRuns;
 }
 
 /**
@@ -109,7 +105,7 @@ export function listOfficialArguments(part: Part, isRealTime = false): readonly 
 }
 
 /** Plans a run with real processes, because virtual time's shims may accept what the real runtime rejects. */
-function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
+function planProcessRun(part: Part): PlannedRun {
   return {
     ...describeProcessRun(part),
     name: "process",
@@ -117,7 +113,6 @@ function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
     difference: "The same program passed its tests in virtual time.",
     endsAtFatalMistake: true,
     clock: "real",
-    needsIo: need === "after I/O",
   };
 }
 

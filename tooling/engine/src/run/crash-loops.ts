@@ -21,7 +21,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import type { SimulationConfig } from "@gossip-glomers/simulator";
-import { CLIENT_TIMEOUT_MS } from "../challenges/machine-load.ts";
+import { CLIENT_TIMEOUT_MS } from "./suspension.ts";
 import { type RetryLoop, WaitingLoops } from "./waiting-loops.ts";
 
 const CRASH_CODE = 13;

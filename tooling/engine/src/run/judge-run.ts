@@ -3,10 +3,11 @@
  * only on the run's events, the workload and the `Checks` options.
  */
 import { judge, type RunVerdict, type SearchMonitor, type Validity } from "@gossip-glomers/checkers";
-import { diagnose, type Finding } from "@gossip-glomers/diagnostics";
+import { diagnose, type Finding, phrase, plainFinding } from "@gossip-glomers/diagnostics";
 import {
   type DatumRecord,
   hasFaults,
+  keyword,
   type Operation,
   type Run,
   type TraceHeader,
@@ -17,6 +18,8 @@ import { listUnfiredLines } from "../script/unfired-faults.ts";
 import { computePatience } from "../workloads/final-phase.ts";
 import { workloadNames } from "../workloads/names.ts";
 import type { Workload } from "../workloads/workload.ts";
+import { isWrongAnswer } from "./proof.ts";
+import { describeSuspension, hasNodeExited } from "./suspension.ts";
 
 /** The options of a test that its verdict depends on. */
 export interface Checks {
@@ -75,6 +78,18 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
     isUnknownToMaelstrom,
     unfiredFaults,
   });
+  const suspension = describeSuspension(run.machineLoad);
+  if (suspension !== null && !hasNodeExited(run) && !explained.findings.some(isWrongAnswer)) {
+    const headline = phrase("run-interrupted", { text: suspension });
+    const { findings: _, ...parts } = explained.datum;
+    const datum = { ...parts, "valid?": keyword("unknown") };
+    return {
+      valid: "unknown",
+      verdict,
+      datum,
+      findings: [plainFinding("interrupted", "warning", { headline })],
+    };
+  }
   return {
     valid: verdict.valid,
     verdict,

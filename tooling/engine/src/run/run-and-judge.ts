@@ -27,6 +27,7 @@ import { BudgetMeter } from "./simulation-budget.ts";
 import { buildSimulationConfig, getWorkload, type RunConfig } from "./simulation-config.ts";
 import { decideStatus, hasFailed } from "./status.ts";
 import { StormLimit } from "./storm-limit.ts";
+import { describeSuspension } from "./suspension.ts";
 import { findUnsupportedCall } from "./unsupported-calls.ts";
 import { maySendWallTime } from "./wall-clock-day.ts";
 
@@ -181,7 +182,8 @@ export async function judgeRecording(
   const shared = given.mayShareState === true ? detectSharedState(recorded, given.options.nodes) : null;
   if (shared !== null) return createCrashedOutcome(recorded, shared);
   const config = stopReason === null ? given : { ...given, signal: AbortSignal.abort(stopReason) };
-  if (crash !== null) {
+  // A setup that timed out during a suspension is no crash. `judgeRun` gives such a run no verdict.
+  if (crash !== null && (crash.isNodesFault || describeSuspension(config.machineLoad?.()) === null)) {
     const run = runOfEvents(recorded);
     const day = wallClockDay && maySendWallTime(run) ? wallClockDay : undefined;
     if (crash.hasSetupFailed !== true) {

@@ -1,6 +1,7 @@
 /** Decides how a run has ended. Exit codes, JSON, JUnit and the text of reports all derive from its status. */
 import type { Validity } from "@gossip-glomers/checkers";
 import type { DatumRecord, Run } from "@gossip-glomers/history";
+import { hasNodeExited } from "./suspension.ts";
 
 /**
  * `crashed` means that the run could not finish, or that a node exited by itself. Maelstrom gives no verdict
@@ -8,9 +9,8 @@ import type { DatumRecord, Run } from "@gossip-glomers/history";
  */
 export type Status = "valid" | "invalid" | "unknown" | "crashed";
 
-export function decideStatus(valid: Validity, { nodeFaults }: Run): Status {
-  if (nodeFaults.some(({ fault }) => fault.fault === "exited")) return "crashed";
-  return toStatus(valid);
+export function decideStatus(valid: Validity, run: Run): Status {
+  return hasNodeExited(run) ? "crashed" : toStatus(valid);
 }
 
 export function toStatus(valid: Validity): Status {

@@ -9,7 +9,7 @@ import {
   txnRwRegister,
   uniqueIds,
 } from "@gossip-glomers/protocol";
-import { CLIENT_TIMEOUT_MS } from "../../src/challenges/machine-load.ts";
+import { CLIENT_TIMEOUT_MS } from "../../src/run/suspension.ts";
 
 export const OCCASIONS = ["at its first request", "at every request", "at each refill"] as const;
 /** The schedules isolate both n0 and n1, so each is tested on both sides of a partition. */

@@ -9,7 +9,6 @@ export interface ChallengesOptions extends ProgramRequest {
   readonly save: boolean;
   readonly changed: boolean;
   readonly watch: boolean;
-  readonly official: boolean;
   /** Arguments of `glomers test` that are added to every run. */
   readonly testArguments: readonly string[];
   readonly verbose: boolean;
@@ -21,6 +20,6 @@ export interface ChallengesOptions extends ProgramRequest {
 /**
  * Whether the run includes the extra tests and uses the default options. Only then does a pass fully count.
  */
-export function isFullTest({ official, testArguments }: ChallengesOptions): boolean {
-  return !official && testArguments.length === 0;
+export function isFullTest({ testArguments }: ChallengesOptions): boolean {
+  return testArguments.length === 0;
 }

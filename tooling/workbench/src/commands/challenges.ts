@@ -50,10 +50,9 @@ import { watchAndRepeat } from "../watch/watch.ts";
 export const challenges = defineCommand({
   description:
     "Tests your program against the Gossip Glomers challenges and their official limits. Searches this folder " +
-    "for each part's program. If you name a program with --module or --bin, it is remembered. In a folder without code, tests the bundled solutions, which " +
-    "must also meet stricter targets.\n" +
+    "for each part's program. If you name a program with --module or --bin, it is remembered.\n" +
     "Each part has an official test: the Maelstrom command that Fly.io publishes. Extra tests run first, and force " +
-    "situations that the official test may miss, such as a badly timed partition.\n" +
+    "situations that the official test may miss, such as a badly timed partition. --maelstrom-compat runs only the official test.\n" +
     "In virtual time the clock is simulated and skips every wait. In real time the nodes are ordinary processes.\n" +
     "Arguments after -- are passed to your program.",
   usage: "[parts...] [options] [-- ARGUMENTS]",
@@ -100,17 +99,13 @@ export const challenges = defineCommand({
     env: envOption,
     solutions: flag({
       flags: "--solutions",
-      description: "test the bundled solutions instead of the code in this folder",
+      description:
+        "test the bundled solutions instead of the code in this folder; they must also meet stricter targets",
     }),
     virtual: flag({
       flags: "--virtual",
       description:
         "use only virtual time: never fall back to real time, and do not recheck a pass in real time",
-    }),
-    official: flag({
-      flags: "--official",
-      description:
-        "run only the official test, without the extra tests or the final phase (the requests that glomers adds at the end of a test)",
     }),
     jobs: option({
       flags: "--jobs <n>",
@@ -193,9 +188,7 @@ Exit codes:
     const table = await createProgramTable(options, context);
     const assignments = table === null ? [] : listAssignments(table);
     const subjects = assignments.map(({ program }) => program.subject);
-    // Treat a rerun in watch mode as if it had `--watch`. Otherwise, if the user deleted the node, the rerun
-    // would test the bundled solutions and pass.
-    assertOptionsApply({ ...options, watch: options.watch || context.watch !== undefined }, subjects);
+    assertOptionsApply(options, subjects);
     if (options.list) return printList(options, table, context);
     if (table === null) return runTable(await createSolutionTable(options, context), options, context);
     if (options.watch) {

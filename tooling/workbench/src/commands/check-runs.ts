@@ -41,7 +41,8 @@ const EXIT_CODES_BY_SEVERITY: readonly ExitCode[] = [
 ];
 
 /**
- * Returns the worst exit code of all runs. Each run gets the code that `test` would give it.
+ * Returns the worst exit code of all runs. Each run gets the code that `test` would give it, or 1 if it
+ * broke a requirement or limit of its challenge.
  *
  * @param findSizeError - called before each run is read. Returns an error message if the run is too large.
  */
@@ -94,6 +95,8 @@ export async function checkCommand(
     const { run } = checked;
     for (const { problem } of checked.refusals) addNote(problem);
     if (!isIncidental) codes.add(exitCode[run.status]);
+    // A valid run can still fail its challenge.
+    if (run.part?.finding) codes.add(exitCode.invalid);
     if (json) {
       const result = checkToJson(run);
       jsonTexts.push(printExactJson(isSingleRun ? result : { directory: name, ...result }));

@@ -58,7 +58,8 @@ export const check = defineCommand({
   glomers check -w ./lock.ts history.edn     check it against your own model; see glomers workloads
 
 Exit codes (of the worst run, if there are several):
-  0 valid   1 invalid   2 unknown   254 bad arguments, or a run cannot be read   255 the test crashed`,
+  0 valid   1 invalid, or it failed its challenge   2 unknown
+  254 bad arguments, or a run cannot be read   255 the test crashed`,
   read: ({ operands, values: { page, json, ...settings } }): CheckOptions => ({
     paths: operands,
     settings,

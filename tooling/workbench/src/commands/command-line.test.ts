@@ -536,7 +536,6 @@ describe("maelstrom challenges", () => {
     expect(maelstromChallenges).toEqual({
       ids: ["1", "5a", "5b", "5c", "5c+f"],
       isExplicit: true,
-      hasParts: true,
       solutions: false,
       list: false,
       jobs: 2,

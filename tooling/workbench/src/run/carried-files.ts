@@ -55,14 +55,19 @@ export function listCandidateFiles({
       const namesNode = isNodeFolder || entry.name.split(/[\W_]/).some((word) => nodes.includes(word));
       if (entry.isDirectory() && (namesNode || depth < MAX_DEPTH)) search(path, depth + 1, namesNode);
       if (!entry.isFile() || (!namesNode && nodes.length > 1)) continue;
-      const stats = tryOrNull(() => lstatSync(path));
-      if (stats === null || (isFirstRun && stats.birthtimeMs > sinceMs)) continue;
-      if (Math.min(stats.atimeMs, stats.mtimeMs, stats.ctimeMs) > sinceMs) found.add(path);
+      if (mayCarryState(path, sinceMs, isFirstRun)) found.add(path);
     }
   }
 
   for (const folder of new Set(folders)) search(folder, 1, false);
   return [...found].slice(0, MAX_CANDIDATES);
+}
+
+/** Whether the file was both read and written since `sinceMs`. See `Search.isFirstRun`. */
+export function mayCarryState(path: string, sinceMs: number, isFirstRun: boolean): boolean {
+  const stats = tryOrNull(() => lstatSync(path));
+  if (stats === null || (isFirstRun && stats.birthtimeMs > sinceMs)) return false;
+  return Math.min(stats.atimeMs, stats.mtimeMs, stats.ctimeMs) > sinceMs;
 }
 
 /**

@@ -38,7 +38,9 @@ describe("an entry", () => {
     const home = createProject({ "source.mjs": ECHO, "prefix.txt": "" });
     const entry = { module: "~/echo.mjs", build: "cp ~/source.mjs ~/echo.mjs" };
     const folder = createProject({ "glomers.json": JSON.stringify({ parts: { "1–2": entry } }) });
-    expect((await glomersWithEnv({ HOME: home }, folder, "challenges", "1", "--official")).code).toBe(0);
+    expect((await glomersWithEnv({ HOME: home }, folder, "challenges", "1", "--maelstrom-compat")).code).toBe(
+      0,
+    );
   });
 
   it("that is missing is offered, and not guessed", async () => {

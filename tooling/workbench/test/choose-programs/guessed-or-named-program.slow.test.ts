@@ -36,12 +36,12 @@ describe("in a folder with code, challenges", () => {
       "echo-one.mjs": writeEcho("echo"),
       "echo-two.mjs": writeEcho("0"),
     });
-    const { code, err } = await glomers(path, "challenges", "1", "--official");
+    const { code, err } = await glomers(path, "challenges", "1", "--maelstrom-compat");
     const [first = "", second] = err.match(/(?<=^ {2}glomers ).*/gm) ?? [];
     expect([code, first, second]).toEqual([
       254,
-      "challenges 1 --official --module echo-one.mjs",
-      "challenges 1 --official --module echo-two.mjs",
+      "challenges 1 --maelstrom-compat --module echo-one.mjs",
+      "challenges 1 --maelstrom-compat --module echo-two.mjs",
     ]);
     expect((await glomers(path, ...splitShellWords(first))).code).toBe(0);
   });
@@ -187,16 +187,14 @@ describe("the solutions that come with glomers", () => {
     return { ...(await glomersInstalledIn(installation, path, ...args)), installation };
   }
 
-  it.each([["--virtual"], ["--solutions", "--virtual"]])(
-    "run beside code with %s, and are named",
-    async (...flags) => {
-      const path = createProject({ "main.py": 'print("init_ok")' });
-      const { out, installation } = await runInstalled(path, "challenges", "1", ...flags);
-      expect(out.split("\n")[0]).toBe(describeSolutions({ directory: path, installDirectory: installation }));
-      const { tests } = JSON.parse((await runInstalled(path, "challenges", "1", "--json", ...flags)).out);
-      expect(tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
-    },
-  );
+  it("run beside code with --solutions, and are named", async () => {
+    const path = createProject({ "main.py": 'print("init_ok")' });
+    const args = ["challenges", "1", "--solutions", "--virtual"];
+    const { out, installation } = await runInstalled(path, ...args);
+    expect(out.split("\n")[0]).toBe(describeSolutions({ directory: path, installDirectory: installation }));
+    const { tests } = JSON.parse((await runInstalled(path, ...args, "--json")).out);
+    expect(tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
+  });
 
   it.each([[["1"]], [[]]])(
     "do not replace a broken node under --virtual, for the parts %j",
@@ -251,41 +249,29 @@ describe("the solutions that come with glomers", () => {
     },
   );
 
-  it("run under --virtual in a folder whose only nodes are in a clone", async () => {
-    const { out } = await runInstalled(createProject(CLONE), "challenges", "1", "--virtual", "--json");
-    expect(JSON.parse(out).tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
-  });
+  describe.each(["challenges", "challenges 1", "challenges 1 --virtual", "maelstrom challenges"])(
+    "are not run by `%s`",
+    (command) => {
+      async function expectRefusal(path: string): Promise<void> {
+        const { code, err } = await runInstalled(path, ...command.split(" "));
+        expect([code, err]).toEqual([254, expect.stringContaining("--solutions")]);
+      }
 
-  it("run under --virtual in the folder that npm installed them in", async () => {
-    const bin = "lib/node_modules/glomers/dist/echo.js";
-    const path = createProject({ [bin]: '#!/usr/bin/env node\n"init_ok dest in_reply_to echo_ok"' });
-    chmodSync(join(path, bin), 0o755);
-    symlinkSync(bin, join(path, "glomers-echo"));
-    const { out } = await runInstalled(path, "challenges", "1", "--virtual", "--json");
-    expect(JSON.parse(out).tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
-  });
+      it.each<[string, Record<string, string>]>([
+        ["an empty folder", {}],
+        ["a folder with code in an unknown language", { "Main.hs": "main = pure ()" }],
+        ["a folder whose only nodes are in a clone", CLONE],
+      ])("in %s", (_, files) => expectRefusal(createProject(files)));
 
-  it("are still found in a clone if the folder has no other node", async () => {
-    const { out } = await runInstalled(createProject(CLONE), "challenges", "--list");
-    expect(out).toContain("clone/packages/echo/echo.mjs");
-  });
-
-  it("end with the command for a node that shows no sign of any part", async () => {
-    const path = createProject({ "main.py": '"init_ok dest in_reply_to"' });
-    const { out } = await runInstalled(path, "challenges", "--virtual");
-    expect(out).toMatch(/main\.py .*glomers challenges 1 --module main\.py\n$/);
-  });
-
-  it("do not run on Maelstrom beside code, unless they are asked for", async () => {
-    const { code, err } = await runInstalled(
-      createProject({ "main.py": "" }),
-      "maelstrom",
-      "challenges",
-      "1",
-    );
-    expect(err).toContain("--solutions");
-    expect(code).toBe(254);
-  });
+      it("in the folder that npm installed them in", async () => {
+        const bin = "lib/node_modules/glomers/dist/echo.js";
+        const path = createProject({ [bin]: '#!/usr/bin/env node\n"init_ok dest in_reply_to echo_ok"' });
+        chmodSync(join(path, bin), 0o755);
+        symlinkSync(bin, join(path, "glomers-echo"));
+        await expectRefusal(path);
+      });
+    },
+  );
 });
 
 it("test runs the only node in the folder, and its Again line names it", async () => {

@@ -53,7 +53,7 @@ it.each([
     regex`\n▶.*${phrase("step-malformed-reply", { node: ANY_WORD })}`,
   ],
   [
-    "3e --official",
+    "3e --maelstrom-compat",
     "leaf-clears-queue",
     "messages per operation; the limit is 20.",
     /n\d+ (?=.*n\d+).*"broadcast"/,

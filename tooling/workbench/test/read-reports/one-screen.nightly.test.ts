@@ -30,7 +30,7 @@ it("a shrunk run with endless gossip is folded to fit, and keeps the two message
 });
 
 it("a missed limit is a sentence with the measure first", async () => {
-  const { out, prose } = await run("challenges 3d --official", "flooding-broadcast.mjs");
+  const { out, prose } = await run("challenges 3d --maelstrom-compat", "flooding-broadcast.mjs");
   expect(prose).toMatch(/✗ 3d .*Median latency \d+ ms; the limit is 400 ms\./);
   expect(prose).toContain(render(phrase("followed-topology")));
   expect(prose).toContain(

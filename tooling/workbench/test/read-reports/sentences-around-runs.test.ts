@@ -5,14 +5,16 @@
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase, plainFinding } from "@gossip-glomers/diagnostics";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, it } from "vitest";
+import { writePartFile } from "../../src/store/part-file.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";
 import { fixture, glomers, glomersInstalledIn } from "../utils/glomers.ts";
 
 it("a pass leads to the next part", async () => {
-  const args = ["challenges", "1", "--official", "--module", fixture("servers.mjs")];
+  const args = ["challenges", "1", "--maelstrom-compat", "--module", fixture("servers.mjs")];
   expect((await glomers(createProject({}), ...args)).out).toMatch(/^Next is challenge 2, .*^To begin 2:$/ms);
 });
 
@@ -25,16 +27,44 @@ it("the stored run of a failed part names the part, and explains its numbers", a
   expect(out).toMatch(/^Numbers +"operation N" refers to entry N .*history\.edn/m);
 });
 
-it("the solutions say that they are simulated, and that the folder's node was not tested", async () => {
+it.each([
+  [
+    "a requirement that its valid run broke",
+    {
+      finding: plainFinding("disqualified", "error", {
+        headline: phrase("challenge-unmet", { text: "It waits." }),
+      }),
+    },
+    1,
+  ],
+  ["nothing in this run", { finding: null }, 0],
+])("check exits by what a part failed for: %s", async (_, fields, exitCode) => {
+  const folder = createProject({});
+  await glomers(folder, "test", ...ONE_ECHO, "--module", fixture("servers.mjs"));
+  const row = { challenge: "1", run: "smoke", outcome: "failed", shortfalls: ["it waits"] } as const;
+  writePartFile(join(folder, "store/latest"), { ...row, ...fields });
+  for (const paths of [["store/latest"], ["store/latest", "store/latest"]]) {
+    const { code, out } = await glomers(folder, "check", ...paths);
+    expect([code, out.includes("FAILED")]).toEqual([exitCode, exitCode === 1]);
+  }
+});
+
+it("the solutions say that they are simulated, and not the folder's node", async () => {
   const installation = createProject({
     "packages/echo/package.json": '{ "exports": "./server.mjs" }',
     "packages/echo/server.mjs": readFileSync(fixture("servers.mjs"), "utf8"),
   });
   const folder = createProject({ "main.py": '"init_ok dest in_reply_to"' });
-  const { out } = await glomersInstalledIn(installation, folder, "challenges", "--virtual", "--official");
+  const { out } = await glomersInstalledIn(
+    installation,
+    folder,
+    "challenges",
+    "--solutions",
+    "--virtual",
+    "--maelstrom-compat",
+  );
   expect(out).toMatch(/^Program {2}the solutions that come with glomers \(not your code\)$/m);
   expect(out).toContain("This is a simulation in virtual time");
-  expect(out).toContain("main.py was not tested. To test it: ");
 });
 
 it("valid runs are not shrunk, and `clean` says how many it deletes", async () => {

@@ -62,9 +62,12 @@ test("a sweep with --even-turns makes the run that its seed had in an older rele
 
 test("challenges passes --even-turns on to its runs", async () => {
   const { path } = createDirectory();
-  const args = ["--module", fixture("one-slot-outbox.mjs"), "--official", "--seed", "1"];
-  expect((await glomers(path, "challenges", "3b", ...args)).code).toBe(exitCode.invalid);
-  expect((await glomers(path, "challenges", "3b", ...args, "--even-turns")).code).toBe(exitCode.valid);
+  const args = ["challenges", "3b", "--module", fixture("one-slot-outbox.mjs"), "--maelstrom-compat"];
+  for (const flags of [[], ["--even-turns"]]) {
+    await glomers(path, ...args, ...flags, "--seed", "1");
+    const { options } = readTrace(join(path, "store/latest")).header;
+    expect(options["even-turns"] === true).toBe(flags.length > 0);
+  }
 });
 
 test("the command of an older release's run starts this copy, since that release lacks --even-turns", async () => {

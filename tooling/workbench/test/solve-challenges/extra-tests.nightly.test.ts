@@ -56,7 +56,6 @@ describe("a part fails", () => {
     ["3b", "hangs-late", regex`✗ 3b .* incorrect behaviour\n[^]*${silences}`],
     ["6b", "waits-for-service", /transactions through a service.*not totally available/s, /^(?!official)/],
     ["3c", "values-in-service", /values kept in a service\n/, /smoke/],
-    ["3c --official", "values-in-service", /✗ 3c .* values kept in a service$/m],
     ["4", "fails-on-missing-key", regex`incorrect behaviour\n[^]*${missingKey}`, /smoke/],
     ["4", "ignores-adds", regex`incorrect behaviour\n[^]*${ignoredAdd}`, /smoke/],
     [
@@ -80,8 +79,8 @@ describe("a part fails", () => {
     expect(code).toBe(1);
   });
 
-  it("only in the official test with --official", async () => {
-    const { out } = await run(directory.path, "challenges 3a --official --verbose", "unwritten");
+  it("only in the official test with --maelstrom-compat", async () => {
+    const { out } = await run(directory.path, "challenges 3a --maelstrom-compat --verbose", "unwritten");
     expect(out).toMatch(/✗ 3a .* incorrect behaviour$/m);
   });
 });
@@ -90,6 +89,7 @@ describe("a part passes", () => {
   it.each([
     ["3b", "no-retry", "needs no retries where there are no partitions"],
     ["3b", "values-in-service", "its page does not forbid"],
+    ["3c --maelstrom-compat", "values-in-service", "Maelstrom does not forbid"],
     ["3c", "paced", "keeps up with the official rate, but not with a burst"],
   ])("%s: %s, which %s", async (part, mode) => {
     expect((await run(directory.path, `challenges ${part}`, mode)).code).toBe(0);
@@ -99,7 +99,11 @@ describe("a part passes", () => {
     ["4", "polling", /warning in the extra test "stale reads": The nodes poll seq-kv/],
     ["4", "waits-in-init", /warning in the extra test "stale reads": The nodes poll seq-kv/],
     ["3a", "warms-up", /not tested: much of the first extra test and the extra test "contention"/],
-    ["3a --official", "no-retry", /not tested: the extra tests and the final phase, which --official skips/],
+    [
+      "3a --maelstrom-compat",
+      "no-retry",
+      /not tested: the extra tests and the final phase, which --maelstrom-compat skips/,
+    ],
     ["1", "slow-echo", /not tested: the full load, .* to 1\d of 50 operations/],
     [
       "3a",

@@ -97,9 +97,9 @@ it("a node that is not ready during the short runs gets the later ones too, and 
   expect(completed.map(({ verdict }) => verdict)).toEqual(["too short", "too short"]);
 });
 
-it("a node that hangs when Maelstrom's own run has no more to ask fails, but not with --official", async () => {
+it("a node that hangs when Maelstrom's own run has no more to ask fails, but not with --maelstrom-compat", async () => {
   expect((await run(directory.path, "challenges 3b --json", "hangs-late")).code).toBe(1);
-  expect((await run(directory.path, "challenges 3b --json --official", "hangs-late")).code).toBe(0);
+  expect((await run(directory.path, "challenges 3b --json --maelstrom-compat", "hangs-late")).code).toBe(0);
 });
 
 it("a run whose node exits has crashed, and no load can excuse that", async () => {

@@ -91,7 +91,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     await createNode(root, "echo");
     const ids = await createNode(root, "unique-ids", "-w", "unique-ids", "--empty");
     writeFileSync(join(ids, "server.ts"), "let let let\n");
-    const terminal = openTerminal(root, "glomers challenges 1 2 --watch --official");
+    const terminal = openTerminal(root, "glomers challenges 1 2 --watch --maelstrom-compat");
     expect(await terminal.waitForText(PROMPT_END)).toContain("Watching unique-ids/");
   });
 

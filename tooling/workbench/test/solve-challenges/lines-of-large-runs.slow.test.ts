@@ -47,7 +47,7 @@ createInterface({ input: process.stdin }).on("line", (line) => {
 async function runPart(part: string, source: string) {
   const { path } = createDirectory();
   writeFiles(path, { "node.mjs": source });
-  const command = `challenges ${part} --module node.mjs --official --virtual --seed 1 --json`;
+  const command = `challenges ${part} --module node.mjs --maelstrom-compat --virtual --seed 1 --json`;
   const { code, out } = await glomers(path, ...command.split(" "));
   const [{ findings, store }] = JSON.parse(out).tests;
   const { events } = readTrace(join(path, store));

@@ -38,7 +38,7 @@ test.each([
   ["hub.mjs --delay 100", true],
   ["hub.mjs --delay 450", false],
 ])("only a pass with room to spare is said to count: %s", async (program, hasRoom) => {
-  const out = await print("challenges 3d --official", program);
+  const out = await print("challenges 3d --maelstrom-compat", program);
   expect(out).toContain("1 part passed");
   expect(out.includes("This pass counts")).toBe(hasRoom);
   expect(out.includes("Maelstrom may decide otherwise")).toBe(!hasRoom);

@@ -87,16 +87,20 @@ it("a server whose nodes share a realm fails for an error that only Node's own t
   expect(code).toBe(1);
 });
 
-it.skipIf(!hasGo)(
-  "Go that uses a file must start as a process",
-  { timeout: GO_BUILD_TIMEOUT_MS },
-  async () => {
-    const folder = createProject({ "main.go": CREATES_FOLDER });
-    const { code, out } = await glomers(folder, "challenges", "2", "--module", "main.go", "--seed", "1");
-    expect(out).toContain("mkdir logs: file exists");
-    expect(code).toBe(1);
-  },
+const PANICS_NATIVELY = CREATES_FOLDER.replace('"log"', '"runtime"').replace(
+  /if err := os\.Mkdir[^}]*/,
+  'if runtime.GOOS != "js" { panic("only as a process") ',
 );
+
+it.skipIf(!hasGo).each([
+  ["uses a file", CREATES_FOLDER, "mkdir logs: file exists"],
+  ["uses no file", PANICS_NATIVELY, "only as a process"],
+])("Go that %s must start as a process", { timeout: GO_BUILD_TIMEOUT_MS }, async (_, source, error) => {
+  const folder = createProject({ "main.go": source });
+  const { code, out } = await glomers(folder, "challenges", "2", "--module", "main.go", "--seed", "1");
+  expect(out).toContain(error);
+  expect(code).toBe(1);
+});
 
 /**
  * This node writes only when run in a scratch folder. A write in virtual time would move the run to real

@@ -2,6 +2,7 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { CommandResult } from "@gossip-glomers/report/terminal";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { fixture, glomers, glomersInChild, spawnGlomers, useTempDirectories } from "../utils/glomers.ts";
 
@@ -44,8 +45,8 @@ describe.each([
   ];
   const run = (...options: string[]) => glomers(copySubtleNodes(), ...listArguments(...options));
 
-  it("fails if --official does, with or without shrinking", async () => {
-    expect((await run("--official", "--json")).code).toBe(officialCode);
+  it("fails if --maelstrom-compat does, with or without shrinking", async () => {
+    expect((await run("--maelstrom-compat", "--json")).code).toBe(officialCode);
     expect((await run()).code).toBe(code);
   });
 
@@ -109,7 +110,7 @@ describe.concurrent("in real time", () => {
       mode,
     );
 
-  it.each([["--official"], ["--jobs", "1"]])(
+  it.each([["--maelstrom-compat"], ["--jobs", "1"]])(
     "a crash late in the recovery fails the part: %s",
     async (...options) => {
       const { code, out } = await run(copySubtleNodes(), "crashes-when-idle", ...options);
@@ -137,10 +138,31 @@ describe.concurrent("in real time", () => {
     const path = copySubtleNodes();
     writeFileSync(join(path, "journal"), "777\n");
     const { code, out } = await run(path, "keeps-journal", "--jobs", jobs);
-    expect(out).toMatch(/did\s+not\s+recur\s+without\s+journal/);
-    expect(code).toBe(PASSED);
+    expect(out).toMatch(/did\s+not\s+recur.*may\s+have\s+left\s+\S*journal/s);
+    expect(code).toBe(NOT_JUDGED);
     expect(readFileSync(join(path, "journal"), "utf8")).toMatch(/^777\n/);
   });
+
+  it.each([{}, { "debug.log": "" }])(
+    "a log does not excuse a wrong answer that never recurs: %j",
+    async (files) => {
+      const wrongOnce = `appendFileSync("debug.log", "echo\\n");
+      if (body.type === "echo" && mkdirSync(process.env.MARKER, { recursive: true })) body.echo = "wrong";`;
+      const node = `import { appendFileSync, mkdirSync } from "node:fs";
+      import { createInterface } from "node:readline";
+      for await (const line of createInterface({ input: process.stdin })) {
+        const { src, dest, body } = JSON.parse(line);
+        ${wrongOnce}
+        const reply = { type: body.type + "_ok", in_reply_to: body.msg_id, echo: body.echo };
+        console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+      }`;
+      const env = { MARKER: join(createDirectory().path, "seen") };
+      const path = createProject({ ...files, "node.mjs": node });
+      expect((await glomersInChild(env, path, "challenges", "1", "--bin", "node node.mjs")).code).toBe(
+        FAILED,
+      );
+    },
+  );
 
   async function runWithTemporaryFile(mode: string) {
     const { path } = createDirectory();

@@ -173,6 +173,16 @@ describe("a correct node that awaits real I/O gets no verdict, and a message tha
   });
 });
 
+test.each(["test --seed 1 --node-count 1 --rate 1", "sweep --seeds 2"])(
+  "real I/O does not excuse a wrong answer in %s",
+  async (command) => {
+    const preamble = 'import { scrypt } from "node:crypto";';
+    const source = writeEchoServer('scrypt("a", "b", 8, () => {}); return { echo: "wrong" };', preamble);
+    const { code } = await runCommand(source, `${command} -w echo --time-limit 1`);
+    expect(code).toBe(exitCode.invalid);
+  },
+);
+
 test("a wrong node is invalid despite synchronous calls and a top-level await, and --json has the caveat", async () => {
   const preamble = `${USES_VM}
     import { pbkdf2Sync } from "node:crypto";

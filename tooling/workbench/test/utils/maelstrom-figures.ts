@@ -50,7 +50,7 @@ export function selectProgram(program: string): readonly string[] {
 }
 
 export async function measure(program: string, part: string, seed: number): Promise<Measurement> {
-  const args = [part, "--official", "--json", "--seed", String(seed), ...selectProgram(program)];
+  const args = [part, "--maelstrom-compat", "--json", "--seed", String(seed), ...selectProgram(program)];
   const { out } = await glomers(createTestDirectory().path, "challenges", ...args);
   return JSON.parse(out).tests[0];
 }

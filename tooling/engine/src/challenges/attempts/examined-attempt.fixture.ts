@@ -21,7 +21,7 @@ export interface Failure {
 export async function createFailure(failure: Failure): Promise<[Part, ExaminedAttempt]> {
   const { run = "smoke", events = [], finding = "exited", evidence, stallMs = 0 } = failure;
   const part = PARTS.find(({ id }) => id === "3c");
-  const planned = part && planRuns(part, { processRun: "always" }).find(({ name }) => name === run);
+  const planned = part && planRuns(part, { hasProcessRun: true }).find(({ name }) => name === run);
   const options = parseTestArguments(["-w", "echo", "--bin", "node", "--node-count", "2"]);
   const empty = await judgeRecording({ options, seed: 1 }, { events: [], crash: null, stopReason: null });
   if (part === undefined || planned === undefined || empty.kind === "crashed")
@@ -35,7 +35,7 @@ export async function createFailure(failure: Failure): Promise<[Part, ExaminedAt
     {
       planned,
       conditions: getFirstConditions("real"),
-      evidence: { run, status: "invalid", problem: "invalid", metrics: [], ...evidence },
+      evidence: { run, status: "invalid", problem: "invalid", metrics: [], machineLoad, ...evidence },
       run: { outcome, options, seed: 1, machineLoad },
     },
   ];

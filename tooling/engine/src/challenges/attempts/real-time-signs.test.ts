@@ -67,6 +67,17 @@ describe("a crash in the process run", () => {
   });
 });
 
+it("a suspended run is repeated even if it seems to pass, and is blamed on nothing else", async () => {
+  for (const problem of [null, "validity unknown"]) {
+    const signs = await read(
+      { evidence: { problem }, stallMs: 40_000 },
+      { overlap: "none", writtenFile: "log" },
+    );
+    expect(signs).toMatchObject({ hasFailed: true, wait: "the run was suspended for 40 s" });
+    expect(signs.writtenFile).toBeUndefined();
+  }
+});
+
 it("a wait does not excuse a crash in any other run", async () => {
   const crash = { evidence: { isProven: true }, events: sendTo("n1"), stallMs: 900 };
   expect(await read(crash, { overlap: "none" })).toMatchObject({ isProven: true, wait: undefined });

@@ -185,16 +185,15 @@ export function identifyQuestion({ challenge }: Part, { contenders }: NoChoice):
 }
 
 /**
- * Whether to run our bundled solutions. Returns false if the user might mean their own program, because they
- * could mistake our results for theirs.
+ * Whether the command is about solutions rather than the user's programs. Solutions run only on request,
+ * because users could mistake our results for theirs.
  */
 function meansSolutions(
-  request: ProgramRequest,
+  { solutions, hasParts, list }: ProgramRequest,
   parts: readonly Part[],
   folder: Folder,
   directory: string,
 ): boolean {
-  const { solutions, virtual, hasParts, list } = request;
   if (solutions) return true;
   if (folder.config !== null || findTemplateLanguage(directory) !== null) return false;
   if (isInOwnMonorepo(directory)) return false;
@@ -202,14 +201,8 @@ function meansSolutions(
   const isRemembered = folder.remembered.some(({ workload }) => workloads.includes(workload));
   if (isRemembered && (hasParts || list)) return false;
   if (isInWorkspace(directory)) return true;
-  const mayHaveProgram = hasParts ? folder.contents.hasCode : isRemembered || folder.contents.hasNodeCode;
-  if (!mayHaveProgram) return true;
-  if (!virtual) return false;
-  if (folder.contents.hasOnlyOurNodes && !isRemembered) return true;
-  // Existing scripts use `--virtual` to run our solutions, even in folders with unrelated code. Keep those
-  // scripts working: if no program fits a part, run the solutions without prompting.
-  const table = draftTable(parts, request, folder);
-  return listAssignments(table).length === 0 && listOpenQuestions(table).length === 0;
+  // A list runs nothing, so it can show the plain challenges in a folder without a program.
+  return list && !(hasParts ? folder.contents.hasCode : folder.contents.hasNodeCode);
 }
 
 function createUnassignedError(part: Part, choice: NoChoice, folder: Folder, context: Context): OptionError {

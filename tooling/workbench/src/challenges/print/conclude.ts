@@ -13,13 +13,9 @@ import { getCommandColumns, labelCommand, layOutCommand, layOutOffer } from "../
 import type { Context } from "../../cli/context.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../../cli/sweep-offer.ts";
 import { formatSubject } from "../../program/describe-program.ts";
-import { formatCommand } from "../../program/find/ask-for-program.ts";
-import { chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
-import { Folder } from "../../program/find/folder.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
-import { isInWorkspace } from "../assign/solutions.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import {
   findLastMissedPart,
@@ -38,7 +34,7 @@ import {
   renderSummary,
 } from "../course/render-course.ts";
 import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
-import { getGoal, getTestArguments, getWorkload, listNodes } from "../part-options.ts";
+import { getTestArguments, getWorkload, listNodes } from "../part-options.ts";
 import type { DecidedPart, PartResult } from "../part-result.ts";
 import type { TestedProgram } from "../run/run-programs.ts";
 import { buildHintCommand, namePart, offerTask, renderGoal } from "./render-task.ts";
@@ -193,24 +189,4 @@ export function stateVerdict(id: string, run: DecidedPart["verdict"]["run"]): st
 
 export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {
   return labelCommand("Again", buildRepeatCommand(argv, programArgs, seed, getCliName()), output);
-}
-
-/**
- * Called after testing our solutions. If the folder also contains the user's own program, explains that it
- * was not tested, and how to test it.
- */
-export function describeBypassedProgram(parts: readonly Part[], context: Context): string | null {
-  if (isInWorkspace(context.directory)) return null;
-  const folder = new Folder(context);
-  for (const part of parts) {
-    const choice = chooseProgram(NO_FLAGS, getGoal(part), folder);
-    const options = "subject" in choice ? choice.entry : choice.contenders[0]?.candidate.launch.options;
-    if (options === undefined) continue;
-    const command = formatCommand(
-      { args: [], ...options },
-      { argv: ["challenges", part.id], programArgs: [] },
-    );
-    return `${options.file} was not tested. To test it: ${command}`;
-  }
-  return null;
 }

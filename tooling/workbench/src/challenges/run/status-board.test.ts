@@ -23,7 +23,7 @@ it("counts the seconds of a step that reports nothing, until it is closed", () =
 it("numbers the extra tests of a part, and does not count the process run among them", () => {
   const part = PARTS.find(({ id }) => id === "3c");
   if (part === undefined) throw new Error("there is no part 3c");
-  const captions = planRuns(part, { processRun: "always" }).map((run) => captionRun(part, run) ?? "");
+  const captions = planRuns(part, { hasProcessRun: true }).map((run) => captionRun(part, run) ?? "");
   const positions = captions.flatMap((caption) => /^Extra test (\d of \d)/.exec(caption)?.[1] ?? []);
   expect(positions).toEqual(positions.map((_, index) => `${index + 1} of ${positions.length}`));
   expect(positions.length).toBeGreaterThan(1);

@@ -22,12 +22,6 @@ it("a failure that does not recur gets a warning that names its cause and its ru
   ]);
 });
 
-it("a failure of a process whose repeat has failed too is not said to be gone", () => {
-  expect(keepUnrepeated([{ ...silence, run: "process", isUnsettled: true }], null)).toMatchObject([
-    { kind: "unrepeated-failure", headline: "The process run had a failure that no repeat could rule out." },
-  ]);
-});
-
 it("a repeat that fails in another way does not erase the first failure", () => {
   expect(keepUnrepeated([silence], { kind: "exited", headline: "n0 crashed." })).toMatchObject([
     {

@@ -13,11 +13,6 @@ type Failure = Pick<ResultFinding, "kind" | "headline">;
 interface EarlierFailure extends Failure {
   readonly run: RunName;
   readonly cause: Cause;
-  /**
-   * True if the last retry also failed, but the test environment may be at fault. The part then keeps its
-   * pass from virtual time.
-   */
-  readonly isUnsettled?: boolean;
   /** The display path of a leftover file that was hidden from the retry. */
   readonly file?: string | undefined;
   /** Stores the attempt if necessary, and returns the display path of its folder. */
@@ -31,17 +26,7 @@ export function keepReplacedRuns(
   shown: ExecutedRun,
   directory: string,
 ): readonly ResultFinding[] {
-  const replaced = runs.flatMap((run) => {
-    const cause =
-      run.planned.name === "process" && run !== shown ? run.evidence.interference?.cause : undefined;
-    // A part can pass even though its last real-process run failed. Warn about that failure here, because
-    // nothing else reports it.
-    const unshown = cause === undefined || run.signs.obstacle !== undefined ? [] : [{ failed: run, cause }];
-    return [...run.unexplained, ...unshown].map((failure) => ({
-      ...failure,
-      isUnsettled: cause !== undefined,
-    }));
-  });
+  const replaced = runs.flatMap(({ unexplained }) => unexplained);
   if (replaced.length === 0) return [];
   function describeFailure({ run, evidence, firstFinding }: MadeAttempt): Failure {
     const isOwnFinding = evidence.problem !== null && evidence.violation === undefined;
@@ -50,11 +35,10 @@ export function keepReplacedRuns(
       : undefined;
     return finding ?? describeShortfall(part, evidence);
   }
-  const failures = replaced.map(({ failed, cause, isUnsettled }) => ({
+  const failures = replaced.map(({ failed, cause }) => ({
     ...describeFailure(failed),
     run: failed.planned.name,
     cause,
-    isUnsettled,
     file: failed.signs.writtenFile && displayPath(failed.signs.writtenFile, directory),
     keep: () => displayPath(failed.save(), directory),
   }));
@@ -107,11 +91,6 @@ export function keepUnrepeated(
 
 function describeBesidePass(failure: EarlierFailure): { readonly headline: string; readonly doubt: string } {
   const { circumstance, explanation } = describeCause(failure);
-  if (failure.isUnsettled)
-    return {
-      headline: `The ${nameRun(failure.run)} had a failure that no repeat could rule out.`,
-      doubt: `Either ${explanation}, or the node has a bug.`,
-    };
   return {
     headline: `The ${nameRun(failure.run)} had a failure that did not recur ${circumstance}.`,
     doubt: `Either ${explanation}, or the node has an intermittent bug.`,

@@ -47,7 +47,7 @@ function describeMissingLoad({ outcome, options }: CompletedRun): string | null 
 }
 
 function describeMissingExtraTests(extraTests: readonly Evidence[]): string | null {
-  if (extraTests.length === 0) return "the extra tests and the final phase, which --official skips";
+  if (extraTests.length === 0) return "the extra tests and the final phase, which --maelstrom-compat skips";
   const short = extraTests
     .filter(({ excuse }) => excuse === "too short")
     .map(({ run }) => `the ${nameRun(run)}`);

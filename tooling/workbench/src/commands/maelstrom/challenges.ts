@@ -33,7 +33,6 @@ import { exitCode } from "../../cli/exit-code.ts";
 import { displayPath, prepareOutputFile, prepareStore, writeOutputFile } from "../../files.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
 import { type MaelstromTask, runPartOnMaelstrom } from "../../maelstrom/run-part.ts";
-import { findPrograms } from "../../program/find/discovery/find-programs.ts";
 import { resolveBin } from "../../program/resolve-executable.ts";
 
 export const maelstromChallenges = defineCommand({
@@ -72,11 +71,7 @@ Exit codes:
   0 every part met its limits and targets   1 a part failed
   2 a part was not judged, because the machine was too busy for it twice
   254 bad arguments, or Maelstrom or Java is missing   130, 143 interrupted`,
-  read: ({ operands, values }) => ({
-    ...selectParts(operands),
-    ...values,
-    hasParts: operands.length > 0,
-  }),
+  read: ({ operands, values }) => ({ ...selectParts(operands), ...values }),
   async run(options, context) {
     const { output, interruption, directory } = context;
     const parts = PARTS.filter(({ id }) => options.ids.includes(id));
@@ -84,14 +79,9 @@ Exit codes:
       output.print(renderParts(parts, output));
       return exitCode.valid;
     }
-    if (
-      options.hasParts &&
-      !options.solutions &&
-      usesShippedSolutions(context) &&
-      findPrograms(directory).hasCode
-    ) {
+    if (!options.solutions && usesShippedSolutions(context)) {
       throw new OptionError(
-        "This folder has code of its own, but this command would test the solutions that come with glomers. Add --solutions for those.\n" +
+        "This command would test the solutions that come with glomers, and not your code. Add --solutions for those.\n" +
           `For your program: ${getCliName()} maelstrom test ${parts[0]?.args} --bin FILE`,
       );
     }

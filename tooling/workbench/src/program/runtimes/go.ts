@@ -39,9 +39,7 @@ export const GO: Runtime = {
   mayShareState: false,
   build,
   buildProcess,
-  // Recheck a pass in a real process only if the program used files or sockets. The recheck costs a second
-  // build, and programs without such I/O behave much the same in virtual time.
-  processRun: "after I/O",
+  hasProcessRun: true,
   planConfirmation,
   findCodeRoot,
   findPackage: findGoPackage,

@@ -79,7 +79,7 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   mayShareState: false,
   build,
   buildProcess,
-  processRun: "always",
+  hasProcessRun: true,
   planConfirmation,
   findStartProblem,
   isForeign: ({ otherRuntime }) => otherRuntime !== undefined,

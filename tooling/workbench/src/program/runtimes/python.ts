@@ -35,7 +35,7 @@ export const PYTHON: Runtime<PythonProgram> = {
   mayShareState: false,
   build,
   buildProcess: async (guest, directory) => planProcess(guest, directory),
-  processRun: "always",
+  hasProcessRun: true,
   planConfirmation,
   findSource,
   suggestProcess: planProcess,

@@ -2,7 +2,7 @@
  * The interfaces for language-specific behaviour. Each kind of guest has one `Runtime` in this folder, which
  * `detect.ts` selects. All paths are absolute, and `directory` is the working directory.
  */
-import type { ProcessRunNeed, RealTimeNeed, SimulationBudget, Subject } from "@gossip-glomers/engine";
+import type { RealTimeNeed, SimulationBudget, Subject } from "@gossip-glomers/engine";
 import type {
   GuestBuildOptions,
   GuestPool,
@@ -104,10 +104,10 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   readonly mayHideRealIo: boolean;
   /**
-   * When to confirm a virtual-time pass by running the node as a real process. Absent if the nodes already
+   * Whether to confirm a virtual-time pass by running the node as a real process. Absent if the nodes already
    * use their real runtime in virtual time.
    */
-  readonly processRun?: ProcessRunNeed | undefined;
+  readonly hasProcessRun?: boolean;
   /** Whether the nodes can reach each other's memory. */
   readonly mayShareState: boolean;
   /** Whether the guest is a module that exports `server`. */
@@ -127,7 +127,7 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   buildProcess(guest: LocatedGuest, directory: string): Promise<Subject>;
   /**
-   * Plans the real process that confirms a pass. Required if `processRun` is set. Returns null if the program
+   * Plans the real process that confirms a pass. Required if `hasProcessRun` is set. Returns null if the program
    * needs a tool that we cannot rely on.
    *
    * @throws {OptionError} if the process cannot be started
@@ -235,6 +235,8 @@ export interface ResolvedGuest {
   readonly runtime: Runtime;
   /** Set if virtual time cannot run the program faithfully. Commands then run it in real time if possible. */
   readonly realTimeNeed?: RealTimeNeed;
+  /** The program next to a server module, if it may print other text than messages to stdout. */
+  readonly printingProgram?: string;
   /**
    * Loads a less faithful version of the guest, such as one whose nodes share their globals. Used when a run
    * hits an unsupported feature and cannot move to real time. Returns null if there is no such version.

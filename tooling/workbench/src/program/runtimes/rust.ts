@@ -34,7 +34,7 @@ export const RUST: Runtime<RustProgram> = {
   mayShareState: false,
   build,
   buildProcess,
-  processRun: "always",
+  hasProcessRun: true,
   planConfirmation,
   findEntry: async (path, directory) => findCargoBinary(path, directory).entry,
   findSource,

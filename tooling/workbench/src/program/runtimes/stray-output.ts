@@ -29,11 +29,14 @@ const MAX_QUOTED_CHARS = 60;
 
 const CONSEQUENCE = "Maelstrom ignores a node after such a line. Print with console.error instead.";
 
-/**
- * Returns a warning if the `bin` program next to the server prints anything but messages to stdout. Otherwise
- * returns null.
- */
-export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): Promise<string | null> {
+interface StrayOutput {
+  /** The display path of the program. */
+  readonly file: string;
+  readonly warning: string;
+}
+
+/** Returns null unless the `bin` program next to the server prints anything but messages to stdout. */
+export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): Promise<StrayOutput | null> {
   const { path } = loader.guest;
   const bin = join(dirname(path), `bin${extname(path)}`);
   if ((uses.printing ?? uses.package) === undefined || !existsSync(bin)) return null;
@@ -45,11 +48,12 @@ export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): 
   if (line === undefined) return null;
   if (line !== MARKER) {
     const quote = line.length > MAX_QUOTED_CHARS ? `${line.slice(0, MAX_QUOTED_CHARS)}…` : line;
-    return `${name} prints "${quote}" to stdout as it starts. ${CONSEQUENCE}`;
+    return { file: name, warning: `${name} prints "${quote}" to stdout as it starts. ${CONSEQUENCE}` };
   }
   if (uses.printing === undefined) return null;
   const { file, line: number, name: method } = uses.printing;
-  return `In ${name}, the ${method} at ${file}:${number} prints to stdout. ${CONSEQUENCE}`;
+  const warning = `In ${name}, the ${method} at ${file}:${number} prints to stdout. ${CONSEQUENCE}`;
+  return { file: name, warning };
 }
 
 async function listStrayLines(bin: string, { guest, options, workerOptions }: Loader): Promise<string[]> {

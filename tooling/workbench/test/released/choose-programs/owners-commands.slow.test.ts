@@ -29,7 +29,7 @@ it("the owner's command outranks a template's node", () => {
     Makefile:
       "test-3c:\n\tmaelstrom test -w broadcast --bin retrying.mjs --node-count 5 --nemesis partition\n",
   });
-  const { code, out } = glomers(folder, "challenges 3c --official --seed 1 --json");
+  const { code, out } = glomers(folder, "challenges 3c --maelstrom-compat --seed 1 --json");
   expect(JSON.parse(out).tests).toMatchObject([{ program: { name: "retrying.mjs" } }]);
   expect(code).toBe(0);
 });
@@ -48,5 +48,5 @@ it.each(["an absolute path", "."])("a checkout is a project although HOME names 
   execFileSync("git", ["init", "-q"], { cwd: folder });
   vi.stubEnv("HOME", spelling === "." ? "." : folder);
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect(glomers(folder, "challenges 1 --official --seed 1").code).toBe(0);
+  expect(glomers(folder, "challenges 1 --maelstrom-compat --seed 1").code).toBe(0);
 });

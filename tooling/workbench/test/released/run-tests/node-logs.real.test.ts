@@ -26,7 +26,7 @@ it.each([
   "test -w echo --bin program.mjs --node-count 1 --time-limit 2",
   "test -w echo --module program.mjs --node-count 1 --time-limit 1",
   "test -w echo --module server.mjs --node-count 1 --time-limit 1",
-  "challenges 1 --module program.mjs --official",
+  "challenges 1 --module program.mjs --maelstrom-compat",
 ])("node-logs has a node's whole stderr: %s", (command) => {
   const folder = createFolder(FILES);
   expect(glomers(folder, `${command} --seed 1`).code).toBe(1);

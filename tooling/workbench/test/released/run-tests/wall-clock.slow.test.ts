@@ -27,5 +27,5 @@ for sequence, line in enumerate(sys.stdin):
 
 it("a node whose Snowflake ids count from a recent epoch passes", () => {
   const folder = createFolder({ "node.py": SNOWFLAKE_NODE });
-  expect(glomers(folder, "challenges 1 --official --seed 1").code).toBe(0);
+  expect(glomers(folder, "challenges 1 --maelstrom-compat --seed 1").code).toBe(0);
 });

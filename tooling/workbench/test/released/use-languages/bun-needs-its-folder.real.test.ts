@@ -25,6 +25,6 @@ for await (const line of console) {
 
 it.skipIf(!hasBun)("a node for Bun that needs its folder passes, although it catches its errors", () => {
   const folder = createFolder({ "echo.ts": LOGGING_ECHO, "bun.lock": "", "logs/about.txt": "" });
-  const { code, out, err } = glomers(folder, "challenges 1 --seed 1 --official");
+  const { code, out, err } = glomers(folder, "challenges 1 --seed 1 --maelstrom-compat");
   expect(code, out + err).toBe(0);
 });

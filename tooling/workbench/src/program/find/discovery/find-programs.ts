@@ -32,11 +32,6 @@ export interface FolderContents {
   /** Whether any of that code speaks Maelstrom's protocol. */
   readonly hasNodeCode: boolean;
   /**
-   * Whether the folder contains only the nodes bundled with glomers. False if one of the user's commands runs
-   * such a node.
-   */
-  readonly hasOnlyOurNodes: boolean;
-  /**
    * Whether the folder counts as a project. The home folder and its ancestors count only if `isCheckout`
    * holds.
    */
@@ -61,28 +56,22 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
       isComplete = false;
     }),
   );
-  // Hide our bundled nodes if the user has written a node. Otherwise we might test our correct solution
-  // instead of their broken one.
+  // Hide our bundled nodes, or we might test our correct solution instead of the user's broken one.
   const ourPaths = listGlomersPaths(folder, files);
   const userFiles = files.filter((path) => !ourPaths.some((ours) => isWithin(path, ours)));
-  const contents = readContents(folder, userFiles, env, { isComplete, hasOnlyOurNodes: false });
-  if (ourPaths.length === 0) return contents;
+  const contents = readContents(folder, userFiles, env, isComplete);
   // Keep our bundled nodes if the user's Maelstrom commands run any of them, because the user may have edited
   // that node.
   const bins = contents.commands.map(({ file, bin }) => join(dirname(file), bin));
   const namesOurs = bins.some((bin) => ourPaths.some((ours) => bin.includes(ours)));
-  if (contents.hasNodeCode && !namesOurs) return contents;
-  return readContents(folder, files, env, {
-    isComplete,
-    hasOnlyOurNodes: !contents.hasNodeCode && !namesOurs,
-  });
+  return namesOurs ? readContents(folder, files, env, isComplete) : contents;
 }
 
 function readContents(
   folder: string,
   files: readonly string[],
   env: NodeJS.ProcessEnv,
-  { isComplete, hasOnlyOurNodes }: Pick<FolderContents, "isComplete" | "hasOnlyOurNodes">,
+  isComplete: boolean,
 ): FolderContents {
   const tree = createSourceTree(folder, selectLiveFiles(files));
   const listed = findCandidates(tree, env);
@@ -108,7 +97,6 @@ function readContents(
         tree.sources.some((path) => mentionsProtocol(readSource(tree, path)))
       );
     },
-    hasOnlyOurNodes,
     isProject: !containsHome(folder, env) || isCheckout(tree, found),
     isComplete,
     candidates: [...byEntry.values()],
