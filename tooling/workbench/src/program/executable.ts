@@ -38,10 +38,12 @@ export interface FileCopy {
 
 type HostOptions = Pick<
   ConstructorParameters<typeof ProcessHost>[0],
-  "bin" | "args" | "cwd" | "keepsName" | "env"
+  "bin" | "args" | "cwd" | "keepsName" | "env" | "isDiskless"
 >;
 
 export function toHostOptions({ file, args, cwd, env }: Executable): HostOptions {
-  const options = { bin: file, args, env: { ...process.env, ...env } };
+  // Only `--env` can remove the data directory. A variable that the shell happens to export must not.
+  const isDiskless = env?.GLOMERS_DATA_DIR === "";
+  const options = { bin: file, args, env: { ...process.env, ...env }, isDiskless };
   return cwd === undefined ? options : { ...options, cwd, keepsName: true };
 }

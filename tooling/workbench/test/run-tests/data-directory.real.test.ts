@@ -1,5 +1,5 @@
 /** The files of nodes that run as processes. */
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
@@ -31,4 +31,27 @@ test("each node and run starts with an empty data directory, which a failed run 
     const counts = ["n0", "n1"].map((node) => Number(directory.readCurrentRun(`data/${node}/counter`)));
     expect(history.match(/:type :ok/g)).toHaveLength(counts.reduce((sum, count) => sum + count));
   }
+});
+
+test("an empty GLOMERS_DATA_DIR in --env leaves the nodes without a data directory", async () => {
+  const directory = createDirectory();
+  const source = `require("node:readline").createInterface(process.stdin).on("line", (line) => {
+    const { src, dest, body } = JSON.parse(line);
+    const fields = body.type === "generate" ? { id: "in " + (process.env.GLOMERS_DATA_DIR || "memory") } : {};
+    const reply = { type: body.type + "_ok", in_reply_to: body.msg_id, ...fields };
+    console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+  });`;
+  writeFileSync(join(directory.path, "node.cjs"), source);
+  const args = [
+    "-w",
+    "unique-ids",
+    "--bin",
+    "node node.cjs",
+    "--node-count",
+    "1",
+    "--env",
+    "GLOMERS_DATA_DIR=",
+  ];
+  await glomers(directory.path, "test", ...args, ...scriptOperations("n0 generate"));
+  expect(directory.readCurrentRun("history.edn")).toContain('"in memory"');
 });

@@ -49,6 +49,17 @@ describe("findSolutions", () => {
     expect(await findTargets()).toEqual(parts[0]?.targets);
   });
 
+  it.each([
+    { name: "@gossip-glomers/txn", env: { GLOMERS_DATA_DIR: "" } },
+    { name: "my-txn", env: undefined },
+  ])("removes the data directory only from our own processes: $name", async ({ name, env }) => {
+    write("packages/txn/package.json", JSON.stringify({ name, bin: "dist/bin.js" }));
+    write("packages/txn/dist/bin.js", "");
+    const parts = PARTS.filter(({ id }) => id === "6c");
+    const table = await findSolutions(parts, "bin", false, { directory: root, installDirectory: root });
+    expect([...table.values()].map((choice) => "subject" in choice && choice.subject.env)).toEqual([env]);
+  });
+
   it("says whether the package, its bin or its build is missing", async () => {
     const none = (reason: string) => ({ unsolvedReason: reason });
     expect(await find("bin")).toMatchObject(none("no packages/echo"));

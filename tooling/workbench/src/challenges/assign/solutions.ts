@@ -18,6 +18,7 @@ import { readSource } from "../../program/files/source-tree.ts";
 import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
 import { CONFIG_FILE, findEntry } from "../../program/find/config/config.ts";
 import { readConfig } from "../../program/find/config/read-config.ts";
+import { isInOurSolution } from "../../program/find/our-solutions.ts";
 import {
   findBin,
   hasSeveralBins,
@@ -89,7 +90,15 @@ export async function findSolutions(
       table.set(part, { ranked: [], contenders: [], unsolvedReason: open });
       continue;
     }
-    const subject = { kind, file: displayPath(file, directory), args };
+    // Our targets were set on Maelstrom, which gives nodes no disk, and no challenge restarts a node. With a data
+    // directory, the figures of a run in real time would depend on how long this machine takes to sync.
+    const isDiskless = kind === "bin" && isInOurSolution(file);
+    const subject = {
+      kind,
+      file: displayPath(file, directory),
+      args,
+      ...(isDiskless && { env: { GLOMERS_DATA_DIR: "" } }),
+    };
     const program = { subject, entry: subject, build: null, origin: "solutions", guess: null } as const;
     table.set(isDeclared ? part : omitByteTargets(part), program);
   }
