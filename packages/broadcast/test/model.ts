@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { Json } from "@gossip-glomers/protocol";
 
 export class Model {
-  /** For each broadcast value, as JSON: the nodes that are known to have received it since their last restart. */
+  /** For each broadcast value, as JSON: the nodes that are known to have it on their current disk. */
   readonly #holdersByValue = new Map<string, Set<string>>();
 
   broadcast(nodeId: string, value: Json): void {
@@ -13,11 +13,12 @@ export class Model {
     this.#holdersByValue.set(text, holders);
   }
 
-  restart(nodeId: string): void {
+  /** A restart that keeps the disk changes nothing in this model. */
+  loseDisk(nodeId: string): void {
     for (const holders of this.#holdersByValue.values()) holders.delete(nodeId);
   }
 
-  /** A value is lost only if every node that has it crashes. All other values reach every node. */
+  /** A value is lost only if every node that has it loses its disk. All other values reach every node. */
   spread(nodeIds: readonly string[]): void {
     for (const holders of this.#holdersByValue.values()) {
       if (holders.size === 0) continue;

@@ -17,7 +17,7 @@ interface Commit {
 
 export class Model {
   readonly #commits: Commit[] = [];
-  /** The IDs of the commits that each node must show from now on, until it restarts. */
+  /** The IDs of the commits that each node must show from now on, until it loses its disk. */
   readonly #dueByNode = new Map<string, ReadonlySet<number>>();
   /** Has "3>5" once a read has preferred commit 3 to commit 5. */
   readonly #preferences = new Set<string>();
@@ -29,9 +29,9 @@ export class Model {
 
   /**
    * Clears the commits that the node must show. Those commits may now be lost, unless another node must show
-   * them.
+   * them. A restart that keeps the disk changes nothing in this model.
    */
-  restart(nodeId: string): void {
+  loseDisk(nodeId: string): void {
     this.#dueByNode.delete(nodeId);
   }
 

@@ -88,6 +88,28 @@ test("nodes that are cut off from the hub exchange values again within four seco
   });
 });
 
+test.each([
+  { profile: "quick", delayMs: 1_000 },
+  { profile: "quick", delayMs: 2_400 },
+  { profile: "frugal", delayMs: 1_000 },
+  { profile: "frugal", delayMs: 2_400 },
+] as const)(
+  "$profile: long after a latency of $delayMs ms, nodes that lose the hub exchange values within 14 s",
+  async ({ profile, delayMs }) => {
+    const links = "n0->n1 n0->n2 n1->n0 n2->n0";
+    const script = [
+      `0-10s delay ${links} ${delayMs}ms`,
+      "30-50s cut n0",
+      "31s n1 broadcast 7",
+      "45s n2 read",
+    ];
+    const run = { workload: "broadcast", nodes: 3, latency: 100, timeLimit: 50, seeds: 3, script } as const;
+    await simulate(createServer({ profile }), run, ({ operations }) => {
+      expect(operations.find(({ f }) => f === "read")?.response).toEqual([7]);
+    });
+  },
+);
+
 test("in a quiet cluster, the timeouts of the nodes that have lost the hub do not add up", async () => {
   const script = ["3-12s cut n0", "3s n2 broadcast 1", "3.1s n4 broadcast 2", "7s n3 read"];
   await simulate(server, { workload: "broadcast", nodes: 5, latency: 100, seeds: 10, script }, (run) => {
@@ -115,7 +137,7 @@ test("after a partition, nodes return to a single hub and the message cost stays
   });
 });
 
-test("a restarted node recovers all values", async () => {
+test("a restarted hub recovers all values", async () => {
   const script = ["0.1s n1 broadcast 7", "3-4s kill n0", "5s n0 read", "8s n0 read"];
   await simulate(server, { workload: "broadcast", nodes: 3, seeds: 5, script }, ({ operations }) => {
     expect(operations.findLast(({ node }) => node === "n0")?.response).toEqual([7]);

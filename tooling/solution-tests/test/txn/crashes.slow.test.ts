@@ -1,5 +1,6 @@
-/** The write-up's guarantee under crashes. The workload's checker allows lost writes, so the tests read them back. */
+/** The write-up's guarantee under crashes. The tests read every write back. */
 
+import { isDeepStrictEqual } from "node:util";
 import { server } from "@gossip-glomers/txn";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { beforeEach, expect, test } from "vitest";
@@ -8,14 +9,14 @@ import { muteWarnings } from "../mute-warnings.ts";
 
 beforeEach(muteWarnings);
 
-const MODEL = "--consistency-models read-committed";
+const MODEL = "--consistency-models causal";
 
-test("a write that has had time to spread survives rolling restarts, and every request is served", async () => {
+test("an acknowledged write survives the crash of any or all nodes, and every request is served", async () => {
   const plans = drawCrashPlans({
     nodeCounts: [2, 3],
-    maxDown: 1,
+    maxDown: 3,
     getCatchUpMs: (latencyMs) => 3_000 + 10 * latencyMs,
-    acksBeforeReplicating: true,
+    acksBeforeReplicating: false,
     listOperations: (value) => [`txn [[:w ${value} ${value}]]`],
     listFinalOperations(valueCount) {
       const reads = Array.from({ length: valueCount }, (_, index) => `[:r ${index + 1} nil]`);
@@ -26,29 +27,38 @@ test("a write that has had time to spread survives rolling restarts, and every r
     const options = `${plan.options} ${MODEL}`;
     await simulate(server, { ...plan, workload: "txn-rw-register", options }, ({ operations }) => {
       const txns = operations.filter(({ f }) => f === "txn");
-      expect(txns.filter(({ outcome }) => outcome !== "ok")).toEqual([]);
-      const writeCount = txns.length - plan.nodes;
-      const everyWrite = Array.from({ length: writeCount }, (_, index) => ["r", index + 1, index + 1]);
-      const finalReads = txns.slice(writeCount).map(({ response }) => response);
-      expect(finalReads).toEqual(Array(plan.nodes).fill(everyWrite));
+      const faultTimes = operations
+        .filter(({ process }) => process === "nemesis")
+        .map(({ startedAt }) => startedAt);
+      // A request that arrives at the very moment of a kill gets no reply.
+      const unserved = txns.filter(
+        ({ outcome, startedAt }) => outcome !== "ok" && !faultTimes.includes(startedAt),
+      );
+      expect(unserved).toEqual([]);
+      const finalReads = txns.slice(-plan.nodes);
+      for (let value = 1; value <= txns.length - plan.nodes; value += 1) {
+        const write = txns.find(({ request }) => isDeepStrictEqual(request, [["w", value, value]]));
+        if (write?.outcome === "info") continue;
+        for (const { response } of finalReads) expect(response).toContainEqual(["r", value, value]);
+      }
     });
   }
 });
 
-test("a restarted node recovers a write by itself, before the other node restarts too", async () => {
-  const script = [
-    "0.5s n0 txn [[:w 1 10]]",
-    "1.5s n1 txn [[:r 1 nil]]",
-    "2-2.1s kill n1",
-    "9-9.1s kill n0",
-    "30s n0 txn [[:r 1 nil]]",
-    "30s n1 txn [[:r 1 nil]]",
-    "40s n0 txn [[:r 1 nil]]",
-    "40s n1 txn [[:r 1 nil]]",
-  ];
-  const run = { workload: "txn-rw-register", nodes: 2, latency: 0, timeLimit: 41, seeds: 1 } as const;
-  await simulate(server, { ...run, script, options: MODEL }, ({ operations }) => {
-    const responses = operations.filter(({ f }) => f === "txn").map(({ response }) => response);
-    expect(responses.slice(1)).toEqual(Array(5).fill([["r", 1, 10]]));
-  });
-});
+test.each(["kill n1", "power-loss n1", "power-loss n0 n1"])(
+  "a write that no peer has survives %s, and then spreads",
+  async (fault) => {
+    const script = [
+      "1-3s cut n1",
+      "1.01s n1 txn [[:w 1 10]]",
+      `1.02-1.5s ${fault}`,
+      "1.6s n1 txn [[:r 1 nil]]",
+      "6s n0 txn [[:r 1 nil]]",
+    ];
+    const run = { workload: "txn-rw-register", nodes: 2, latency: 0, timeLimit: 7, seeds: 1 } as const;
+    await simulate(server, { ...run, script, options: MODEL }, ({ operations }) => {
+      const responses = operations.filter(({ f }) => f === "txn").map(({ response }) => response);
+      expect(responses.slice(1, 3)).toEqual([[["r", 1, 10]], [["r", 1, 10]]]);
+    });
+  },
+);
