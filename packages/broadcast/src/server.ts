@@ -1,13 +1,13 @@
 /**
  * Challenge 3: reliable broadcast by anti-entropy gossip over a star, with batching.
  *
- * A node acknowledges a value at once and sends it to the hub, which is the first node. The hub collects
- * values for a moment and then sends each node one batch, so the cost per value falls as the load rises.
+ * A node saves a value in its journal, acknowledges it, and sends it to the hub, which is the first node. The
+ * hub collects values for a moment and sends each node one batch, so the cost per value falls as the load rises.
  * Nodes keep track of each other's version vectors, from which they see what to send or resend.
  * If the hub is unreachable, another node takes over.
  *
  * `parts/cumulative-acks.ts` shows the batching in one file, and `parts/anti-entropy.ts` the version vectors.
- * Challenges 5 and 6 need the same algorithm, so it lives in `GossipLog`; start reading at
+ * Challenge 6 needs the same algorithm, so it lives in `GossipLog`; start reading at
  * `packages/protocol/src/gossip/gossip-log.ts`. This file makes each value an entry of that log, and
  * chooses the trade-off between latency and messages.
  */
@@ -45,7 +45,8 @@ function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {
   node.serve(broadcast, {
     topology() {
       // The suggested topology is ignored: a star needs two hops, and Maelstrom's grid of 25 up to eight.
-      // But this first request shows that all nodes are running, so gossip can begin.
+      // But this first request shows that all nodes are running, so gossip can begin. A restarted
+      // node may get no topology, and then starts gossiping by itself.
       log.start();
     },
     broadcast({ message }) {

@@ -5,7 +5,8 @@
  * Now nodes compare what they have. In each round, a node sends the hub its version vector, and the hub answers
  * with its own. Both add the values that the other lacks. Nothing is acknowledged or kept for resending: after a
  * loss or a restart the vectors still differ, and the next round makes up for it.
- * Left open: nobody replaces a hub that is cut off, and every message has a whole vector, even without news.
+ * Left open: a crash loses the values that no peer has yet, nobody replaces a hub that is cut off, and every
+ * message has a whole vector, even without news.
  */
 import { broadcast, type Json, message, type Node } from "@gossip-glomers/protocol";
 
