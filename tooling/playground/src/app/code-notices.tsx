@@ -40,7 +40,7 @@ export function CodeNotices({ link, isLinkCode, isSavingRefused, onLeaveLink }: 
         <p class="notice">
           <span>
             <b>This code came from a link.</b>{" "}
-            {isLinkCode ? "Your own work is unchanged." : "Your edits are saved as a separate version."}
+            {isLinkCode ? "Yours is unchanged." : "Your edits are saved as a separate version."}
           </span>
           {isLinkCode && (
             <button type="button" class="link" onClick={onLeaveLink}>

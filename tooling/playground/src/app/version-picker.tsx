@@ -52,7 +52,7 @@ export function VersionPicker({ versions, onRestore, onClose }: Props): JSX.Elem
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll the code */}
         <pre tabIndex={0}>{selected?.code}</pre>
         <p>
-          <span>Anything that you typed in the editor stays in this list.</span>
+          <span>If you have edited the current code, it is kept as a version too.</span>
           <button type="button" class="secondary" onClick={() => dialog.current?.close()}>
             Cancel
           </button>
