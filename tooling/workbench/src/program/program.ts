@@ -42,10 +42,12 @@ export interface LoadedProcess {
   readonly resolved: ResolvedSubject;
 }
 
+type Surroundings = Pick<Context, "directory" | "watch"> & Partial<Pick<Context, "output" | "interruption">>;
+
 /** @param subject - the code to load. This function does not run the subject's build command. */
 export function createProgram(
   subject: Subject,
-  { directory, watch, output }: Pick<Context, "directory" | "watch"> & Partial<Pick<Context, "output">>,
+  { directory, watch, output, interruption }: Surroundings,
 ): Program {
   let loading: Promise<ResolvedSubject> | undefined;
   let loadingProcess: Promise<LoadedProcess> | undefined;
@@ -57,7 +59,12 @@ export function createProgram(
 
   function load(controls: BuildControls = { directory, env: process.env }): Promise<ResolvedSubject> {
     const showProgress = output?.interactive ? printNote : undefined;
-    loading ??= resolveSubject(subject, directory, watch, { ...controls, showProgress });
+    const signal = controls.signal ?? interruption?.signal;
+    loading ??= resolveSubject(subject, directory, watch, {
+      ...controls,
+      showProgress,
+      ...(signal && { signal }),
+    });
     return loading;
   }
 
@@ -65,7 +72,7 @@ export function createProgram(
     if (subject.kind === "bin") return { subject, resolved: await load() };
     const path = await resolveSubjectPath(subject, directory);
     const runtime = await detectRuntime(path);
-    const asProcess = await runtime.buildProcess({ subject, path }, directory);
+    const asProcess = await runtime.buildProcess({ subject, path, signal: interruption?.signal }, directory);
     return { subject: asProcess, resolved: await resolveSubject(asProcess, directory) };
   }
 

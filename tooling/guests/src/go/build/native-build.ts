@@ -2,7 +2,7 @@
 import { devNull } from "node:os";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { listPackageFiles, resolveTarget } from "./target.ts";
-import { GoCommandError, runGo } from "./toolchain.ts";
+import { GoCommandError, runGo, withScratchFolder } from "./toolchain.ts";
 
 interface NativeBuild {
   /** The command's working directory. */
@@ -15,9 +15,13 @@ interface NativeBuild {
  *
  * @throws {InvalidValue} with the compiler's output, if it fails
  */
-export async function buildNativeProgram(path: string, executable: string): Promise<NativeBuild> {
+export async function buildNativeProgram(
+  path: string,
+  executable: string,
+  signal?: AbortSignal,
+): Promise<NativeBuild> {
   const { directory, files } = resolveTarget(path);
-  const invocation = { directory, env: process.env };
+  const invocation = { directory, env: process.env, signal };
   try {
     const goMod = (await runGo(["env", "GOMOD"], invocation)).trim();
     const isInModule = goMod !== "" && goMod !== devNull;
@@ -27,7 +31,9 @@ export async function buildNativeProgram(path: string, executable: string): Prom
       executable,
       ...(files ?? (isInModule ? ["."] : listPackageFiles(directory))),
     ];
-    await runGo(args, invocation);
+    await withScratchFolder((folder) =>
+      runGo(args, { ...invocation, env: { ...process.env, GOTMPDIR: folder } }),
+    );
     return { directory, words: ["go", ...args] };
   } catch (error) {
     if (error instanceof GoCommandError) throw new InvalidValue(`It does not compile:\n${error.message}`);

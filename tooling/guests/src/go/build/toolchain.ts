@@ -1,11 +1,18 @@
 /** Finds and runs the user's `go` command. */
+
 import { execFile } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { InvalidValue, NeedsRealTime } from "@gossip-glomers/engine/data";
 
 /** The oldest supported release is 1.19. */
 export const MIN_GO_MINOR_VERSION = 19;
 
 export const GO_DOWNLOAD_URL = "https://go.dev/dl/";
+
+const SIGNAL_DELIVERY_MS = 100;
 
 const MAX_OUTPUT_BYTES = 256 * 2 ** 20;
 
@@ -27,6 +34,8 @@ export interface GoInvocation {
   readonly env: NodeJS.ProcessEnv;
   /** The executable. By default it is `go`, on the PATH. */
   readonly command?: string;
+  /** Stops the command. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The command ran and failed. The message is its output. */
@@ -39,18 +48,48 @@ export class GoCommandError extends Error {
  *
  * @throws {GoCommandError} if the command fails
  * @throws {InvalidValue} if Go is not installed
+ * @throws {Error} if the command is interrupted, which says nothing about the program
  */
 export function runGo(args: readonly string[], invocation: GoInvocation): Promise<string> {
-  const { directory, env, command = "go" } = invocation;
+  const { directory, env, command = "go", signal } = invocation;
+  if (signal?.aborted) return rejectAsInterrupted();
   // Set PWD too, because Go prefers PWD to the resolved working directory when it builds paths.
   const options = { cwd: directory, env: { ...env, PWD: directory }, maxBuffer: MAX_OUTPUT_BYTES };
   return new Promise((resolve, reject) => {
-    execFile(command, args, options, (error, stdout, stderr) => {
+    // `execFile` accepts a signal too, but then calls back while `go` may still be writing temporary files.
+    const child = execFile(command, args, options, (error, stdout, stderr) => {
+      signal?.removeEventListener("abort", stop);
       if (error === null) resolve(stdout);
+      else if (signal?.aborted || error.signal === "SIGINT") resolve(rejectAsInterrupted());
       else if (error.code === "ENOENT") reject(createMissingGoError());
       else reject(new GoCommandError(stderr.trim() || error.message));
     });
+    const stop = (): boolean => child.kill("SIGINT");
+    signal?.addEventListener("abort", stop);
   });
+}
+
+/**
+ * Ctrl-C reaches us and our child at once, but we may notice the child's exit first. So wait until our own signal
+ * has been handled, which sets the exit code.
+ */
+export async function rejectAsInterrupted(): Promise<never> {
+  await sleep(SIGNAL_DELIVERY_MS);
+  throw new Error("the build was interrupted");
+}
+
+/**
+ * Calls `use` with an empty folder, which is deleted afterwards. Set `GOTMPDIR` to it, because `go` leaves its
+ * temporary files behind if it is interrupted.
+ */
+export async function withScratchFolder<Result>(use: (folder: string) => Promise<Result>): Promise<Result> {
+  const folder = mkdtempSync(join(tmpdir(), "glomers-go-"));
+  try {
+    return await use(folder);
+  } finally {
+    // A compiler that outlives `go` may still add a file.
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  }
 }
 
 function createMissingGoError(): InvalidValue {

@@ -48,22 +48,22 @@ export const GO: Runtime = {
   chooseSourceLines: () => "always",
 };
 
-async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<GuestProgram> {
+async function build({ subject, path, signal }: LocatedGuest, options: BuildOptions): Promise<GuestProgram> {
   const timer = setTimeout(() => {
     if (process.stderr.isTTY)
       options.notify("still building; the first build also compiles Go's standard library");
   }, SLOW_BUILD_MS);
   try {
-    return await buildGoGuest(path, subject.args, options);
+    return await buildGoGuest(path, subject.args, options, signal);
   } finally {
     clearTimeout(timer);
   }
 }
 
-async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
+async function buildProcess({ subject, path, signal }: LocatedGuest, directory: string): Promise<Subject> {
   const key = createHash("sha256").update(path).digest("hex").slice(0, 12);
   const executable = join(locateBuildCache(process.env), key);
-  const built = await buildNativeProgram(path, executable).catch((error: unknown) => {
+  const built = await buildNativeProgram(path, executable, signal).catch((error: unknown) => {
     if (!(error instanceof InvalidValue)) throw error;
     throw createInvalidOptionError("--module", subject.file, error.message);
   });

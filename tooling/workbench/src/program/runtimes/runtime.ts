@@ -175,6 +175,8 @@ export type SourceLines = "always" | "in single runs" | "on repeat";
 export interface LocatedGuest {
   readonly subject: Subject;
   readonly path: string;
+  /** Stops a build of the program. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The real process that rechecks a virtual-time pass. Preparing it leaves no files in the user's folder. */
