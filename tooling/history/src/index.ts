@@ -130,7 +130,7 @@ export {
   viewReceivedBody,
   viewReceivedField,
 } from "./received-message.ts";
-export { flagValue, shellQuote, splitShellWords } from "./run-store/argv.ts";
+export { flagValue, shellQuote, splitQuotedCommand, splitShellWords } from "./run-store/argv.ts";
 export { type Files, joinPath, readUtf8 } from "./run-store/files.ts";
 export { createMemoryFiles } from "./run-store/memory-files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";
@@ -140,6 +140,16 @@ export { isAbortedRun, isRun, operationError, readStoredRun, type StoredRun } fr
 export { lacksPollResult } from "./run-store/restore-polls.ts";
 export { StoreError } from "./run-store/store-error.ts";
 export type { TestCrash } from "./run-store/test-crash.ts";
+export { createMask } from "./secrets/mask.ts";
+export {
+  hideSecrets,
+  listTypedCredentials,
+  mapPieces,
+  replaceSecrets,
+  type Secret,
+  toReference,
+  type Variables,
+} from "./secrets/references.ts";
 export type { SetupFailure } from "./setup-failure.ts";
 export { parseFileAndLine, parseStack, parseStackFrame, type StackFrame } from "./stack-frame.ts";
 export { decodeText, excerpt } from "./text.ts";

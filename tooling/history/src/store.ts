@@ -7,7 +7,7 @@ import * as reader from "./run-store/read-run.ts";
 import type { Trace } from "./trace/read.ts";
 
 export { disk, findRuns, readGzippedTrace, setPipeContent } from "./run-store/disk.ts";
-export { makeFolder } from "./run-store/file-writing.ts";
+export { isRunLinkOrMissing, makeFolder } from "./run-store/file-writing.ts";
 export type { StoredRun } from "./run-store/read-run.ts";
 export { adviseOnSystemError } from "./run-store/store-error.ts";
 export { createRunStore, type RunDescription, type RunStore } from "./run-store/write-run.ts";
@@ -28,3 +28,4 @@ export const traceFile: OnDisk<string | null> = (path) => findTraceFile(path, di
 export const readTrace: OnDisk<Trace> = (path) => reader.readTrace(path, disk);
 export { SpooledLogs } from "./run-store/spooled-logs.ts";
 export { trySymlink } from "./run-store/try-symlink.ts";
+export { listSecrets } from "./secrets/list-secrets.ts";

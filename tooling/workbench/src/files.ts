@@ -13,7 +13,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join, relative, resolve, sep } from "node:path";
+import { dirname, relative, resolve, sep } from "node:path";
 import { InvalidValue, OptionError } from "@gossip-glomers/engine/data";
 import { decodeText } from "@gossip-glomers/history";
 import { makeFolder } from "@gossip-glomers/history/store";
@@ -54,31 +54,6 @@ export function prepareOutputFile(flag: string, value: string | null, directory:
 }
 
 /**
- * Lists our files explicitly instead of using `*`, because the user may later put source code in a folder
- * named `store`.
- */
-const STORE_GITIGNORE = `# Written by glomers, to keep its runs out of Git.
-/.gitignore
-/passed.json
-[0-9]*T[0-9]*.[0-9]*/
-current
-latest
-output*.log
-`;
-
-/**
- * Creates the store's folder, which Git then ignores. An existing folder is left as it is.
- *
- * @param displayName - the value of `--store`, for the error message
- * @throws {OptionError} if the folder is not writable
- */
-export function prepareStore(path: string, displayName: string): void {
-  const isNew = !existsSync(path);
-  ensureWritableFolder(path, `--store ${displayName}`, "folder");
-  if (isNew) writeOutputFile({ flag: "--store", path: join(path, ".gitignore") }, STORE_GITIGNORE);
-}
-
-/**
  * Writes a file atomically: a reader sees all of the content or none of it.
  *
  * @throws {OptionError} if the file is not writable
@@ -97,7 +72,8 @@ export function writeOutputFile(file: OutputFile, content: string): void {
   }
 }
 
-function ensureWritableFolder(folder: string, option: string, kind: "file" | "folder"): void {
+/** @throws {OptionError} if the folder cannot be created, or is not writable */
+export function ensureWritableFolder(folder: string, option: string, kind: "file" | "folder"): void {
   try {
     makeFolder(folder);
     accessSync(folder, constants.W_OK);

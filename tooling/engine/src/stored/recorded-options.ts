@@ -5,7 +5,13 @@
  * original command may refer to a script file. The stored arguments inline the script, so they need no other
  * file.
  */
-import { type Files, joinPath, shellQuote, splitShellWords } from "@gossip-glomers/history";
+import {
+  type Files,
+  joinPath,
+  shellQuote,
+  splitQuotedCommand,
+  splitShellWords,
+} from "@gossip-glomers/history";
 import { DEFAULT_START_DATE } from "@gossip-glomers/simulator/vocabulary";
 import { findRepeatSubcommand, splitOperands } from "../options/command-line.ts";
 import type { TestOptions } from "../options/resolved-options.ts";
@@ -60,7 +66,7 @@ export function readRecordedOptions(directory: string, files: Files): RecordedOp
 
 /** Updates a stored command so that it still repeats the run in this release. */
 export function updateRepeatCommand(command: string, directory: string, files: Files): string {
-  const words = splitShellWords(command);
+  const words = splitQuotedCommand(command);
   const subcommand = findRepeatSubcommand(words);
   if (subcommand < 0) return command;
   const defaults = listFormerDefaults(words, readRunJson(directory, files));

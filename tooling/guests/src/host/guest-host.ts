@@ -6,6 +6,7 @@
 import { NeedsRealTime, type RealTimeNeed } from "@gossip-glomers/engine/data";
 import {
   type ClockSkew,
+  createMask,
   type LostWrite,
   type Nanoseconds,
   type NodeFault,
@@ -17,6 +18,7 @@ import {
   type SourceLocation,
   type TimerOrigin,
 } from "@gossip-glomers/history";
+import { listSecrets } from "@gossip-glomers/history/store";
 import {
   type Clock,
   ClockReadings,
@@ -363,7 +365,7 @@ class GuestNode implements HostedNode, GuestSystem {
     const key = isProbe ? "probe" : action;
     if (this.#reportedActions.has(key)) return;
     this.#reportedActions.add(key);
-    this.reportFault({ fault: "unsupported", action, advice, isProbe });
+    this.reportFault({ fault: "unsupported", action: maskSecrets(action), advice, isProbe });
   }
 
   reportListening(): void {
@@ -384,7 +386,7 @@ class GuestNode implements HostedNode, GuestSystem {
   }
 
   abortUnsupported(problem: string, advice: string): never {
-    return this.#abortForLimit({ cause: "lack", reason: `${this.name} ${problem}` }, advice);
+    return this.#abortForLimit({ cause: "lack", reason: `${this.name} ${maskSecrets(problem)}` }, advice);
   }
 
   #abortForLimit(need: RealTimeNeed, advice: string): never {
@@ -439,4 +441,9 @@ class GuestNode implements HostedNode, GuestSystem {
       task();
     });
   }
+}
+
+/** The description of an unsupported call may quote its arguments, such as an address from the environment. */
+function maskSecrets(description: string): string {
+  return createMask(listSecrets(process.env))(description);
 }

@@ -1,4 +1,5 @@
 /** Reads and writes command lines, such as those that are stored with a run. */
+import { mapPieces, toReference } from "../secrets/references.ts";
 
 /** The four kinds of quoting: `$'…'`, `'…'`, `"…"` and a backslash. */
 const QUOTED_PART = /\$'((?:\\.|[^'\\])*)'|'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/g;
@@ -7,6 +8,15 @@ const WORD = new RegExp(String.raw`(?:${QUOTED_PART.source}|[^\s"'\\])+`, "g");
 /** Splits a command line, such as `--bin "a b" 'c d' e\ f`, into its words as a shell does. Nothing is expanded. */
 export function splitShellWords(line: string): readonly string[] {
   return Array.from(line.matchAll(WORD), ([word]) => word.replace(QUOTED_PART, unquote));
+}
+
+/** Splits a command whose words `shellQuote` has quoted. Each `"$NAME"` becomes a reference again. */
+export function splitQuotedCommand(line: string): readonly string[] {
+  const restoreReference = (part: string): string => {
+    const name = /^"\$([A-Za-z_]\w*)"$/.exec(part)?.[1];
+    return name === undefined ? part : toReference(name);
+  };
+  return splitShellWords(line.replace(QUOTED_PART, restoreReference));
 }
 
 function unquote(_match: string, ansi?: string, single?: string, double?: string, escaped?: string): string {
@@ -41,8 +51,20 @@ export function flagValue(argv: readonly string[], names: readonly string[]): st
 /** Words that no shell expands. A leading `=` is excluded, because zsh expands it to a program's path. */
 const SAFE_WORD = /^[\w@%+:,./-][\w@%+=:,./-]*$/;
 
-/** Quotes a word for a POSIX shell. `splitShellWords` is the inverse. */
+/**
+ * Quotes a word for a POSIX shell, and writes each reference to a variable as `"$NAME"`. `splitQuotedCommand` is
+ * the inverse.
+ */
 export function shellQuote(word: string): string {
+  if (word === "") return "''";
+  return mapPieces(
+    word,
+    (literal) => literal && quoteLiteral(literal),
+    (name) => `"$${name}"`,
+  );
+}
+
+function quoteLiteral(word: string): string {
   // Printed as they are, control characters would end the command or be interpreted by the terminal.
   if (/\p{Cc}/u.test(word)) {
     const escaped = word.replace(/[\\']/g, "\\$&").replace(/\p{Cc}/gu, toHexEscape);

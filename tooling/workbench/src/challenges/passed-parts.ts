@@ -6,7 +6,8 @@
  * can be moved. The `FAILURES_KEY` entry lists each program's parts whose latest result was a failure. Older
  * releases stored only the part's id, or used a digest method from `older-digests.ts`.
  */
-import { readFileSync } from "node:fs";
+
+import { existsSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { PART_IDS, type Subject } from "@gossip-glomers/engine";
@@ -17,6 +18,7 @@ import type { InputScope } from "../program/inputs/scope.ts";
 import { type Digests, type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
 import { listAliases } from "../program/runtimes/deno-and-bun.ts";
 import { toProcess } from "../program/runtimes/detect.ts";
+import { createForeignFileError } from "../store/prepare-store.ts";
 
 const FILE_NAME = "passed.json";
 
@@ -321,6 +323,29 @@ function readFailures(store: string): ReadonlyMap<string, readonly Failure[]> {
     failuresByProgram.set(path, failures);
   }
   return failuresByProgram;
+}
+
+/**
+ * @param displayName - the value of `--store`, for the error message
+ * @throws {OptionError} if the store has a `passed.json` that we did not write, and must not replace
+ */
+export function assertOwnRecord(store: string, displayName: string): void {
+  const path = join(store, FILE_NAME);
+  if (existsSync(path) && !isOwnRecord(path)) throw createForeignFileError(join(displayName, FILE_NAME));
+}
+
+/** Every release has written an object that maps each program to a list of passes. */
+function isOwnRecord(path: string): boolean {
+  try {
+    const record: unknown = JSON.parse(readFileSync(path, "utf8"));
+    if (typeof record !== "object" || record === null || Array.isArray(record)) return false;
+    const isPass = (entry: unknown): boolean => PART_IDS.some((id) => id === parsePass(entry).row);
+    return Object.entries(record).every(
+      ([key, list]) => key === FAILURES_KEY || (Array.isArray(list) && list.every(isPass)),
+    );
+  } catch {
+    return false;
+  }
 }
 
 function readRecord(store: string): Readonly<Record<string, unknown>> {

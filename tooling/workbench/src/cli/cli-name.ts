@@ -14,7 +14,8 @@
 
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { findRepeatSubcommand, shellQuote, splitShellWords } from "@gossip-glomers/engine/data";
+import { findRepeatSubcommand, shellQuote } from "@gossip-glomers/engine/data";
+import { splitQuotedCommand } from "@gossip-glomers/history";
 import { listAncestors } from "../files.ts";
 import type { Context } from "./context.ts";
 
@@ -61,7 +62,7 @@ export function applyCliName(help: string, surroundings: Surroundings): string {
  * options that we add.
  */
 export function startWithThisCopy(command: string): string {
-  const words = splitShellWords(command);
+  const words = splitQuotedCommand(command);
   const subcommand = findRepeatSubcommand(words);
   if (subcommand < 0) return command;
   return [cliName, ...words.slice(subcommand).map(shellQuote)].join(" ");

@@ -41,10 +41,11 @@ import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { createProgramArgsError } from "../cli/operands.ts";
-import { findNearestExisting, prepareStore } from "../files.ts";
+import { ensureWritableFolder, findNearestExisting } from "../files.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
 import { envOption, readProgramFlags } from "../program/find/program-options.ts";
 import { resultOptions } from "../result/options.ts";
+import { prepareStore } from "../store/prepare-store.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
 
 export const challenges = defineCommand({
@@ -220,7 +221,8 @@ async function createSolutionTable(options: ChallengesOptions, context: Context)
   const table = await findSolutions(parts, virtual ? "module" : "bin", isExplicit, context);
   // In virtual time, the store is created only if a run fails. For now, just check that it can be created.
   const store = resolve(context.directory, options.store);
-  prepareStore(virtual ? findNearestExisting(store) : store, options.store);
+  if (virtual) ensureWritableFolder(findNearestExisting(store), `--store ${options.store}`, "folder");
+  else prepareStore(store, options.store);
   return table;
 }
 

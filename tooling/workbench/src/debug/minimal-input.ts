@@ -11,7 +11,8 @@ import { join, resolve } from "node:path";
 import { type Finding, hasSameDiagnosis } from "@gossip-glomers/diagnostics";
 import { type JudgedRun, parseTestArguments, type RunOutcome, shellQuote } from "@gossip-glomers/engine";
 import { type CheckedRun, toJudgedRun } from "@gossip-glomers/engine/stored";
-import { isClient, printReceivedLine } from "@gossip-glomers/history";
+import { isClient, printReceivedLine, replaceSecrets } from "@gossip-glomers/history";
+import { listSecrets } from "@gossip-glomers/history/store";
 import { milliseconds } from "@gossip-glomers/simulator";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -82,9 +83,7 @@ export async function writeMinimalInput(
   const file = join(checked.directory, "wrong.jsonl");
   const text = requests.map(({ message }) => printReceivedLine(message)).join("\n");
   writeFileSync(file, `${text}\n`);
-  const variables = Object.entries(program.env ?? {}).map((variable) => variable.join("="));
-  const prefix = variables.length === 0 ? [] : ["env", ...variables];
-  const command = [...prefix, program.file, ...program.args].map(shellQuote).join(" ");
+  const command = formatCommand(program);
   output.print(
     `${node} still fails with these ${requests.length} lines:\n\n${text}\n\n` +
       `It prints\n  ${formatOutput(node, minimal.wrongOutput)}\n` +
@@ -131,4 +130,12 @@ async function findMinimalFailure(
     return finding === undefined ? null : findReplayTarget(node, outcome.events, [finding]);
   }
   return null;
+}
+
+function formatCommand({ file, args, env = {} }: Executable): string {
+  const secrets = listSecrets(process.env);
+  const hide = (word: string): string => replaceSecrets(word, secrets);
+  const variables = Object.entries(env).map(([name, value = ""]) => `${name}=${hide(value)}`);
+  const prefix = variables.length === 0 ? [] : ["env", ...variables];
+  return [...prefix, file, ...args.map(hide)].map(shellQuote).join(" ");
 }

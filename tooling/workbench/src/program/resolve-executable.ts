@@ -1,21 +1,24 @@
 /** Resolves a value of `--bin`, which is a file or a command line. */
+
 import { existsSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { resolveProgram as checkExecutable } from "@gossip-glomers/simulator/node";
 import { findOnPath, isCommandLine, parseCommandLine } from "./command-line.ts";
 import type { Executable } from "./executable.ts";
+import { expandReferences, expandSettings } from "./expand-references.ts";
 import { createInvalidOptionError } from "./invalid-option.ts";
 
 /** @throws {OptionError} with a remedy, if the file or the command line cannot be started */
 export async function resolveExecutable(
-  { file, args, env }: Pick<Subject, "file" | "args" | "env">,
+  subject: Pick<Subject, "file" | "args" | "env">,
   directory: string,
 ): Promise<Executable> {
+  const { file, args, env } = expandSettings(subject);
   if (!isCommandLine({ kind: "bin", file }, directory))
     return { file: await resolveBin(file, directory), args, ...(env && { env }) };
   try {
-    const command = parseCommandLine(file, directory);
+    const command = parseCommandLine(expandReferences(file), directory);
     await checkExecutable(command.file);
     return { file: command.file, args: [...command.args, ...args], cwd: directory, ...(env && { env }) };
   } catch (error) {

@@ -1,4 +1,5 @@
 /** Runs the command of a build. */
+
 import { type ChildProcessByStdio, type SpawnOptionsWithStdioTuple, spawn } from "node:child_process";
 import { once } from "node:events";
 import { resolve } from "node:path";
@@ -6,6 +7,7 @@ import type { Readable } from "node:stream";
 import { OptionError } from "@gossip-glomers/engine";
 import { isExecFormatError } from "@gossip-glomers/simulator/node";
 import type { Table } from "./cargo/crate.ts";
+import { expandReferences } from "./expand-references.ts";
 import type { Build } from "./find/discovery/candidate.ts";
 
 /** Keep only the start of the output, because the first error matters most. */
@@ -59,8 +61,8 @@ function startBuild(
     detached: signal !== undefined,
     stdio: ["ignore", "pipe", "pipe"],
   };
-  if (build === null) return spawn(command, { ...options, shell: true, cwd: directory });
-  const [tool = "", ...args] = build.words;
+  if (build === null) return spawn(expandReferences(command), { ...options, shell: true, cwd: directory });
+  const [tool = "", ...args] = build.words.map(expandReferences);
   if (build.cargoBinary !== undefined) args.push("--message-format=json-render-diagnostics");
   const cwd = resolve(directory, build.folder);
   try {

@@ -9,8 +9,8 @@ import {
 import { toFindingsFile, toRecordedOptions, toRecordedStartDate } from "@gossip-glomers/engine/stored";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
-import { prepareStore } from "../files.ts";
 import { toCaveatFile } from "../store/caveat-file.ts";
+import { prepareStore } from "../store/prepare-store.ts";
 import { withExperiments } from "./experiments.ts";
 import { warnOfRealModules } from "./real-modules.ts";
 import {

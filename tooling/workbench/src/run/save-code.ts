@@ -2,6 +2,7 @@
  * Stores the code behind a run's findings: the program's source and, for a failure, the lines that the cited
  * handlers executed. A second run records those lines, so passing runs pay nothing for them.
  */
+
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
@@ -22,6 +23,7 @@ import {
   runOfEvents,
   type TraceEvent,
 } from "@gossip-glomers/history";
+import { listSecrets } from "@gossip-glomers/history/store";
 import {
   annotateExecutions,
   isAboutValue,
@@ -32,6 +34,7 @@ import {
 import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
 import { writeCodeFile } from "../store/code-file.ts";
 import type { JobSummary, RecordJob } from "./guest-jobs.ts";
+import { maskCode } from "./mask-code.ts";
 import type { CompletedRun } from "./run-test.ts";
 import type { TestCase } from "./test.ts";
 
@@ -76,10 +79,12 @@ async function collectCode(
   const { pool } = subject;
   const recorded = failure.isWorthRepeating ? await recordStory(subject, completed, failure, signal) : [];
   const code = { sources: pool.selectSources(listNamedFiles(failure, recorded)), executions: recorded };
-  if (!isAboutValue(failure, failure.run)) return code;
   // Tracing a value requires recording many executions. Store only the executions that a report shows.
-  const executions = listShownExecutions(failure, code, failure.run);
-  return { sources: pool.selectSources(listNamedFiles(failure, executions)), executions };
+  const executions = isAboutValue(failure, failure.run)
+    ? listShownExecutions(failure, code, failure.run)
+    : recorded;
+  const sources = pool.selectSources(listNamedFiles(failure, executions));
+  return maskCode({ sources, executions }, listSecrets(process.env));
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Validates the options of `simulate`, and maps each seed to a run in the same way as `glomers sweep`. */
+
 import {
   exampleNames,
   findWorkload,
@@ -6,10 +7,11 @@ import {
   isWorkload,
   parseRunOptions,
   type Subject,
-  splitShellWords,
   type Workload,
   workloadNames,
 } from "@gossip-glomers/engine";
+import { hideSecrets, splitQuotedCommand } from "@gossip-glomers/history";
+import { listSecrets } from "@gossip-glomers/history/store";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
 import { SWEEP_FAULTS, Swarm, type SweepRange } from "../sweep/swarm.ts";
 import { assertInvariants } from "../workload/load-invariants.ts";
@@ -120,7 +122,8 @@ function toSweepRange(file: string | null, options: Options): SweepRange {
   const clients = `${getDefaultClientsPerNode(typeof workload === "string" ? workload : workload.name)}n`;
   const line = options.options ?? "";
   // With a function, quotes are ordinary characters, because existing tests may have one in a path.
-  const words: readonly string[] = file === null ? (line.match(/\S+/g) ?? []) : splitShellWords(line);
+  const given = file === null ? (line.match(/\S+/g) ?? []) : splitQuotedCommand(line);
+  const words = hideSecrets(given, listSecrets(process.env));
   // Only a module takes arguments.
   const end = file !== null && words.includes("--") ? words.indexOf("--") : words.length;
   const flags = words.slice(0, end);

@@ -1,17 +1,18 @@
 /** Builds the programs of a table, runs each on its parts, and records its passes. */
+
 import { basename, resolve } from "node:path";
 import { OptionError, withoutTargets } from "@gossip-glomers/engine";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../cli/context.ts";
-import { prepareStore } from "../../files.ts";
 import { type FalseStart, isKnownNode } from "../../program/find/wrong-guess.ts";
 import { isUnedited } from "../../program/inputs/snapshot.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { findLanguage } from "../../program/runtimes/detect.ts";
+import { prepareStore } from "../../store/prepare-store.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import type { PartResults } from "../part-result.ts";
-import { recordResults } from "../passed-parts.ts";
+import { assertOwnRecord, recordResults } from "../passed-parts.ts";
 import { createStoredLookup } from "../stored-baseline.ts";
 import { prepareProgram } from "./prepare-program.ts";
 import { runParts } from "./run-parts.ts";
@@ -145,7 +146,10 @@ async function buildAndRun(
   }
   if (prepared.length === 0) return unbuilt;
   // For solutions, the store has already been prepared.
-  if (prepared.some(({ program }) => program.origin !== "solutions")) prepareStore(store, options.store);
+  if (prepared.some(({ program }) => program.origin !== "solutions")) {
+    assertOwnRecord(store, options.store);
+    prepareStore(store, options.store);
+  }
   const jobs = prepared.flatMap(({ program, parts }) => parts.map((part) => ({ part, program })));
   const attempts = await runParts(sortByPart(jobs), options, context);
   return [...unbuilt, ...prepared.map((assignment) => tabulateProgram(assignment, attempts, options))];

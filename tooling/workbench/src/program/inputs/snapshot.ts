@@ -2,9 +2,11 @@
  * Hashes all that a pass depends on: a program's code and data, its build, its arguments and its environment.
  * `list-inputs.ts` finds the files, and `challenges/passed-parts.ts` stores the digests with each pass.
  */
+
 import { createHash } from "node:crypto";
 import { basename, relative } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
+import { toReference } from "@gossip-glomers/history";
 import type { Context } from "../../cli/context.ts";
 import { isWithin } from "../files/project-files.ts";
 import { DiskCache, hashFile } from "./disk-cache.ts";
@@ -115,7 +117,7 @@ function digestInputs(
     build,
     subject.args,
     Object.entries(subject.env ?? {}).sort(),
-    selectUsedVariables(context.env, inputs).sort(),
+    selectUsedVariables(context.env, inputs, subject).sort(),
     files.sort(),
   ];
   const namedHashes = inputs.namedFiles.map((path) => hashes.get(path));
@@ -128,9 +130,16 @@ function digestInputs(
   };
 }
 
-function selectUsedVariables(env: Context["env"], { mentions }: Inputs): [string, string | undefined][] {
+function selectUsedVariables(
+  env: Context["env"],
+  { mentions }: Inputs,
+  subject: Subject,
+): [string, string | undefined][] {
+  const settings = JSON.stringify(subject);
   const isUsed = (name: string): boolean =>
-    TOOL_VARIABLES.test(name) || mentions.some(({ hasWord }) => hasWord(name));
+    TOOL_VARIABLES.test(name) ||
+    settings.includes(toReference(name)) ||
+    mentions.some(({ hasWord }) => hasWord(name));
   return Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && isUsed(name));
 }
 
