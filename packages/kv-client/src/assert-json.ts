@@ -22,7 +22,8 @@ export function isInvalidJsonError(value: unknown): value is InvalidJsonError {
 }
 
 /**
- * Rejects a value that JSON cannot represent. It does not look inside arrays or objects.
+ * Rejects a value that JSON cannot represent. The node checks the contents of arrays and objects as it
+ * sends them.
  *
  * `JSON.stringify` drops `undefined` and turns NaN into null. Either way the service would store null, and
  * the mistake would only surface in a later read, far from its cause.

@@ -11,7 +11,7 @@ test("a test that forgets attachServices is told so", async () => {
     node.on(take, async () => ({ left: await store.update("stock", (left = 9) => left - 1) }));
   });
   await expect(node("n0").request("c1", take, {})).rejects.toThrow(
-    /^abort \(14\): nothing was changed: .*\n.*lin-kv.*attachServices/,
+    /^crash \(13\): .*abort \(14\): nothing was changed: .*\n.*lin-kv.*attachServices/,
   );
 });
 

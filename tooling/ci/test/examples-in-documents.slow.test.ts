@@ -46,7 +46,7 @@ import { Deadline, linKv, linTso, lwwKv, seqKv } from "@gossip-glomers/kv-client
 import { attachServices } from "@gossip-glomers/kv-client/testing";
 import { broadcast, echo, gCounter, linKvWorkload, txnListAppend, txnRwRegister, uniqueIds } from "@gossip-glomers/protocol";
 import type { TxnAppend, TxnReadList, TxnReadRegister, TxnWrite } from "@gossip-glomers/protocol";
-import { isRpcError, type Json, message, narrowKeys, narrowValues, Node, RpcError } from "@gossip-glomers/protocol";
+import { forwardError, isRpcError, type Json, kv, message, narrowKeys, narrowValues, Node, RpcError } from "@gossip-glomers/protocol";
 import { runNode, runServer } from "@gossip-glomers/protocol/stdio";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
 import { expect } from "vitest";

@@ -3,6 +3,7 @@ import { ASK_AGAIN, isAskedAgain } from "@gossip-glomers/checkers";
 import { getTraits } from "@gossip-glomers/diagnostics";
 import {
   broadcast,
+  forwardError,
   gCounter,
   type Json,
   kafka,
@@ -82,9 +83,12 @@ function refuseWhen(server: Server, shouldRefuse: (node: Node, type: string) => 
 /** Serves lin-kv from the service of that name, so that every node is right. */
 const proxiedStore: Server = (node) =>
   node.serve(linKvWorkload, {
-    read: async ({ key }) => ({ value: (await node.rpc("lin-kv", linKvWorkload.read, { key })).value }),
+    read: async ({ key }) => ({
+      value: (await node.rpc("lin-kv", linKvWorkload.read, { key }).catch(forwardError)).value,
+    }),
     write: async ({ key, value }) => void (await node.rpc("lin-kv", linKvWorkload.write, { key, value })),
-    cas: async ({ key, from, to }) => void (await node.rpc("lin-kv", linKvWorkload.cas, { key, from, to })),
+    cas: async ({ key, from, to }) =>
+      void (await node.rpc("lin-kv", linKvWorkload.cas, { key, from, to }).catch(forwardError)),
   });
 
 /** Every node forwards sends and polls to n0. With `sharesCommits`, it also forwards commits. */

@@ -1,6 +1,7 @@
 /** Maelstrom's errors. A handler throws one to reply with it, and `node.rpc` rejects with one. */
 import { warnOnce } from "../log/warn-once.ts";
 import type { Json } from "../message.ts";
+import { isCallError, markCallError } from "./call-error.ts";
 import { type ErrorName, errorDefinition } from "./registry.ts";
 
 /**
@@ -120,7 +121,7 @@ export class RpcError extends Error {
       fields as ErrorFields,
     );
     Error.stackTraceLimit = stackTraceLimit;
-    return error;
+    return markCallError(error);
   }
 
   /** Builds the error reply to the request with the given `msg_id`. */
@@ -218,4 +219,23 @@ export function isRpcError(value: unknown, code?: unknown, array?: unknown): boo
     // A proxy's `has` trap may throw.
     return false;
   }
+}
+
+/**
+ * Rethrows the error of a call as the handler's own, so that the client gets it unchanged.
+ *
+ * Otherwise, a definite error that escapes a handler reaches the client as error 13, which is indefinite. Use
+ * this function only if the failed call was the handler's first attempt to change anything, as in a proxy.
+ *
+ * @example
+ * ```ts
+ * // If the key is missing, the client gets error 20 from lin-kv.
+ * node.on(linKvWorkload.read, ({ key }) => node.rpc("lin-kv", kv.read, { key }).catch(forwardError));
+ * ```
+ * @category Handling errors
+ */
+export function forwardError(error: unknown): never {
+  if (!isRpcError(error) || !error.definite || !isCallError(error)) throw error;
+  // Throw a copy, because other handlers may await the same call, and may have changed something.
+  throw new RpcError(error.code, error.text, error.fields);
 }

@@ -7,7 +7,7 @@ import { type Definition, findReplyViolation, formatViolation } from "../definit
 import type { InvalidReply } from "../exception.ts";
 import { parsePointer } from "../json-pointer.ts";
 import type { Body, Json } from "../message.ts";
-import { serializeAndReportLosses } from "../serialize-message.ts";
+import { assertJson, describeNonJson } from "../non-json.ts";
 import type { Violation } from "../violation.ts";
 
 /**
@@ -37,30 +37,20 @@ export function assertValidReply(definition: Definition<object, object>, body: B
   const sent: Body & Json = JSON.parse(serialize(body));
   const violation = findReplyViolation(definition, sent);
   if (violation === null) return;
-  const note = findLoss(body);
+  const note = describeNonJson(body.type, body);
   const problem = `${formatViolation(violation)}${describeValue(sent, violation)}`;
   const message = `the handler returned an invalid ${definition.replyType}: ${problem}`;
   throw new InvalidReplyError(note === null ? message : `${message} (${note})`, { body: sent, note });
 }
 
-/** @throws {TypeError} for a cycle or a bigint. For a bigint, the message names the field. */
+/** @throws {TypeError} that names the field, for a cycle or a bigint */
 function serialize(body: Body): string {
   try {
     return JSON.stringify(body);
   } catch (error) {
-    findLoss(body);
+    assertJson(body.type, body);
     throw error;
   }
-}
-
-/** Describes the first field that JSON cannot carry. */
-function findLoss(body: Body): string | null {
-  let loss: string | null = null;
-  serializeAndReportLosses({ src: "", dest: "", body }, (text, value) => {
-    if (typeof value === "bigint") throw new TypeError(text);
-    loss ??= text;
-  });
-  return loss;
 }
 
 /** Quotes the invalid value. Returns "" if the field is missing, or the violation concerns the whole body. */

@@ -53,8 +53,8 @@ test("a test that plays the service itself gets no hint", async () => {
   const node = await probe(readFrom("lin-kv"));
   const reply = node.request("c1", ask, {});
   const msgId = Number(node.sent[0]?.body.msg_id);
-  node.deliver("lin-kv", { type: "error", code: 11, text: "not now", in_reply_to: msgId });
-  await expect(reply).rejects.toEqual(RpcError.temporarilyUnavailable("not now"));
+  node.deliver("lin-kv", { type: "error", code: 13, text: "not now", in_reply_to: msgId });
+  await expect(reply).rejects.toEqual(RpcError.crash("not now"));
 });
 
 test("a test of an outage gets the node's own error, without a hint", async () => {

@@ -1,6 +1,6 @@
 import { checkLinearizableByKey } from "@gossip-glomers/checkers";
 import { type Operation, runOfHistory } from "@gossip-glomers/history";
-import { type Json, kv, linKvWorkload, type Node, RpcError } from "@gossip-glomers/protocol";
+import { forwardError, type Json, kv, linKvWorkload, type Node, RpcError } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import { createLinKvWorkload } from "./lin-kv.ts";
 import { findInvocations, runWorkload } from "./run-workload.fixture.ts";
@@ -11,9 +11,9 @@ const workload = createLinKvWorkload({ latencyMs: 0 });
 function createProxy(service: string): (node: Node) => void {
   return (node) =>
     node.serve(linKvWorkload, {
-      read: (request) => node.rpc(service, kv.read, request),
+      read: (request) => node.rpc(service, kv.read, request).catch(forwardError),
       write: (request) => node.rpc(service, kv.write, request),
-      cas: (request) => node.rpc(service, kv.cas, request),
+      cas: (request) => node.rpc(service, kv.cas, request).catch(forwardError),
     });
 }
 
@@ -42,12 +42,12 @@ const faultyNodes = {
   },
   "applies writes that it reports as aborted": (node: Node): void =>
     node.serve(linKvWorkload, {
-      read: (request) => node.rpc("lin-kv", kv.read, request),
+      read: (request) => node.rpc("lin-kv", kv.read, request).catch(forwardError),
       write: async (request) => {
         await node.rpc("lin-kv", kv.write, request);
         if (request.value === 3) throw RpcError.abort("nothing was written");
       },
-      cas: (request) => node.rpc("lin-kv", kv.cas, request),
+      cas: (request) => node.rpc("lin-kv", kv.cas, request).catch(forwardError),
     }),
 };
 

@@ -1,6 +1,7 @@
 /** Nodes for the transactional workloads: a correct one, and several with a bug. */
 import {
   type Definition,
+  forwardError,
   type Json,
   type Node,
   RpcError,
@@ -101,6 +102,8 @@ function serveAtLeader<In, Out>(
   execute: (transaction: readonly In[]) => readonly Out[] | Promise<readonly Out[]>,
 ): void {
   node.on(definition, async (request) =>
-    node.id === "n0" ? { txn: await execute(request.txn) } : node.rpc("n0", definition, request),
+    node.id === "n0"
+      ? { txn: await execute(request.txn) }
+      : node.rpc("n0", definition, request).catch(forwardError),
   );
 }

@@ -107,12 +107,12 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
   },
   "5c": {
     api: {
-      text: "`node.nodeIds[0]` is the same name on every node. A node can forward a request, such as `kafka.send`, to another node. `node.rpc` returns the reply, which a handler can return as its own.",
+      text: "`node.nodeIds[0]` is the same name on every node. A node can forward a request, such as `kafka.send`, to another node. `node.rpc` returns the reply, which a handler can return as its own. To pass on an error reply too, add `.catch(forwardError)`, and import `forwardError` next to `kafka`.",
       code: "const getLeader = (): string => node.nodeIds[0] ?? node.id;\nconst isFollower = (): boolean => node.id !== getLeader();",
     },
     solution: {
       text: "Go back to the maps and handlers of 5a (the starter code of 5b). Then begin each of the four handlers like this one:",
-      code: "send({ key, msg }) {\n  if (isFollower()) return node.rpc(getLeader(), kafka.send, { key, msg });",
+      code: "send({ key, msg }) {\n  if (isFollower()) return node.rpc(getLeader(), kafka.send, { key, msg }).catch(forwardError);",
     },
   },
   "6a": {

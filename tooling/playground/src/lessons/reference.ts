@@ -30,6 +30,13 @@ export const REFERENCE: readonly ReferenceEntry[] = [
       'try {\n  await node.rpc("n1", broadcast.broadcast, { message: 7 });\n} catch {\n  // No reply: the request may still have arrived.\n}',
   },
   {
+    name: "forwardError",
+    parameters: "(error)",
+    description:
+      'Passes a failed call’s error on to the client, who otherwise gets “outcome unknown”. Use it only if the handler has changed nothing. Import it from "@gossip-glomers/protocol".',
+    example: 'return node.rpc("n0", kafka.send, { key, msg }).catch(forwardError);',
+  },
+  {
     name: "message",
     parameters: "(name)",
     description: 'Defines a custom message type. Import it from "@gossip-glomers/protocol".',

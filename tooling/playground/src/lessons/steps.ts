@@ -135,7 +135,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "Fewer store requests",
     starterText:
       "This node calls the store on every `send` and every `poll`. What does it need the store for, and could something cheaper do that job?",
-    relevantApi: ["node.rpc", "node.nodeIds"],
+    relevantApi: ["node.rpc", "forwardError", "node.nodeIds"],
     options: `${KAFKA_OPTIONS} --node-count 2`,
   },
   {

@@ -6,7 +6,15 @@
  * and replies once a majority has that state. To start a view, its primary makes a majority leave the earlier
  * views, and adopts their newest snapshot, which therefore includes every acknowledged request.
  */
-import { isRpcError, type Json, linKvWorkload, message, type Node, RpcError } from "@gossip-glomers/protocol";
+import {
+  forwardError,
+  isRpcError,
+  type Json,
+  linKvWorkload,
+  message,
+  type Node,
+  RpcError,
+} from "@gossip-glomers/protocol";
 import { runServer } from "@gossip-glomers/protocol/stdio";
 import { openLog } from "./write-ahead-log.ts";
 
@@ -106,7 +114,9 @@ function serve(node: Node): void {
   async function submit(operation: Operation): Promise<Result> {
     if (primary === null) throw RpcError.temporarilyUnavailable("no primary is known");
     if (primary === node.id) return execute(operation);
-    return node.rpc(primary, forward, { view, id: `${node.id}-${node.runtime.random()}`, operation });
+    return node
+      .rpc(primary, forward, { view, id: `${node.id}-${node.runtime.random()}`, operation })
+      .catch(forwardError);
   }
 
   /** Sends a heartbeat, or takes over from a silent primary. The next node in turn has the shortest timeout. */

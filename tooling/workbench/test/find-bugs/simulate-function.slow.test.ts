@@ -9,6 +9,7 @@ import { phrase } from "@gossip-glomers/diagnostics";
 import {
   broadcast,
   echo,
+  forwardError,
   gCounter,
   type Json,
   kv,
@@ -111,9 +112,9 @@ describe("simulate", () => {
   it("gives lin-kv its two clients on each node, also under a script of faults", async () => {
     const proxy = (node: Node): void =>
       node.serve(linKvWorkload, {
-        read: ({ key }) => node.rpc("lin-kv", kv.read, { key }),
+        read: ({ key }) => node.rpc("lin-kv", kv.read, { key }).catch(forwardError),
         write: ({ key, value }) => node.rpc("lin-kv", kv.write, { key, value }),
-        cas: ({ key, from, to }) => node.rpc("lin-kv", kv.cas, { key, from, to }),
+        cas: ({ key, from, to }) => node.rpc("lin-kv", kv.cas, { key, from, to }).catch(forwardError),
       });
     await simulate(proxy, { workload: "lin-kv", nodes: 3, seeds: 1, script: "1-2s cut n0" }, (run) => {
       const clients = run.operations.filter(({ node }) => node !== undefined).map(({ process }) => process);

@@ -8,7 +8,7 @@
  *     sends-again      retries a transaction under a new id      a lost reply           writes applied twice
  *     takes-over       the second node leads without a quorum    a partition            two leaders
  */
-import { message, RpcError, txnRwRegister } from "@gossip-glomers/protocol";
+import { forwardError, message, RpcError, txnRwRegister } from "@gossip-glomers/protocol";
 import { variants } from "./bugs.mjs";
 
 const execute = message("execute");
@@ -70,7 +70,9 @@ export const { options, createServer, server } = variants(bugs, (node, hasBug) =
       if (node.id === leader || hasTakenOver() || (hasBug("reads-a-copy") && onlyReads)) return run(request);
       for (let attempt = 0; ; attempt += 1) {
         try {
-          return await node.rpc(leader, execute, { ...request, id: node.runtime.random() });
+          return await node
+            .rpc(leader, execute, { ...request, id: node.runtime.random() })
+            .catch(forwardError);
         } catch (error) {
           // Bug (sends-again): the transaction may already have run, and the retry has a new id.
           if (!hasBug("sends-again") || attempt === 3) throw error;

@@ -1,5 +1,5 @@
 /** Helpers for the faulty nodes of all workloads. Nothing here is meant to have a bug. */
-import { message, RpcError } from "@gossip-glomers/protocol";
+import { forwardError, message, RpcError } from "@gossip-glomers/protocol";
 
 // Maelstrom's error codes.
 export const TIMEOUT = 0;
@@ -54,5 +54,7 @@ export async function readOrDefault(node, service, key, fallback) {
 
 /** Sends a compare-and-set that creates a missing key. Rejects if the comparison fails. */
 export function compareAndSet(node, service, { key, from, to }, rpcOptions) {
-  return node.rpc(service, CAS, { key, from, to, create_if_not_exists: true }, rpcOptions);
+  return node
+    .rpc(service, CAS, { key, from, to, create_if_not_exists: true }, rpcOptions)
+    .catch(forwardError);
 }

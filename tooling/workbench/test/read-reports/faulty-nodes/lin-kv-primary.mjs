@@ -1,5 +1,5 @@
 /** Faulty key-value stores in which one fixed node is in charge of a key. To add one, see `index.mjs`. */
-import { linKvWorkload, message, RpcError } from "@gossip-glomers/protocol";
+import { forwardError, linKvWorkload, message, RpcError } from "@gossip-glomers/protocol";
 import { findOwner, ignore, TEMPORARILY_UNAVAILABLE, TIMEOUT } from "./helpers.mjs";
 import {
   createLocalHandlers,
@@ -21,7 +21,7 @@ function getPrimary(node) {
 function serveFromPrimary(node, handlers, overrides = {}) {
   const runOnPrimary = async (operation, body) => {
     if (node.id === getPrimary(node)) return handlers[operation](body);
-    const { value } = await node.rpc(getPrimary(node), FORWARD, { f: operation, body });
+    const { value } = await node.rpc(getPrimary(node), FORWARD, { f: operation, body }).catch(forwardError);
     return operation === "read" ? { value } : {};
   };
   node.on(FORWARD, async ({ f, body }) => (await handlers[f](body)) ?? {});
@@ -34,7 +34,7 @@ function enableForwarding(node, handlers) {
   node.on(FORWARD, ({ f, body }) => runLocally(f, body));
   return (target, operation, body) => {
     if (target === node.id) return runLocally(operation, body);
-    return node.rpc(target, FORWARD, { f: operation, body });
+    return node.rpc(target, FORWARD, { f: operation, body }).catch(forwardError);
   };
 }
 

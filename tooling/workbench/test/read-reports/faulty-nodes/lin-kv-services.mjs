@@ -1,5 +1,5 @@
 /** Faulty key-value stores that keep their data in a key-value service. To add one, see `index.mjs`. */
-import { kv, linKvWorkload } from "@gossip-glomers/protocol";
+import { forwardError, kv, linKvWorkload } from "@gossip-glomers/protocol";
 import { ignore } from "./helpers.mjs";
 import { keyNotFound, routeAllTo, valueMismatch } from "./lin-kv-helpers.mjs";
 
@@ -7,7 +7,7 @@ const CACHE_TTL_MS = 300;
 
 /** Returns handlers that pass each request on to `service`. */
 function createProxy(node, service) {
-  return routeAllTo((operation, body) => node.rpc(service, kv[operation], body));
+  return routeAllTo((operation, body) => node.rpc(service, kv[operation], body).catch(forwardError));
 }
 
 export const serviceKvBugs = {

@@ -2,7 +2,7 @@
  * Faulty list-append nodes that keep their data in memory. To add one, see `index.mjs`, and
  * `txn-helpers.mjs` for the fields of messages.
  */
-import { message, RpcError } from "@gossip-glomers/protocol";
+import { forwardError, message, RpcError } from "@gossip-glomers/protocol";
 import { sendToPeers, sleep, TXN_CONFLICT } from "./helpers.mjs";
 import {
   applyTxn,
@@ -82,7 +82,7 @@ export const inMemoryListBugs = {
     serveListAppend(node, async (txn) => {
       if (isReadOnly(txn)) return applyTxn(db, txn);
       if (node.id === LEADER) return applyAndReplicate(node, db, txn);
-      const reply = await node.rpc(LEADER, FORWARD, { txn });
+      const reply = await node.rpc(LEADER, FORWARD, { txn }).catch(forwardError);
       return reply.txn;
     });
     node.on(FORWARD, ({ txn }) => ({ txn: applyAndReplicate(node, db, txn) }));
