@@ -14,16 +14,23 @@ $peers = []
 
 TIMEOUT = 0 # No reply arrived in time. The request may or may not have taken effect.
 NOT_SUPPORTED = 10
+CRASH = 13 # The request may or may not have taken effect.
 KEY_DOES_NOT_EXIST = 20
 PRECONDITION_FAILED = 22
 
-# An error reply, or a timeout. If a handler raises one, or does not rescue one, it becomes its reply.
+# An error reply, or a timeout. If a handler raises one, it becomes its reply.
 class RpcError < StandardError
   attr_reader :code
 
-  def initialize(code, text)
+  def initialize(code, text, received: false)
     super(text)
     @code = code
+    @received = received
+  end
+
+  # Whether another node or a service sent this error.
+  def received?
+    @received
   end
 end
 
@@ -42,7 +49,7 @@ def rpc(dest, body, timeout: 1)
   request = body.transform_keys(&:to_s)
   reply = Maelstrom::PENDING.wait(timeout) { |msg_id| send_message(dest, request.merge('msg_id' => msg_id)) }
   raise RpcError.new(TIMEOUT, "#{dest} did not reply to #{request['type']} in time") if reply.nil?
-  raise RpcError.new(reply['code'], reply['text']) if reply['type'] == 'error'
+  raise RpcError.new(reply['code'], reply['text'], received: true) if reply['type'] == 'error'
 
   reply
 end
@@ -169,7 +176,15 @@ module Maelstrom
     send_reply(message, reply) if reply && !body['in_reply_to']
   rescue RpcError => e
     warn "#{body['type']} from #{message['src']} failed with error #{e.code}: #{e.message}"
-    send_reply(message, { type: 'error', code: e.code, text: e.message }) if body['msg_id']
+    send_reply(message, to_error_reply(e)) if body['msg_id']
+  end
+
+  # A code such as 22 says that nothing changed. That is true of the failed call, but maybe not of its handler.
+  def self.to_error_reply(error)
+    return { type: 'error', code: error.code, text: error.message } unless error.received?
+
+    advice = 'To pass it on, raise a new RpcError with its code'
+    { type: 'error', code: CRASH, text: "uncaught error #{error.code} of a call. #{advice}: #{error.message}" }
   end
 
   def self.send_reply(request, body)

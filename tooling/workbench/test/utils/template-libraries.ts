@@ -159,11 +159,13 @@ export function testConversations(directory: TempDirectory, languages: readonly 
       send("lin-kv", { type: "write_ok", in_reply_to: write });
       await expectMessage("c1", { type: "increment_ok", in_reply_to: 4 });
 
-      // An error that the handler does not catch becomes its reply.
+      // An error that the handler does not catch becomes indefinite. Like the official Go library, the Go
+      // template passes it on.
       send("c1", { type: "increment", msg_id: 5 });
       const failedRead = await expectMessage("lin-kv", { type: "read", key: "a" });
       send("lin-kv", { type: "error", in_reply_to: failedRead, code: 20, text: "key does not exist" });
-      await expectMessage("c1", { type: "error", in_reply_to: 5, code: 20, text: "key does not exist" });
+      const text = expect.stringContaining("key does not exist");
+      await expectMessage("c1", { type: "error", in_reply_to: 5, code: language === "go" ? 20 : 13, text });
 
       // A bug crashes the node, and stderr names the source file.
       send("c1", { type: "crash", msg_id: 6 });

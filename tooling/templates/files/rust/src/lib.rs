@@ -12,14 +12,18 @@ use std::{io, panic, process, thread};
 /// No reply arrived in time. The request may or may not have taken effect.
 pub const TIMEOUT: u64 = 0;
 pub const NOT_SUPPORTED: u64 = 10;
+/// The request may or may not have taken effect.
+pub const CRASH: u64 = 13;
 pub const KEY_DOES_NOT_EXIST: u64 = 20;
 pub const PRECONDITION_FAILED: u64 = 22;
 
-/// An error reply, or a timeout. If a handler returns one, it becomes its reply.
+/// An error reply, or a timeout. If a handler returns a new one, it becomes its reply.
 #[derive(Debug)]
 pub struct RpcError {
     pub code: u64,
     pub text: String,
+    /// Whether another node or a service sent this error.
+    is_received: bool,
 }
 
 impl RpcError {
@@ -27,7 +31,19 @@ impl RpcError {
         Self {
             code,
             text: text.into(),
+            is_received: false,
         }
+    }
+
+    /// A code such as 22 says that nothing changed. That is true of a failed call, but maybe not of its handler.
+    fn to_reply(&self) -> Value {
+        let Self { code, text, .. } = self;
+        if !self.is_received {
+            return json!({ "type": "error", "code": code, "text": text });
+        }
+        let advice = "To pass it on, return a new RpcError with its code";
+        let text = format!("uncaught error {code} of a call. {advice}: {text}");
+        json!({ "type": "error", "code": CRASH, "text": text })
     }
 }
 
@@ -108,7 +124,9 @@ impl Node {
             result.map_err(|_| RpcError::new(TIMEOUT, format!("{dest} did not reply in time")))?;
         if reply["type"] == "error" {
             let code = reply["code"].as_u64().unwrap_or(TIMEOUT);
-            return Err(RpcError::new(code, reply["text"].as_str().unwrap_or("")));
+            let mut error = RpcError::new(code, reply["text"].as_str().unwrap_or(""));
+            error.is_received = true;
+            return Err(error);
         }
         Ok(reply)
     }
@@ -158,14 +176,14 @@ impl Node {
         match handler(body, src) {
             Ok(Some(reply)) if body["in_reply_to"].is_null() => self.reply(message, reply),
             Ok(_) => {}
-            Err(RpcError { code, text }) => {
+            Err(error) => {
+                let RpcError { code, text, .. } = &error;
                 eprintln!(
                     "{} from {src} failed with error {code}: {text}",
                     body["type"]
                 );
                 if !body["msg_id"].is_null() {
-                    let reply = json!({ "type": "error", "code": code, "text": text });
-                    self.reply(message, reply);
+                    self.reply(message, error.to_reply());
                 }
             }
         }
