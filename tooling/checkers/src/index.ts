@@ -16,6 +16,7 @@ export { abbreviate, formatValue } from "./datum/format.ts";
 export { type Identity, identityOf, isSameDatum } from "./datum/identity.ts";
 export { type CompletedCall, checkEcho, type EchoAnalysis, echoOf } from "./echo/echo.ts";
 export { checkExceptions, type ExceptionsAnalysis } from "./exceptions/exceptions.ts";
+export { findDisagreement } from "./final-phase/agreement.ts";
 export { ASK_AGAIN, isAskedAgain } from "./final-phase/asking-again.ts";
 export {
   type Divergence,
@@ -23,7 +24,9 @@ export {
   type FinalPhaseRules,
   findClient,
   isAnswered,
+  isExcusedRefusal,
   listFinalCalls,
+  type Omission,
   type OpenQuestion,
 } from "./final-phase/final-phase.ts";
 export { findUnlistedCommit, LIST_OFFSETS } from "./final-phase/logs.ts";

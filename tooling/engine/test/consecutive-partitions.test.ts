@@ -4,7 +4,9 @@ import { expect, test } from "vitest";
 import { judgeExtraTest } from "../src/challenges/judge-extra-test.ts";
 import { inVirtualTime, parseTestArguments, runAndJudge } from "../src/index.ts";
 
-const OPTIONS = "-w unique-ids --module any --node-count 3 --time-limit 3 --availability total";
+/** The nodes below misbehave for good, so the final phase would fail them all. */
+const OPTIONS =
+  "-w unique-ids --module any --node-count 3 --time-limit 3 --availability total --no-final-phase";
 const REQUESTS = ["0.5s n0 generate", "1.5s n1 generate", "1.5s n2 generate"];
 const TWO_CUTS = ["0-1s cut n0", "1-3s cut n1"];
 const UNAVAILABLE = 11;

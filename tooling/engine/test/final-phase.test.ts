@@ -1,4 +1,4 @@
-/** `--final-phase` fails the nodes that stop serving or lose data, and no others. */
+/** The final phase fails the nodes that stop serving or lose data, and no others. */
 import { ASK_AGAIN, isAskedAgain } from "@gossip-glomers/checkers";
 import { getTraits } from "@gossip-glomers/diagnostics";
 import {
@@ -25,7 +25,6 @@ import {
   type RunResult,
   readReportedMetrics,
   runAndJudge,
-  selectWorkload,
   workloadNames,
 } from "../src/index.ts";
 import { inferWorkload } from "../src/stored/infer-workload.ts";
@@ -34,7 +33,7 @@ import { unreplicatedNodes } from "./unreplicated-nodes.ts";
 type Server = (node: Node) => void;
 type Body = { readonly [field: string]: Json };
 
-const OPTIONS = "--module any --concurrency 2n --rate 50 --time-limit 4 --recovery 1 --final-phase";
+const OPTIONS = "--module any --concurrency 2n --rate 50 --time-limit 4 --recovery 1";
 const WEAK_TRANSACTIONS = "-w txn-rw-register --consistency-models read-committed";
 const UNAVAILABLE = 11;
 
@@ -159,7 +158,7 @@ describe("a node that refuses every request", () => {
   });
 
   test("gets a warning under Maelstrom's verdict", async () => {
-    const result = await run("-w unique-ids --node-count 2 --maelstrom-compat", refusingIds);
+    const result = await run("-w unique-ids --node-count 2 --maelstrom-compat --final-phase", refusingIds);
     expect(summarize(result)).toEqual([true, "warning no-final-answer", "warning verdicts-differ"]);
   });
 
@@ -194,6 +193,36 @@ describe("lin-kv", () => {
     expect(result.valid).toBe(true);
   });
 
+  function createShards(findOwner: (key: number) => string): Server {
+    return wrap(unreplicatedNodes["lin-kv"], ({ id }, _, next, request) => {
+      if (findOwner(Object(request).key) !== id) throw new RpcError(UNAVAILABLE, "not my key");
+      return next();
+    });
+  }
+
+  test.each<[string, (key: number) => string]>([
+    ["in turn", (key) => `n${key % 3}`],
+    ["in blocks", (key) => `n${Math.floor(key / 4) % 3}`],
+  ])("passes shards that refuse foreign keys, which are dealt out %s", async (_, findOwner) => {
+    const script = [0, 1, 2, 4, 8].map((key) => `1s ${findOwner(key)} write [${key} 3]`);
+    const result = await run("-w lin-kv --node-count 3", createShards(findOwner), ...script);
+    expect(summarize(result)).toEqual([true]);
+  });
+
+  test("fails shards if none of them serves a key any more", async () => {
+    const shards = createShards((key) => `n${key % 3}`);
+    const server = wrap(shards, ({ runtime }, _, next, request) => {
+      if (Object(request).key === 1 && runtime.now() > 2000) throw new RpcError(UNAVAILABLE, "not my key");
+      return next();
+    });
+    expectError(await run("-w lin-kv --node-count 3", server, "1s n1 write [1 3]"), "no-final-answer");
+  });
+
+  test("fails a node that accepts writes and refuses reads", async () => {
+    const server = refuseWhen(proxiedStore, ({ id }, type) => id === "n2" && type === "read");
+    expectError(await run("-w lin-kv --node-count 3", server), "no-final-answer", "n2");
+  });
+
   test("calms a network that is too slow for the nodes", async () => {
     const slowStore = wrap(proxiedStore, async (node, type, next) => {
       const start = node.runtime.now();
@@ -225,6 +254,50 @@ describe("kafka", () => {
       type === kafka.commit_offsets.type ? void node.sleep(2000).then(next) : next(),
     );
     expect((await run(args, server)).valid).toBe(true);
+  });
+
+  /** Keeps the commit that `choose` picks. */
+  function chooseCommits(choose: (old: number, offset: number) => number): Server {
+    const commits = new Map<string, number>();
+    return wrap(createProxiedLog(false), (_, type, next, request) => {
+      if (type === "list_committed_offsets") return { offsets: Object.fromEntries(commits) };
+      if (type !== "commit_offsets") return next();
+      for (const [key, offset] of Object.entries<number>(Object(request).offsets))
+        commits.set(key, choose(commits.get(key) ?? offset, offset));
+      return undefined;
+    });
+  }
+
+  test("fails a node that keeps only the first commit of a key", async () => {
+    const result = await run(
+      args,
+      chooseCommits((old) => old),
+    );
+    expectError(result, "lost-commit");
+    expect(result.findings[0]?.story.phrases.headline.id).toBe("final-commit-outdated");
+  });
+
+  test("passes a node in which the last commit wins, even if it is lower", async () => {
+    expect(
+      (
+        await run(
+          args,
+          chooseCommits((_, offset) => offset),
+        )
+      ).valid,
+    ).toBe(true);
+  });
+
+  test.each([
+    ["", false, "error poll-skips-first"],
+    [" --maelstrom-compat", true, "warning poll-skips-first"],
+  ])("judges a poll that starts past an acknowledged message%s", async (flags, valid, finding) => {
+    const server = wrap(unreplicatedNodes.kafka, ({ runtime }, type, next) =>
+      type === "poll" && runtime.now() < 3000 ? { msgs: { 1: [[1, 2]] } } : next(),
+    );
+    const sends = ['0s n0 send [[:send "1" 1]]', '0.5s n0 send [[:send "1" 2]]'];
+    const result = await run(args + flags, server, ...sends, '1s n0 assign ["1"]', "2s n0 poll [[:poll]]");
+    expect(summarize(result).slice(0, 2)).toEqual([valid, finding]);
   });
 
   test("lets a node take a commit of offset 0 for none", async () => {
@@ -389,11 +462,36 @@ describe("transactions under a weak model", () => {
     expect(summarize(result)).toEqual([true]);
   });
 
-  test("get only a warning if replicas differ after a partition", async () => {
+  test("get only a warning if replicas keep different writes of a key", async () => {
     const server = createReplica(() => true);
-    const result = await run(args, server, "1-4s cut n0");
+    const script = ["1s n0 txn [[:w 1 1]]", "1s n1 txn [[:w 1 2]]"];
+    const result = await run(`${args} --latency 10`, server, ...script);
     expect(summarize(result)).toEqual([true, "warning diverged-replicas"]);
     expect(result.findings[0]?.story.phrases.headline.id).toBe("txn-replicas-diverge");
+  });
+
+  test("fail if a partition loses a write for good", async () => {
+    const result = await run(
+      args,
+      createReplica(() => true),
+      "1-3s cut n0",
+      "2s n0 txn [[:w 1 1]]",
+    );
+    expectError(result, "unread-write", "n1");
+    expect(result.findings[0]?.story.phrases.headline.id).toBe("final-key-empty");
+  });
+
+  test("pass if a write arrives only during the final phase", async () => {
+    const script = ["0.1s n0 txn [[:w 1 1]]", "0s delay n0->n1 8s"];
+    expect(
+      summarize(
+        await run(
+          args,
+          createReplica(() => true),
+          ...script,
+        ),
+      ),
+    ).toEqual([true]);
   });
 
   test("are told of the stale read if they differ because they read from seq-kv", async () => {
@@ -429,13 +527,13 @@ describe("transactions under a weak model", () => {
     expect(summarize(result)).toEqual([true]);
   });
 
-  test("pass if a store in memory was killed", async () => {
+  test("fail if a kill erases a store in memory", async () => {
     const result = await run(
       `${WEAK_TRANSACTIONS} --node-count 1`,
       unreplicatedNodes["txn-rw-register"],
       "3-3.1s kill n0",
     );
-    expect(result.valid).toBe(true);
+    expectError(result, "unread-write");
   });
 });
 
@@ -527,11 +625,18 @@ describe("a type of request that gets errors", () => {
     );
   });
 
-  test("passes at the first success, if only a leader serves it", async () => {
+  test("fails a node that refuses it, although another serves it", async () => {
     const result = await run(
       REPLICATED,
-      refuseBroadcasts(({ id }) => id === "n1"),
+      refuseBroadcasts(({ id }) => id !== "n2"),
     );
+    expect(result.valid).toBe(false);
+    expect(result.findings.find(({ kind }) => kind === "no-final-answer")?.node).toBe("n2");
+  });
+
+  test("passes at the first success, if the workload allows a leader", async () => {
+    const server = refuseWhen(proxiedStore, ({ id }, type) => type === "cas" && id !== "n1");
+    const result = await run("-w lin-kv --node-count 3", server);
     expect(result.valid).toBe(true);
     expect(listAskedAgain(result)).toHaveLength(2);
   });
@@ -552,12 +657,15 @@ describe("a type of request that gets errors", () => {
     expect(results["valid?"]).toBe(true);
   });
 
-  test("passes if the leader has no client", async () => {
-    const result = await run(
-      `${REPLICATED} --concurrency 2`,
-      refuseBroadcasts(({ id }) => id === "n2"),
-    );
-    expect(result.valid).toBe(true);
+  test("passes if the leader has no client before the final phase", async () => {
+    const server = refuseWhen(proxiedStore, ({ id }) => id !== "n2");
+    const options = parseTestArguments([
+      ..."-w lin-kv --module any --node-count 3 --concurrency 1".split(" "),
+      "--at",
+      "1s n0 write [1 1]",
+    ]);
+    const { results } = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
+    expect(results["valid?"]).toBe(true);
   });
 
   test("passes if a follower that refused the earlier questions has become the leader", async () => {
@@ -585,7 +693,7 @@ describe("a type of request that gets errors", () => {
     );
     const result = await run(REPLICATED, server);
     expect(result.valid).toBe(true);
-    expect(listAskedAgain(result)).toHaveLength(1);
+    expect(listAskedAgain(result)).toHaveLength(3);
   });
 
   test.each([20, 22])("takes the error %i of a cas for a success", async (code) => {
@@ -628,7 +736,7 @@ describe("a type of request that gets errors", () => {
   });
 
   test("does not ask again after a cas that has found another value", async () => {
-    const script = ["1s n0 write [7 3]", "2s n0 cas [7 [1 2]]"];
+    const script = ["1s n0 write [7 3]", "2s n0 cas [7 [3 4]]", "3s n0 cas [7 [1 2]]"];
     expect(listAskedAgain(await run("-w lin-kv --node-count 1", proxiedStore, ...script))).toEqual([]);
   });
 
@@ -794,11 +902,11 @@ describe("a type of request that hangs", () => {
       const { results } = await runAndJudge(config);
       return [results["valid?"], results.net, results.stats, results.workload];
     }
-    expect(await measure(args)).toEqual(await measure(args.filter((arg) => arg !== "--final-phase")));
+    expect(await measure([...args, "--final-phase"])).toEqual(await measure(args));
   });
 });
 
-describe("--official-figures", () => {
+describe("the figures", () => {
   const heartbeat = message<Body, Body>("heartbeat");
   const chattyIds: Server = (node) => {
     let count = 0;
@@ -815,16 +923,14 @@ describe("--official-figures", () => {
     ["broadcast --latency 100", createGossiper(1)],
     ["kafka --rate 300", createProxiedLog(true)],
     ["unique-ids", chattyIds],
-  ])("gives the figures of a run without the final phase: %s", async (workload, server) => {
+  ])("equal those of a run without the final phase: %s", async (workload, server) => {
     async function measure(options: string) {
       const argv = `-w ${workload} --module any --node-count 2 --time-limit 4 --recovery 1 ${options}`;
       const config = { options: parseTestArguments(argv.trim().split(" ")), seed: 1 };
       const { results } = await runAndJudge({ ...config, environment: inVirtualTime(server) });
-      return readReportedMetrics(results);
+      return [readReportedMetrics(results), results.stats];
     }
-    const official = await measure("");
-    expect(await measure("--final-phase --official-figures")).toEqual(official);
-    expect(await measure("--final-phase")).not.toEqual(official);
+    expect(await measure("")).toEqual(await measure("--no-final-phase"));
   });
 });
 
@@ -852,7 +958,7 @@ describe("a final poll that outlasts its client", () => {
       return reply;
     });
     const script = ['0s n0 send [[:send "1" 1]]', '0s n0 send [[:send "1" 2]]'];
-    return run("-w kafka --node-count 2 --official-figures", server, ...script);
+    return run("-w kafka --node-count 2", server, ...script);
   }
 
   test("is said to be still in progress when the run ends", async () => {
@@ -867,65 +973,145 @@ describe("a final poll that outlasts its client", () => {
   });
 });
 
-describe("--probe-recovery", () => {
-  const PROBED = "--recovery 10 --probe-recovery";
+describe("the recovery", () => {
+  const heartbeat = message<Body, Body>("heartbeat");
   const findRecoveryEnd = (result: RunResult) =>
     (result.run.history.find(({ final }) => final)?.time ?? 0) / 1e9;
-  const probedWorkloads = workloadNames.filter((name) => selectWorkload(name).probeRecovery !== undefined);
+  const PROBED = ["echo", "unique-ids", "lin-kv", "txn-list-append", "txn-rw-register"] as const;
 
-  test.each(probedWorkloads)("ends the recovery of a correct node of %s at once", async (workload) => {
-    const result = await run(`-w ${workload} --node-count 1 ${PROBED}`, unreplicatedNodes[workload]);
-    expect(summarize(result)).toEqual([true]);
-    expect(findRecoveryEnd(result)).toBeCloseTo(4, 0);
-  });
-
-  test.each(["broadcast", "g-counter", "kafka", "txn-rw-register"] as const)(
-    "leaves nodes of %s the full recovery, and no more, if they never agree",
-    async (workload) => {
-      const args = `-w ${workload} --node-count 2 --consistency-models read-committed ${PROBED}`;
-      const result = await run(args, unreplicatedNodes[workload]);
-      expect(result.valid).toBe(false);
-      expect(findRecoveryEnd(result)).toBeCloseTo(14, 0);
-    },
-  );
-
-  test("waits for a node that gossips slowly, but no longer", async () => {
-    const result = await run(`-w broadcast --node-count 2 ${PROBED}`, createGossiper(7000));
-    expect(result.valid).toBe(true);
-    expect(findRecoveryEnd(result)).toBeCloseTo(7, 0);
-  });
-
-  test.each([
-    ["fails a node whose client has left", 8, false],
-    ["spares a node whose client is still there", 4, true],
-  ])("waits for a late reply, and so %s", async (_, timeLimit, valid) => {
-    const server: Server = (node) => {
-      let sum = 0;
-      node.on(gCounter.add, ({ delta }) => {
-        sum += delta;
-      });
-      node.on(gCounter.read, async (_, { src, msgId }) => {
-        if (node.runtime.now() > 1000) return { value: sum };
-        await node.sleep((timeLimit + 3) * 1000);
-        // The library withholds a reply that is this late.
-        const body = { type: "read_ok", in_reply_to: msgId ?? 0, value: 0 };
-        node.runtime.send({ src: node.id, dest: src, body });
-        return { value: 0 };
-      });
+  function withHeartbeats(server: Server): Server {
+    return (node) => {
+      server(node);
+      node.on(heartbeat, () => ({}));
+      node.every(20, () => void node.rpc(node.id, heartbeat, {}).catch(() => {}));
     };
-    const result = await run(`-w g-counter --node-count 1 --time-limit ${timeLimit} ${PROBED}`, server);
-    expect(result.valid).toBe(valid);
-    expect(findRecoveryEnd(result)).toBeGreaterThanOrEqual(timeLimit + 10);
+  }
+
+  test.each(PROBED)("of a correct node of %s ends at once in real time", async (workload) => {
+    const argv = `-w ${workload} --bin any --node-count 1 --time-limit 4`.split(" ");
+    const environment = inVirtualTime(unreplicatedNodes[workload]);
+    const { events, results } = await runAndJudge({
+      options: parseTestArguments(argv),
+      seed: 1,
+      environment,
+    });
+    expect(results["valid?"]).toBe(true);
+    expect(events.at(-1)?.at).toBeLessThan(5e9);
   });
 
-  test("does not wait beyond the recovery for a node that hangs", async () => {
-    const server = wrap(unreplicatedNodes.broadcast, (node, _, next) =>
-      node.runtime.now() > 3990 ? new Promise(() => {}) : next(),
+  test.each(workloadNames)("of a busy node of %s ends early only if Maelstrom has none", async (workload) => {
+    const server = withHeartbeats(unreplicatedNodes[workload]);
+    const result = await run(`-w ${workload} --node-count 1 --recovery 10`, server);
+    expect(result.valid).toBe(true);
+    expect(findRecoveryEnd(result) < 5).toBe(PROBED.some((name) => name === workload));
+  });
+
+  test("of a quiet node takes its full time in virtual time, which exposes slow timers", async () => {
+    const result = await run("-w lin-kv --node-count 1 --recovery 10", unreplicatedNodes["lin-kv"]);
+    expect(findRecoveryEnd(result)).toBeCloseTo(14, 0);
+  });
+
+  test("takes its full time, and no more, if the nodes never agree", async () => {
+    const server = withHeartbeats(unreplicatedNodes["txn-rw-register"]);
+    const result = await run(`${WEAK_TRANSACTIONS} --node-count 2 --recovery 10`, server);
+    expect(result.valid).toBe(false);
+    expect(findRecoveryEnd(result)).toBeCloseTo(14, 0);
+  });
+
+  test("does not wait beyond its time for a node that hangs", async () => {
+    const server = wrap(withHeartbeats(unreplicatedNodes.echo), (node, _, next) =>
+      node.runtime.now() > 4200 ? new Promise(() => {}) : next(),
     );
-    const result = await run("-w broadcast --node-count 1 --recovery 2 --probe-recovery", server);
+    const result = await run("-w echo --node-count 1 --recovery 2", server);
     expect(result.valid).toBe(false);
     expect(findRecoveryEnd(result)).toBeCloseTo(6, 0);
   });
+});
+
+describe("counters with an add of unknown outcome", () => {
+  const totals = message<{ total: number }, Body>("totals");
+
+  /** n0 fails an add after counting it, and tells n1 of it after `delayMs`. */
+  function runCounters(delayMs: number, flags = ""): Promise<RunResult> {
+    const server: Server = (node) => {
+      let value = 0;
+      node.on(totals, ({ total }) => {
+        value = Math.max(value, total);
+        return {};
+      });
+      node.serve(gCounter, {
+        async add({ delta }) {
+          value += delta;
+          const share = () => node.rpc("n1", totals, { total: value });
+          if (delta === 1) return void (await share());
+          void node.sleep(delayMs).then(share);
+          throw new RpcError(13, "failed halfway");
+        },
+        read: () => ({ value }),
+      });
+    };
+    return run(`-w g-counter --node-count 2 ${flags}`.trim(), server, "1s n0 add 1", "2s n0 add 5");
+  }
+
+  test("fail if they never agree", async () => {
+    const result = await runCounters(100_000);
+    expect(result.valid).toBe(false);
+    expect(summarize(result).filter((line) => /disagreement/.test(String(line)))).toEqual([
+      "error disagreement",
+    ]);
+  });
+
+  test("pass if they agree before the deadline", async () => {
+    const result = await runCounters(9000);
+    expect(result.valid).toBe(true);
+    expect(summarize(result)).not.toContain("warning disagreement");
+  });
+
+  test("get a warning in Maelstrom's test", async () => {
+    const result = await runCounters(100_000, "--maelstrom-compat");
+    expect(result.valid).toBe(true);
+    expect(summarize(result)).toContain("warning disagreement");
+  });
+});
+
+describe("a type of request that fails throughout the main phase", () => {
+  const server = refuseWhen(
+    unreplicatedNodes["lin-kv"],
+    ({ runtime }, type) => type === "cas" && runtime.now() < 4500,
+  );
+
+  test("passes if it succeeds in the final phase", async () => {
+    expect((await run("-w lin-kv --node-count 1", server)).valid).toBe(true);
+  });
+
+  test("passes if it timed out, and succeeds in the final phase", async () => {
+    const slow = wrap(unreplicatedNodes["lin-kv"], ({ runtime }, type, next) =>
+      type === "cas" && runtime.now() < 5000 ? new Promise(() => {}) : next(),
+    );
+    expect((await run("-w lin-kv --node-count 1", slow)).valid).toBe(true);
+  });
+
+  test("fails in Maelstrom's test", async () => {
+    expect((await run("-w lin-kv --node-count 1 --maelstrom-compat", server)).valid).toBe(false);
+  });
+
+  test("fails in a challenge's official test", async () => {
+    const late = refuseWhen(unreplicatedNodes.echo, ({ runtime }) => runtime.now() < 11_000);
+    const options = parseTestArguments("-w echo --module any --node-count 1 --time-limit 10".split(" "));
+    const { results } = await runAndJudge({ options, seed: 1, environment: inVirtualTime(late) });
+    expect(results).toMatchObject({ stats: { "valid?": false }, "final-phase": { "valid?": true } });
+  });
+});
+
+test("a node without a client of its own is tested too", async () => {
+  const server = refuseWhen(createGossiper(100), ({ id }) => id === "n2");
+  expectError(await run("-w broadcast --node-count 3 --concurrency 1", server), "no-final-answer", "n2");
+});
+
+test("a script with a fault fails a node that never answers", async () => {
+  const server = wrap(unreplicatedNodes.echo, () => new Promise(() => {}));
+  const result = await run("-w echo --node-count 2", server, '0s n0 echo "hi"', "0-1s cut n0");
+  expect(result.valid).toBe(false);
 });
 
 test("a node that refuses the final question, and hangs on its last attempt, is reported for refusing", async () => {

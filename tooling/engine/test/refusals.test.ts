@@ -46,6 +46,7 @@ test.each([null, CRASH, UNAVAILABLE])(
   },
 );
 
-test("a store whose cas requests are all rightly refused is valid", async () => {
-  expect(await judge(CRASH, ONE_NODE, REFUSED_CAS, WRITE)).toBe(true);
+test("rightly refused cas requests count as successes, but the final phase sends one that must succeed", async () => {
+  expect(await judge(CRASH, `${ONE_NODE} --no-final-phase`, REFUSED_CAS, WRITE)).toBe(true);
+  expect(await judge(CRASH, ONE_NODE, REFUSED_CAS, WRITE)).toBe(false);
 });

@@ -59,7 +59,7 @@ const ALTERED_WRITES = [null, { f: "r", key: ANY_WORD, value: ANY_WORD } as cons
 );
 
 function matchUnreadWrite(node: string): RegExp {
-  return toPattern(phrase("final-write-unread", { node, key: ANY_WORD, writer: "n0" }));
+  return toPattern(phrase("final-key-empty", { node, key: ANY_WORD, writer: "n0" }));
 }
 
 /** The explanation of each step's starter code. */

@@ -120,7 +120,7 @@ browserTest("code survives back, forward, reload and a shared link", async () =>
   await page.reload();
   await ownLine.waitFor();
   await page.getByRole("button", { name: "Share" }).click();
-  await expect.poll(() => page.url()).toContain("#2=3.");
+  await expect.poll(() => page.url()).toContain("#2=4.");
   // This clears the storage, so only the link has the code.
   await openPage(page.url());
   await ownLine.waitFor();

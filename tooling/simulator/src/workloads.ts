@@ -2,7 +2,7 @@
  * The building blocks of workloads. `glomers check` loads workloads for their checkers, and this separate
  * entry point saves it from loading the rest of the simulator.
  */
-export type { RefusedRequest } from "./client/failed-requests.ts";
+export type { FailedRequests } from "./client/failed-requests.ts";
 export { RpcTimeout } from "./client/network-client.ts";
 export {
   filter,
@@ -19,7 +19,7 @@ export type {
   Invocation,
   OpSpec,
 } from "./generator/generator.ts";
-export { type Attempt, askInTurns, askQuestions, type Question } from "./generator/questions.ts";
+export { type Attempt, askInTurns, askQuestions, type Question, type Turn } from "./generator/questions.ts";
 export { repeat, sleep, unfold } from "./generator/sources.ts";
 export {
   any,

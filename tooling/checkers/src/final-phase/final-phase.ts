@@ -1,5 +1,5 @@
 /**
- * Judges the final phase of `--final-phase`: once all faults are over, every node must answer.
+ * Judges the final phase: once all faults are over, every node must answer.
  *
  * No safety checker detects a dead node, because errors and timeouts are consistent with any history. Weak
  * consistency models also let a node return stale data forever. Both are liveness problems, and a finite run
@@ -24,12 +24,18 @@ import { operationRecord } from "../datum/operation-record.ts";
 import type { CompletedCall } from "../echo/echo.ts";
 import { readErrorName } from "../run/error-name.ts";
 import { selectVerdict, type Verdict } from "../verdict.ts";
+import { findLastingDisagreement } from "./agreement.ts";
 import { isAskedAgain, isOnlySlow } from "./asking-again.ts";
 import { type FailedAttempts, findRefusedType, type NodeCall, type RefusalRules } from "./refusals.ts";
 
 /** Acknowledged data that is missing from a node's reply. */
 export type Omission =
-  | { readonly kind: "lost-commit"; readonly key: Datum }
+  | {
+      readonly kind: "lost-commit";
+      readonly key: Datum;
+      /** Whether the node listed an older offset, rather than none. */
+      readonly isOutdated?: boolean;
+    }
   | {
       readonly kind: "unread-write";
       readonly key: Datum;
@@ -55,18 +61,23 @@ export interface ReplicaRead extends CompletedCall {
 export interface FinalPhaseRules extends RefusalRules {
   /** Whether a failure still counts as an answer, such as "the key does not exist". */
   isRegularFailure?(completion: Operation): boolean;
-  /** Whether a cluster may serve through one node, while the others refuse, as Raft's followers do. */
-  readonly allowsSingleLeader?: boolean;
-  /** Whether Maelstrom sends the same final reads. If so, they count as part of Maelstrom's run. */
+  /** Whether a node may answer a request with an error, such as a shard that does not own the key. */
+  mayRefuse?(call: CompletedCall, finalCalls: readonly CompletedCall[], concurrency: number): boolean;
+  /** Whether a run without the final phase sends the same final reads. If so, the figures include them. */
   readonly asksMaelstromsReads?: boolean;
   /** Returns a function that checks a successful final-phase call for missing data. */
-  inspectAnswers?(finalCalls: readonly CompletedCall[]): (call: CompletedCall) => Omission | undefined;
+  inspectAnswers?(
+    history: readonly Operation[],
+    concurrency: number,
+  ): (call: CompletedCall) => Omission | undefined;
+  /** Whether the last reads of all nodes must return the same value. */
+  readonly requiresAgreement?: boolean;
   findDivergences?(history: readonly Operation[]): readonly Divergence[];
 }
 
 export interface FinalPhaseOptions extends FinalPhaseRules {
   readonly patience: Nanoseconds;
-  /** The number of clients. */
+  /** The number of clients, at least one for each node. */
   readonly concurrency: number;
   readonly maelstromCompat: boolean;
 }
@@ -85,6 +96,8 @@ export interface FinalPhaseAnalysis {
   readonly isRefusedByAll: boolean;
   /** Requests that followers refused. Empty unless the workload sets `allowsSingleLeader`. */
   readonly refusedByFollowers: readonly OpenQuestion[];
+  /** The last reads of two nodes, if they still differed after `patience`. */
+  readonly disagreement: readonly [NodeCall, NodeCall] | null;
   readonly divergences: readonly Divergence[];
   /** Whether our rules decide the verdict, rather than Maelstrom's. Maelstrom's verdict ignores `open`. */
   readonly isByDefinition: boolean;
@@ -94,7 +107,9 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
   const calls = listFinalCalls(run.history);
   const nodeCalls = addNodes(run, calls);
   const nodes = findNodes(run.messages.values());
-  const findOmission = options.inspectAnswers?.(calls);
+  const findOmission = options.inspectAnswers?.(run.history, options.concurrency);
+  const isAccepted = (call: CompletedCall): boolean =>
+    isAnswered(call.completion, options) || isExcusedRefusal(call, calls, options);
   const questions: OpenQuestion[] = [];
   const servedCalls: CompletedCall[][] = [];
   for (const [node, callsOfNode] of groupBy(nodeCalls, (call) => call.node)) {
@@ -102,7 +117,9 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
       findClient(invocation, options.concurrency),
     );
     const question = [...callsByClient.values()]
-      .map((callsOfClient) => findOpenQuestion(node, callsOfClient, options, findOmission))
+      .map((callsOfClient) =>
+        findOpenQuestion(node, callsOfClient, options.patience, isAccepted, findOmission),
+      )
       .find((open) => open !== undefined && !isExcusedAsSlow(run, open));
     if (question !== undefined) questions.push(question);
     else servedCalls.push(callsOfNode.filter(({ completion }) => completion.type === "ok"));
@@ -114,18 +131,28 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
     !doNodesServeAtOnce(servedCalls);
   const refusedByFollowers = mayHaveLeader ? questions.filter(({ last }) => isRefusal(last.completion)) : [];
   const unanswered = questions.filter((question) => !refusedByFollowers.includes(question));
-  const refusedByAll = unanswered.length === 0 ? findRefusedType(nodeCalls, nodes, options) : [];
-  const open = [...unanswered, ...refusedByAll];
+  const refusals = unanswered.length === 0 ? findRefusedType(nodeCalls, nodes, options) : [];
+  const open = [...unanswered, ...refusals];
+  const disagreement =
+    options.requiresAgreement === true ? findLastingDisagreement(nodeCalls, options.patience) : null;
   const analysis: FinalPhaseAnalysis = {
     kind: "final-phase",
     open,
-    isRefusedByAll: refusedByAll.length > 0,
+    isRefusedByAll: refusals.length > 0 && refusals.length === nodes.length,
     refusedByFollowers,
+    disagreement,
     divergences: options.findDivergences?.(run.history) ?? [],
     isByDefinition: !options.maelstromCompat,
   };
-  const result = open.length === 0 ? {} : { errors: open.map(toRecord) };
-  const definition = { valid: open.length === 0, result, analysis };
+  const errors = open.map(toRecord);
+  if (disagreement !== null) {
+    errors.push({
+      type: keyword("disagreement"),
+      ops: disagreement.map(({ completion }) => operationRecord(completion)),
+    });
+  }
+  const result = errors.length === 0 ? {} : { errors };
+  const definition = { valid: errors.length === 0, result, analysis };
   return selectVerdict({ definition, maelstrom: { valid: true, result, analysis } }, options.maelstromCompat);
 }
 
@@ -160,11 +187,20 @@ export function isAnswered(completion: Operation, rules: FinalPhaseRules): boole
   return completion.type === "ok" || rules.isRegularFailure?.(completion) === true;
 }
 
+export function isExcusedRefusal(
+  call: CompletedCall,
+  finalCalls: readonly CompletedCall[],
+  { mayRefuse, concurrency }: Pick<FinalPhaseOptions, "mayRefuse" | "concurrency">,
+): boolean {
+  return isRefusal(call.completion) && mayRefuse?.(call, finalCalls, concurrency) === true;
+}
+
 /** @param calls - the calls of a single client, because each client needs its own answer */
 function findOpenQuestion(
   node: string,
   calls: readonly CompletedCall[],
-  options: FinalPhaseOptions,
+  patience: Nanoseconds,
+  isAccepted: (call: CompletedCall) => boolean,
   findOmission: ((call: CompletedCall) => Omission | undefined) | undefined,
 ): OpenQuestion | undefined {
   let attempts: CompletedCall[] = [];
@@ -173,13 +209,13 @@ function findOpenQuestion(
     // Skip an attempt that was interrupted by stopping the run, which is not the node's fault.
     if (readErrorName(completion) === "interrupted") continue;
     const omission = completion.type === "ok" ? findOmission?.(call) : undefined;
-    if (isAnswered(completion, options) && omission === undefined) {
+    if (isAccepted(call) && omission === undefined) {
       attempts = [];
       continue;
     }
     attempts.push(call);
     const [first = call] = attempts;
-    if (completion.time - first.invocation.time < options.patience) continue;
+    if (completion.time - first.invocation.time < patience) continue;
     return { node, first, last: call, attemptCount: attempts.length, omission };
   }
   return undefined;

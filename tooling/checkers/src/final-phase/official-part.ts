@@ -1,5 +1,5 @@
 /**
- * Separates Maelstrom's part of a run from what the final phase has added, for `--official-figures`.
+ * Separates Maelstrom's part of a run from what the final phase has added, because figures exclude that phase.
  *
  *     transactions   main phase | recovery, questions
  *     kafka          main phase, recovery | questions | final polls | questions

@@ -1,6 +1,6 @@
 /**
- * Finds a request type that every node answers only with errors. A single node, such as a follower, may
- * refuse forever. But once the network is healthy, some node must succeed within `patience`.
+ * Finds a request type that gets only errors. Once the network is healthy, each node must serve it within
+ * `patience`. If the workload allows a leader, one node is enough, and its followers may refuse forever.
  */
 import { groupBy, isExactRecord, type Nanoseconds, type Operation, wireJson } from "@gossip-glomers/history";
 import type { CompletedCall } from "../echo/echo.ts";
@@ -8,6 +8,8 @@ import { readErrorName } from "../run/error-name.ts";
 import { isAskedAgain } from "./asking-again.ts";
 
 export interface RefusalRules {
+  /** Whether a cluster may serve through one node, while the others refuse, as Raft's followers do. */
+  readonly allowsSingleLeader?: boolean;
   /**
    * Maps each request type to its acceptable error names. A retry that gets such an error counts as
    * successful.
@@ -41,8 +43,8 @@ export function isServed({ invocation, completion }: CompletedCall, rules: Refus
 }
 
 /**
- * Finds the first request type that every node refused, and returns each node's attempts at it. Returns an
- * empty list if there is none.
+ * Finds the first request type that was refused against the rules, and returns the attempts of each node that
+ * refused it. Returns an empty list if there is none.
  */
 export function findRefusedType(
   finalCalls: readonly NodeCall[],
@@ -51,7 +53,6 @@ export function findRefusedType(
 ): readonly FailedAttempts[] {
   const askedAgain = finalCalls.filter(({ invocation }) => isAskedAgain(invocation));
   for (const calls of groupBy(askedAgain, ({ invocation }) => readAskedType(invocation)).values()) {
-    if (calls.some((call) => isServed(call, options))) continue;
     const firstRefusal = calls.find(isRefused);
     if (firstRefusal === undefined) continue;
     // Count a node only if it still returns errors at this deadline. Runs stored by older releases of glomers
@@ -62,10 +63,10 @@ export function findRefusedType(
       const [first] = attempts;
       const last = attempts.at(-1);
       if (first === undefined || last === undefined) continue;
-      if (last.invocation.time < deadline || !isRefused(last)) continue;
+      if (last.invocation.time < deadline || !isRefused(last) || isServed(last, options)) continue;
       refusals.push({ node, first, last, attemptCount: attempts.length });
     }
-    if (refusals.length === nodes.length) return refusals;
+    if (refusals.length >= (options.allowsSingleLeader === true ? nodes.length : 1)) return refusals;
   }
   return [];
 }

@@ -1,9 +1,10 @@
 /**
  * Checks the final phase of a transactional workload. The cluster is idle by then, so each new write must
  * become visible on every node. Replicas may still disagree on keys from the main phase, because weak
- * consistency models do not specify how to resolve concurrent writes.
+ * consistency models do not specify how to resolve concurrent writes. But whichever write wins, a key with an
+ * acknowledged write cannot end up empty.
  */
-import { type Datum, itemsOf, Keyword, type Operation, pairCalls } from "@gossip-glomers/history";
+import { type Datum, itemsOf, Keyword, lazily, type Operation, pairCalls } from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
 import type { CompletedCall } from "../echo/echo.ts";
 import { elementsOf } from "../transactions/transaction.ts";
@@ -16,12 +17,13 @@ interface Step {
 
 /**
  * Returns a check for stale reads. A read is stale if it misses the latest acknowledged write of the final
- * phase.
+ * phase, or finds nothing in a key with an earlier acknowledged write.
  */
 export function inspectFinalReads(
-  finalCalls: readonly CompletedCall[],
+  history: readonly Operation[],
 ): (call: CompletedCall) => Omission | undefined {
-  const writes = finalCalls
+  const getEarlierWrites = lazily(() => indexMainWrites(history));
+  const writes = listFinalCalls(history)
     .filter(({ completion }) => completion.type === "ok")
     .flatMap((call) => listSteps(call.invocation, "write").map((step) => ({ ...step, call })));
   return ({ invocation, completion }) => {
@@ -37,18 +39,29 @@ export function inspectFinalReads(
         const overwritten = due.findLast((write) => isSameDatum(write.value, value))?.call;
         return { kind: "unread-write", key, write: latest.call, ...(overwritten && { overwritten }) };
       }
+      const lost = elementsOf(value).length === 0 ? getEarlierWrites().get(identityOf(key)) : undefined;
+      if (lost !== undefined) return { kind: "unread-write", key, write: lost };
     }
     return undefined;
   };
+}
+
+/** Returns each key's last acknowledged write of the main phase. */
+function indexMainWrites(history: readonly Operation[]): ReadonlyMap<Identity, CompletedCall> {
+  const writes = new Map<Identity, CompletedCall>();
+  for (const { invocation, completion } of pairCalls(history)) {
+    if (completion?.type !== "ok" || invocation.final === true) continue;
+    for (const { key } of listSteps(invocation, "write"))
+      writes.set(identityOf(key), { invocation, completion });
+  }
+  return writes;
 }
 
 /** Compares the reads that precede the first final write. Returns at most one divergence for each key. */
 export function findDivergedKeys(history: readonly Operation[]): readonly Divergence[] {
   const firstReads = new Map<Identity, CompletedCall & Step>();
   const divergences = new Map<Identity, Divergence>();
-  for (const call of listFinalCalls(history)) {
-    if (listSteps(call.invocation, "write").length > 0) break;
-    if (call.completion.type !== "ok") continue;
+  for (const call of listFirstReads(history)) {
     for (const step of listSteps(call.completion, "read")) {
       const identity = identityOf(step.key);
       const read = { ...call, ...step };
@@ -65,6 +78,17 @@ export function findDivergedKeys(history: readonly Operation[]): readonly Diverg
     }
   }
   return [...divergences.values()];
+}
+
+/** Keeps only the last successful attempt at each read, because an earlier one may have come too soon. */
+function listFirstReads(history: readonly Operation[]): Iterable<CompletedCall> {
+  const reads = new Map<string, CompletedCall>();
+  for (const call of listFinalCalls(history)) {
+    const { invocation, completion } = call;
+    if (listSteps(invocation, "write").length > 0) break;
+    if (completion.type === "ok") reads.set(`${invocation.process} ${identityOf(invocation.value)}`, call);
+  }
+  return reads.values();
 }
 
 function withWrite(history: readonly Operation[], read: CompletedCall & Step): ReplicaRead {

@@ -47,7 +47,7 @@ export function inventedCommitCase({ key, offset, reply }: InventedCommit): LogC
   return { record: () => ({ key, offset, node: reply.src }), size: 1, key, values: [], operations: [] };
 }
 
-function readOffsets(message: SendEvent): ReadonlyMap<string, number> {
+export function readOffsets(message: SendEvent): ReadonlyMap<string, number> {
   const field = bodyField(message, "offsets");
   const offsets = new Map<string, number>();
   for (const [key, offset] of isExactRecord(field) ? Object.entries(field) : []) {

@@ -51,7 +51,7 @@ function listFinalConsumers({ history, logOperationAt }: LogAnalysis): readonly 
   const consumers = new Map<Process, Consumer>();
   for (const operation of history) {
     const { type, f, process, index, seekToBeginning, final } = operation;
-    // Skip the requests added by `--final-phase`, which are not part of the final polls.
+    // Skip the requests added by the final phase, which are not part of the final polls.
     if (type === "invoke" || final === true) continue;
     const poll = logOperationAt.get(index);
     if (type === "ok" && f === "assign" && seekToBeginning === true) {

@@ -1,7 +1,8 @@
 /**
  * Computes our verdict and Maelstrom's verdict on a kafka history (MAELSTROM.md 14). Both count the anomalies
  * of Jepsen's checker. Our verdict also counts messages that nobody sent, messages missing from a node's
- * final polls, and offsets that nobody committed. If Maelstrom's analysis would throw, its verdict is
+ * final polls, polls that start too late, and offsets that nobody committed.
+ * If Maelstrom's analysis would throw, its verdict is
  * unknown, but ours is still computed.
  */
 import {
@@ -19,6 +20,7 @@ import { findInventedCommits, type InventedCommit, inventedCommitCase } from "..
 import { findUnseenAtEnd } from "../kafka/final-polls.ts";
 import { type Lag, worstRealtimeLag } from "../kafka/realtime-lag.ts";
 import { kafkaResult } from "../kafka/result.ts";
+import { findSkippedStarts } from "../kafka/skipped-starts.ts";
 import { findUnseen, type Unseen } from "../kafka/unseen.ts";
 import type { CheckOptions } from "../run/check-options.ts";
 import { selectVerdict, type Validity, type Verdict } from "../verdict.ts";
@@ -41,8 +43,9 @@ export interface KafkaAnalysis {
    */
   readonly blindSpot: BlindSpot | null;
   readonly unseenAtEnd: readonly LogCase[];
+  readonly skippedStarts: readonly LogCase[];
   readonly inventedCommits: readonly InventedCommit[];
-  /** True for our verdict. False for Maelstrom's, which ignores `unseenAtEnd` and `inventedCommits`. */
+  /** True for our verdict. False for Maelstrom's, which ignores the three lists above. */
   readonly isByDefinition: boolean;
   readonly worstLag: Lag | null;
   /** Why Maelstrom's own analysis throws on this history, if it does. */
@@ -58,23 +61,23 @@ export interface KafkaAnalysis {
  */
 export function checkKafka(
   run: Run,
-  { maelstromCompat = false, officialFigures = false }: Partial<CheckOptions> = {},
+  { maelstromCompat = false }: Partial<CheckOptions> = {},
 ): Verdict<KafkaAnalysis> {
-  const asRecorded = analyseHistory(run, run.history, officialFigures);
+  const asRecorded = analyseHistory(run, run.history);
   const completed = completeOpenCalls(run.history);
   const definition = judgeByDefinition(
-    completed === run.history ? asRecorded : analyseHistory(run, completed, officialFigures),
+    completed === run.history ? asRecorded : analyseHistory(run, completed),
   );
   return selectVerdict({ definition, maelstrom: judgeAsMaelstrom(asRecorded) }, maelstromCompat);
 }
 
-function analyseHistory(run: Run, history: readonly Operation[], officialFigures: boolean): KafkaAnalysis {
+function analyseHistory(run: Run, history: readonly Operation[]): KafkaAnalysis {
   const log = analyse(run, history);
   const found = [...findAnomalies(log)];
   const allowedTypes = listAllowedTypes(log);
   const worstLag = worstRealtimeLag(
     log,
-    officialFigures ? history.filter(({ final }) => final !== true) : history,
+    history.filter(({ final }) => final !== true),
   );
   const blindSpot = findBlindSpot(log);
   return {
@@ -85,6 +88,7 @@ function analyseHistory(run: Run, history: readonly Operation[], officialFigures
     unseen: findUnseen(log),
     blindSpot,
     unseenAtEnd: findUnseenAtEnd(log),
+    skippedStarts: findSkippedStarts(log),
     inventedCommits: findInventedCommits(log),
     isByDefinition: false,
     worstLag,
@@ -103,13 +107,14 @@ function judgeAsMaelstrom(recorded: KafkaAnalysis): Verdict<KafkaAnalysis> {
 }
 
 function judgeByDefinition(analysis: KafkaAnalysis): Verdict<KafkaAnalysis> {
-  const { log, unseenAtEnd, inventedCommits, failure } = analysis;
+  const { log, unseenAtEnd, skippedStarts, inventedCommits, failure } = analysis;
   // Ignore `empty-transaction-graph`: Elle rejects a history without dependencies, although nothing in it is
   // wrong.
   const anomalies = new Map([...analysis.anomalies].filter(([type]) => type !== "empty-transaction-graph"));
   const all = new Map<string, readonly LogCase[]>(anomalies);
   if (failure?.kind === "phantom") all.set("phantom", failure.cases);
   if (unseenAtEnd.length > 0) all.set("unseen-at-end", unseenAtEnd);
+  if (skippedStarts.length > 0) all.set("poll-skips-first", skippedStarts);
   if (inventedCommits.length > 0) all.set("invented-commit", inventedCommits.map(inventedCommitCase));
 
   let valid: Validity = all.size === 0 && !isUnseenCounted(analysis);

@@ -41,7 +41,8 @@ export function okLatenciesMs(run: Run): readonly number[] {
     run.history,
     (invocation) => invocation,
     ({ type, time }, invocation) => {
-      if (type === "ok" && invocation !== undefined) result.push((time - invocation.time) / 1e6);
+      if (type !== "ok" || invocation === undefined || invocation.final === true) return;
+      result.push((time - invocation.time) / 1e6);
     },
   );
   return result;

@@ -14,7 +14,5 @@ export interface CheckOptions {
   readonly forbidsStaleReads?: boolean;
   /** The longest delay of the workbench's own timers, if the run was in real time. */
   readonly lateness?: Nanoseconds;
-  /** The run had `--official-figures`, so its final phase is left out of the figures. */
-  readonly officialFigures?: boolean;
   readonly monitor?: SearchMonitor;
 }

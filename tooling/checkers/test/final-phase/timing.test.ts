@@ -31,7 +31,7 @@ describe("a final read that lacks a final write", () => {
 
   function listOmissions(lines: readonly string[]): readonly string[] {
     const calls = listFinalCalls(toFinalHistory(lines));
-    const findOmission = inspectFinalReads(calls);
+    const findOmission = inspectFinalReads(toFinalHistory(lines));
     return calls.flatMap((call) => findOmission(call)?.kind ?? []);
   }
 

@@ -1,7 +1,7 @@
 /** Warnings for counter runs without any incorrect read. */
-import { type CounterAnalysis, isInteger, totalOf } from "@gossip-glomers/checkers";
+import { type CounterAnalysis, findDisagreement, isInteger, totalOf } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";
-import { buildFindings } from "../cases/build-findings.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { warnOfFailedFinalReads } from "../convergence/final-reads.ts";
 import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -39,19 +39,29 @@ function warnOfUncheckedNodes(run: Run, { finalCalls, isChecked }: CounterAnalys
  * one.
  */
 function warnOfDisagreement(run: Run, { finalReads }: CounterAnalysis): readonly Finding[] {
-  const [first, ...others] = finalReads.map(({ read }) => read);
-  const other = others.find(({ value }) => value !== first?.value);
-  if (first === undefined || other === undefined) return [];
-  const reads = [first, other];
+  const differing = findDisagreement(
+    finalReads.map(({ read }) => ({ completion: read })),
+    ({ completion }) => run.operationEvents.get(completion.index)?.node ?? completion.index,
+  );
+  if (differing === null) return [];
+  const reads = differing.map(({ completion }) => completion);
   return buildFindings(run, "disagreement", "warning", [
-    {
-      headline: phrase("totals-differ", { reads: reads.map((read) => describeRead(run, read)) }),
-      because: [phrase("both-totals-are-allowed")],
-      at: first.time,
-      operations: reads.map(({ index }) => index),
-      steps: reads.map((read) => replyStep(run, read, { isWrong: true })),
-    },
+    explainDisagreement(run, reads, "both-totals-are-allowed"),
   ]);
+}
+
+export function explainDisagreement(
+  run: Run,
+  reads: readonly Operation[],
+  reason: "both-totals-are-allowed" | "totals-never-agreed",
+): FindingCase {
+  return {
+    headline: phrase("totals-differ", { reads: reads.map((read) => describeRead(run, read)) }),
+    because: [phrase(reason)],
+    at: Math.min(...reads.map(({ time }) => time)),
+    operations: reads.map(({ index }) => index),
+    steps: reads.map((read) => replyStep(run, read, { isWrong: true })),
+  };
 }
 
 /**

@@ -12,6 +12,7 @@ import {
 import { type Datum, exchangeOf, type Operation, type Run, typeOf } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleInput } from "../causes/service-reads.ts";
+import { explainDisagreement } from "../counter/warnings.ts";
 import { listAcknowledged } from "../evidence/log-exchanges.ts";
 import { nameNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -26,13 +27,21 @@ import { toReadResult } from "../wording/read-result.ts";
 const ERROR_KINDS = ["no-final-answer", "lost-commit", "unread-write"] as const;
 
 export function explainFinalPhase(run: Run, analysis: FinalPhaseAnalysis): readonly Finding[] {
-  const { open, isRefusedByAll, refusedByFollowers, divergences, isByDefinition } = analysis;
+  const { open, isRefusedByAll, refusedByFollowers, disagreement, divergences, isByDefinition } = analysis;
   const errors = ERROR_KINDS.flatMap((kind) => {
     const questions = open.filter(({ omission }) => (omission?.kind ?? "no-final-answer") === kind);
     const explain = isRefusedByAll ? explainRefusal : explainQuestion;
     const cases = questions.map((question) => () => explain(run, question));
     return buildFindings(run, kind, isByDefinition ? "error" : "warning", cases);
   });
+  if (disagreement !== null && isByDefinition) {
+    const reads = disagreement.map(({ completion }) => completion);
+    errors.push(
+      ...buildFindings(run, "disagreement", "error", [
+        explainDisagreement(run, reads, "totals-never-agreed"),
+      ]),
+    );
+  }
   if (errors.length > 0) return errors;
   const refusals = refusedByFollowers.map((question) => () => ({
     ...explainQuestion(run, question),
@@ -67,7 +76,8 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const key = formatValue(omission.key);
   if (omission.kind === "unread-write") {
     const { write, overwritten } = omission;
-    const headline = phrase("final-write-unread", { node, key, writer: nameNode(run, write.completion) });
+    const id = write.invocation.final === true ? "final-write-unread" : "final-key-empty";
+    const headline = phrase(id, { node, key, writer: nameNode(run, write.completion) });
     const writes = overwritten === undefined ? [write] : [overwritten, write];
     const writeSteps = writes.flatMap((call) => listCallSteps(run, call));
     const unread = describe(headline, writeSteps, focusOnKey(omission.key));
@@ -83,10 +93,14 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const commitSteps = commit
     ? [focusStep(run, messageStep(run, commit.request), { on: "body" }), messageStep(run, commit.reply)]
     : [];
-  return describe(phrase("final-commit-unlisted", { node, key }), commitSteps, {
-    on: "listed-offset",
-    key: logKey,
-  });
+  return describe(
+    phrase(omission.isOutdated === true ? "final-commit-outdated" : "final-commit-unlisted", { node, key }),
+    commitSteps,
+    {
+      on: "listed-offset",
+      key: logKey,
+    },
+  );
 }
 
 function explainRefusal(run: Run, question: OpenQuestion): FindingCase {

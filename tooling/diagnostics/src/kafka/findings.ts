@@ -88,7 +88,7 @@ function replaceSymptomsByPattern(run: Run, findings: readonly Finding[]): reado
  */
 function explainUncheckedPolls(kafka: KafkaAnalysis): readonly Finding[] {
   const unseen = explainUnseenAtEnd(kafka);
-  return unseen.length > 0 ? unseen : explainSkippedFirstRecords(kafka.log);
+  return unseen.length > 0 ? unseen : explainSkippedFirstRecords(kafka);
 }
 
 function explainAnomalies(kafka: KafkaAnalysis): readonly Finding[] {

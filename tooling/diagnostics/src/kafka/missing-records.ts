@@ -12,6 +12,7 @@
 import {
   type CasesByType,
   datumOf,
+  type KafkaAnalysis,
   type LogAnalysis,
   type LogAnomalyName,
   messagesOf,
@@ -20,7 +21,7 @@ import {
 import { getOrAdd, isExactList, type Nanoseconds, type Operation, type Run } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainMissedWrite } from "../causes/missed-write.ts";
-import { findPoll, listAcknowledged, listPolls, readOffset } from "../evidence/log-exchanges.ts";
+import { findPoll, listAcknowledged } from "../evidence/log-exchanges.ts";
 import { findReplyingNode, nameClient } from "../evidence/operations.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -97,24 +98,18 @@ export function listMissingRecords(
   return [...missing.values()].sort((a, b) => getSkipTime(a) - getSkipTime(b) || a.send.time - b.send.time);
 }
 
-/**
- * Warns of polls that skip their first record. For example, a poll asks for offset 3 and its reply starts at
- * 4, although record 3 was acknowledged.
- */
-export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Finding[] {
-  const cases: (() => FindingCase)[] = [];
-  for (const { key, offset, pairs, request } of listPolls(analysis.run)) {
-    const firstOffset = readOffset(pairs[0]);
-    const startsLate = offset !== null && firstOffset !== undefined && firstOffset > offset;
-    if (!startsLate) continue;
-    // Offsets may have gaps, so the poll is wrong only if a record existed at the requested offset.
-    const entry = analysis.orders.get(key)?.log.find((candidate) => candidate.offset === offset);
-    const record = findSentRecord(analysis, { key, value: entry?.values[0] ?? null });
-    const wasSentBeforePoll = record !== undefined && record.send.time < request.at;
-    if (wasSentBeforePoll) cases.push(() => explainMissingRecord(analysis, record));
-  }
-  const advice = phrase("advice-maelstrom-does-not-notice");
-  return buildFindings(analysis.run, "poll-skips-first", "warning", cases, { advice });
+/** Explains polls that skip their first record. Maelstrom does not detect them. */
+export function explainSkippedFirstRecords({
+  log,
+  skippedStarts,
+  isByDefinition,
+}: KafkaAnalysis): readonly Finding[] {
+  const records = skippedStarts.flatMap(
+    ({ key, values }) => findSentRecord(log, { key, value: values[0] ?? null }) ?? [],
+  );
+  const cases = records.map((record) => () => explainMissingRecord(log, record));
+  const advice = isByDefinition ? [] : phrase("advice-maelstrom-does-not-notice");
+  return buildFindings(log.run, "poll-skips-first", isByDefinition ? "error" : "warning", cases, { advice });
 }
 
 export function explainMissingRecord(analysis: LogAnalysis, record: DueRecord): FindingCase {

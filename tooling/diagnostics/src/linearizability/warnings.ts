@@ -10,7 +10,7 @@
  *
  * findings.ts decides which of these apply to a verdict. Knossos is the checker that Maelstrom uses.
  */
-import { formatValue, type Identity, identityOf, readErrorName } from "@gossip-glomers/checkers";
+import { ASK_AGAIN, formatValue, type Identity, identityOf, readErrorName } from "@gossip-glomers/checkers";
 import {
   bodyField,
   isKvService,
@@ -138,7 +138,8 @@ const CAS_REFUSALS: ReadonlySet<string | undefined> = new Set(["key-does-not-exi
 export function warnOfMissingCas(run: Run): readonly Finding[] {
   const has = (type: string, f: string) => run.history.some((op) => op.type === type && op.f === f);
   const hasCasBeenRefused = run.history.some((op) => op.f === "cas" && CAS_REFUSALS.has(readErrorName(op)));
-  const hasCasAlwaysFailed = has("invoke", "cas") && !has("ok", "cas") && !hasCasBeenRefused;
+  const hasCasAlwaysFailed =
+    has("invoke", "cas") && !has("ok", "cas") && !has("ok", ASK_AGAIN) && !hasCasBeenRefused;
   const doReadsAndWritesWork = has("ok", "read") && has("ok", "write");
   if (!hasCasAlwaysFailed || !doReadsAndWritesWork) return [];
   return buildFindings(run, "linearizable-without-cas", "warning", [

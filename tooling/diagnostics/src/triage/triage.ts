@@ -192,8 +192,10 @@ function isRedundant(finding: Finding, findings: readonly Finding[]): boolean {
   const sameError = findings.filter((other) => other.kind !== kind && other.signature === signature);
   if (kind === "uncaught-error") return sameError.length > 0;
   if (kind === "repeated-error") return sameError.some((other) => other.kind !== "uncaught-error");
-  if (kind === "lost-commit")
-    return findings.some((other) => other.kind === kind && other.severity === "error");
+  const hasError = (errorKind: FindingKind): boolean =>
+    findings.some((other) => other.kind === errorKind && other.severity === "error");
+  if (kind === "lost-commit" || kind === "disagreement") return hasError(kind);
+  if (kind === "vanished-write") return hasError("unread-write");
   return false;
 }
 

@@ -55,6 +55,8 @@ export type HeadlineId =
   | "final-polls-unrecorded"
   | "final-request-unanswered"
   | "final-write-unread"
+  | "final-key-empty"
+  | "final-commit-outdated"
   | "findings-unexplained"
   | "handler-blocked"
   | "ids-have-no-order"

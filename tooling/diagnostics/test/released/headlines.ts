@@ -62,6 +62,8 @@ interface Promised {
   "final-polls-unrecorded": { count: number };
   "final-request-unanswered": { node: string; type: string };
   "final-write-unread": { node: string; key: string; writer: string };
+  "final-key-empty": { node: string; key: string; writer: string };
+  "final-commit-outdated": { node: string; key: string };
   "findings-unexplained": None;
   "handler-blocked": { on: string; callee: string; line: string; node: string; type: string; unit?: string };
   "ids-have-no-order": { values: readonly Value[] };

@@ -6,12 +6,21 @@ import { buildTraceHeader } from "../options/write-options.ts";
 import { PARTS, type Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
-/** Options that do not affect which challenge a run matches. */
-const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv", "even-turns", "start-date", "jitter"];
-/** The challenges allow these options, but they distort the metrics that we compare with the limits. */
+/** Options that do not affect which challenge a run matches. Only older traces record `official-figures`. */
+const IGNORED_OPTIONS = [
+  "maelstrom-compat",
+  "seq-kv",
+  "even-turns",
+  "start-date",
+  "jitter",
+  "final-phase",
+  "official-figures",
+];
+/**
+ * The challenges allow these options, but they distort the metrics that we compare with the limits. Only older
+ * traces record `probe-recovery`.
+ */
 const DISTORTING_OPTIONS = ["preempt", "probe-recovery"];
-/** Together, these options add a final phase. Everything before that phase still matches Maelstrom's run. */
-const FINAL_PHASE_OPTIONS = ["final-phase", "official-figures"];
 /** Only the transactional workloads and kafka read these. */
 const TRANSACTION_OPTIONS = ["key-count", "max-txn-length", "max-writes-per-key", "consistency-models"];
 
@@ -58,7 +67,6 @@ function toComparisonKey({ workload, nodes, options }: TraceHeader): string {
   const usesTransactionOptions = workload === "kafka" || workload.startsWith("txn-");
   const ignored = [...IGNORED_OPTIONS, ...DISTORTING_OPTIONS];
   if (!usesTransactionOptions) ignored.push(...TRANSACTION_OPTIONS);
-  if (options["official-figures"] === true) ignored.push(...FINAL_PHASE_OPTIONS);
   const relevant = Object.entries(options).filter(([name]) => !ignored.includes(name));
   relevant.sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify([workload, nodes, relevant]);

@@ -8,7 +8,6 @@
  */
 import { withoutOptions } from "../options/command-line.ts";
 import { runOptions } from "../options/test-options.ts";
-import { selectWorkload } from "../workloads/registry.ts";
 import { limitsLatency, type Part } from "./challenges.ts";
 import { describeProcessRun, type ExtraTest, type ExtraTestName, listExtraTests } from "./extra-tests.ts";
 import { type MessageBudget, planMessageBudget } from "./message-budget.ts";
@@ -56,7 +55,7 @@ export function planRuns(
     // A solution must cope with the behaviour of Maelstrom's own seq-kv.
     args: [...listOfficialArguments(part, isRealTime), "--seq-kv", "wrapping"],
   };
-  if (isOfficialOnly) return [maelstromRun];
+  if (isOfficialOnly) return [{ ...maelstromRun, args: [...maelstromRun.args, "--no-final-phase"] }];
 
   const isHealthy = getOfficialOptions(part).nemesis.length === 0;
   const extraTests = listExtraTests(part).map(
@@ -64,7 +63,6 @@ export function planRuns(
   );
   const official: PlannedRun = {
     ...maelstromRun,
-    args: [...maelstromRun.args, "--final-phase", "--official-figures"],
     demandsAnswers: isHealthy,
     budget: planMessageBudget(part, isRealTime),
   };
@@ -77,7 +75,7 @@ export function planRuns(
     demandsAnswers: true,
   };
   const runs = isHealthy ? [...extraTests, official] : [...extraTests, official, followUp];
-  if (isRealTime) return runs.map((run) => withoutNeedlessWaits(run, part));
+  if (isRealTime) return runs.map(withoutNeedlessWaits);
   const virtualRuns = runs.map((run) => withStaggeredStart(run, part));
   return hasProcessRun ? [...virtualRuns, planProcessRun(part)] : virtualRuns;
 }
@@ -120,19 +118,11 @@ function planProcessRun(part: Part): PlannedRun {
  * Lets a real-time run end early. Virtual time does not need this: waits are free there, and a complete run
  * can be replayed and shrunk.
  */
-function withoutNeedlessWaits(run: PlannedRun, part: Part): PlannedRun {
+function withoutNeedlessWaits(run: PlannedRun): PlannedRun {
   return {
     ...run,
-    // `--probe-recovery` ends the recovery period early. Omit it if Maelstrom's test also has a recovery
-    // period, because we could miss a late crash that Maelstrom would see.
-    args: hasOfficialRecovery(part) ? run.args : [...run.args, "--probe-recovery"],
     // Always finish the slow node test. If a node exits, we need the rest of the run to tell whether our
     // added delay was the cause.
     endsAtFatalMistake: run.name !== "slow node",
   };
-}
-
-function hasOfficialRecovery(part: Part): boolean {
-  const options = getOfficialOptions(part);
-  return selectWorkload(options.workload).createClients(options).finalGenerator !== undefined;
 }

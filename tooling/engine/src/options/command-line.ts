@@ -112,7 +112,7 @@ function collectRawOptions(argv: readonly string[]): RawOptions {
     if (entry === undefined) throw new OptionError(`error: unknown option '${argument}'`);
     const name = toAttributeName(getLongFlag(entry.flags));
     if (!takesValue(entry)) {
-      raw[name] = true;
+      raw[name] = !flag.startsWith("--no-");
       continue;
     }
     const value = attachedValue ?? remaining.next().value;

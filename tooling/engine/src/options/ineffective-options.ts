@@ -4,7 +4,6 @@
  */
 import { BRIEF_FAULT_KINDS } from "@gossip-glomers/simulator/vocabulary";
 import { isSetOrCounter, isTransactional } from "../workloads/registry.ts";
-import type { Workload } from "../workloads/workload.ts";
 import type { TestOptions } from "./resolved-options.ts";
 
 interface Scope {
@@ -53,7 +52,6 @@ export function noteOtherWorkloadsOptions(
 /** Returns a note for each given option that is overridden by another option, or depends on a missing one. */
 export function noteUnusedOptions(
   options: TestOptions,
-  workload: Workload,
   isGiven: (flag: string) => boolean,
 ): readonly string[] {
   const hasRandomFaults = options.nemesis.length > 0 || options.faults.length > 0;
@@ -70,22 +68,8 @@ export function noteUnusedOptions(
   const hasKills = verbs.includes("kill") || verbs.includes("power-loss");
   noteIf("--max-down", !hasKills, "without the faults kill or power-loss");
   noteIf("--jitter", options.subject.kind === "bin", "in real time");
-  noteIf("--official-figures", !options.finalPhase, "without --final-phase");
-  noteIf("--probe-recovery", workload.probeRecovery === undefined, `on ${workload.name}`);
   noteIf("--latency-dist", !isGiven("--latency"), "without a --latency");
   for (const flag of ["--node", "--nodes", "--nodes-file"])
     noteIf(flag, isGiven("--node-count"), "with --node-count");
-  for (const flag of ["--recovery", "--probe-recovery"].filter(isGiven))
-    noteIf(flag, !usesRecovery(options, workload), `on ${workload.name} without --final-phase`);
   return notes;
-}
-
-/**
- * Whether the recovery period affects the run. The period sets the wait before the final operations, and caps
- * how long a `straggle` fault delays a message.
- */
-export function usesRecovery(options: TestOptions, workload: Workload): boolean {
-  const mayHaveStragglers = options.aim || options.faults.includes("straggle") || options.script !== null;
-  if (options.finalPhase || mayHaveStragglers) return true;
-  return workload.createClients(options).finalGenerator !== undefined;
 }

@@ -26,6 +26,8 @@ export interface OptionEntry {
   readonly notInAgain?: true;
   /** The other commands that accept this `test` option. They forward the option to each of their runs. */
   readonly alsoIn?: readonly ForwardingCommand[];
+  /** The description of the option's `--no-` form, if it has one. */
+  readonly offDescription?: string;
 }
 
 export type ForwardingCommand = "challenges" | "sweep" | "explore";
@@ -102,6 +104,22 @@ export function flag(entry: OptionEntry): Option<boolean> {
   return { ...entry, read: (reader) => reader.flag(getLongFlag(entry.flags)) };
 }
 
+/** Declares a pair such as `--x` and `--no-x`. The last one given wins. Without either, the value is null. */
+export function toggle(entry: OptionEntry & { readonly offDescription: string }): Option<boolean | null> {
+  return { ...entry, read: (reader) => reader.toggle(entry.flags) };
+}
+
+/** Lists an entry as the help does: followed by its `--no-` form, if it has one. */
+export function listForms({ offDescription, ...entry }: OptionEntry): readonly OptionEntry[] {
+  if (offDescription === undefined) return [entry];
+  return [entry, { ...entry, flags: negateFlag(entry.flags), description: offDescription }];
+}
+
+/** `--final-phase` → `--no-final-phase`. */
+export function negateFlag(flag: string): string {
+  return flag.replace(/^--/, "--no-");
+}
+
 /**
  * Reads all options of a table, in the table's order.
  * @throws {OptionError} for the first invalid option
@@ -143,9 +161,15 @@ export class OptionReader {
     return Array.isArray(texts) ? texts.map((text: string) => this.#parse(flag, text, parse)) : [];
   }
 
-  /** Returns whether an option without a value was given. */
+  /** Returns whether an option without a value was given. Commander stores a `--no-` option as false. */
   flag(flag: string): boolean {
-    return this.#raw[toAttributeName(flag)] === true;
+    return this.#raw[toAttributeName(flag)] === !flag.startsWith("--no-");
+  }
+
+  /** Returns true for `--x`, false for `--no-x`, and null if neither was given. */
+  toggle(flag: string): boolean | null {
+    const value = this.#raw[toAttributeName(flag)];
+    return typeof value === "boolean" ? value : null;
   }
 
   /**

@@ -61,6 +61,7 @@ export function readTestOptions(
     faults: [...faults].filter((kind) => kind !== "partition"),
     slowMs: run.slowMs ?? new Map(),
     script,
+    finalPhase: run.finalPhase ?? !run.maelstromCompat,
     isLatencyFixed: reader.spelling("--latency") !== null || scriptFile !== null || hasOperations(script),
   };
   if (options.subject.kind === "bin") assertPossibleInRealTime(options);
@@ -68,7 +69,7 @@ export function readTestOptions(
   const notes = [
     ...collectNotes(reader, options),
     ...noteOtherWorkloadsOptions(workload.name, isGiven),
-    ...noteUnusedOptions({ ...options, notes: [] }, workload, isGiven),
+    ...noteUnusedOptions({ ...options, notes: [] }, isGiven),
   ];
   return { ...options, notes };
 }
@@ -176,6 +177,11 @@ function needsDefaultOfTwoClients(reader: OptionReader, workload: string): boole
   return getDefaultClientsPerNode(workload) === 2 && reader.spelling("--concurrency") === null;
 }
 
+/** Counts the client threads, including those that the final phase adds so that every node has one. */
+export function countClients({ concurrency, nodes, finalPhase }: TestOptions): number {
+  return finalPhase ? Math.max(concurrency, nodes.length) : concurrency;
+}
+
 export function countScriptedClients(script: Script | null): number {
   return (script?.operations ?? []).reduce((count, { thread }) => Math.max(count, thread + 1), 0);
 }
@@ -189,11 +195,6 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
   }
   if (reader.spelling("--workload") === null) {
     notes.push("no -w given, so the workload is lin-kv, as in Maelstrom");
-  }
-  if (workload === "lin-kv" && needsDefaultOfTwoClients(reader, workload)) {
-    notes.push(
-      "lin-kv needs two clients per node, so it runs with --concurrency 2n; on Maelstrom you must set this option",
-    );
   }
   // Warn now, because Maelstrom accepts any model name and reports an unknown one only after the whole run.
   const misspelledModels = isTransactional(workload) ? unknownModels(options.consistencyModels) : [];
@@ -209,9 +210,6 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
   }
   if (options.startDate !== null && options.subject.kind === "bin") {
     notes.push("--start-date has no effect with --bin, because a process reads the machine's clock");
-  }
-  if (options.finalPhase && options.concurrency < nodes.length) {
-    notes.push("--final-phase checks only the nodes that have a client; use at least --concurrency 1n");
   }
   // The user may have meant `--nodes 5` as a count, but it creates one node named "5".
   const [firstNode = ""] = nodes;

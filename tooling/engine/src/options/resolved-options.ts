@@ -20,7 +20,8 @@ export interface Subject {
 type ParsedValues = ValuesOf<typeof runOptions> & Omit<ValuesOf<typeof callOptions>, "scriptFile">;
 
 /** All options of a test, with defaults filled in. */
-export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "slowMs" | "script"> {
+export interface TestOptions
+  extends Omit<ParsedValues, "nemesis" | "faults" | "slowMs" | "script" | "finalPhase"> {
   readonly subject: Subject;
   /** The workload's name. */
   readonly workload: string;
@@ -32,6 +33,7 @@ export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "
   readonly slowMs: ReadonlyMap<string, number>;
   /** Faults and operations at fixed times, from `--script` and `--at`. */
   readonly script: Script | null;
+  readonly finalPhase: boolean;
   /** Set only in the shrinker's intermediate runs. It has no flag, so no command can repeat such a run. */
   readonly pinnedNetwork?: PinnedNetwork;
   /**

@@ -58,7 +58,6 @@ test.each([
   ["-w kafka --max-txn-length 2", "--max-txn-length has no effect"],
   ["-w queue --key-count 2", "--key-count has no effect"],
   ["-w echo --max-writes-per-key 2", "--max-writes-per-key has no effect"],
-  ["-w echo --recovery 2", "--recovery has no effect on echo without --final-phase"],
   ["-w echo --nemesis-interval 2", "--nemesis-interval has no effect without --nemesis"],
   ["-w echo --latency-dist uniform", "--latency-dist has no effect without a --latency"],
   ["-w echo --nodes a,b --node-count 3", "--nodes has no effect with --node-count"],
@@ -71,7 +70,7 @@ test.each([
 test.each([
   "-w broadcast --topology line --recovery 2 --nemesis partition --nemesis-interval 2",
   "-w kafka --key-count 2 --max-writes-per-key 2 --latency 5 --latency-dist uniform",
-  "-w txn-rw-register --consistency-models read-committed --max-txn-length 2 --final-phase --recovery 2",
+  "-w txn-rw-register --consistency-models read-committed --max-txn-length 2 --recovery 2",
 ])("%s gets no note, since each option has an effect", (line) => {
   expect(parseTestArguments(["--bin", "node", ...line.split(" ")]).notes).toEqual([]);
 });
@@ -82,3 +81,15 @@ test.each(["2031-02-30", "2031-13-01", "1969-12-31", "2031-6-26", "today"])(
     expect(() => parseTestArguments(["--module", "a.js", "--start-date", day])).toThrow("Must be a day");
   },
 );
+
+test.each([
+  ["", true],
+  ["--no-final-phase", false],
+  ["--maelstrom-compat", false],
+  ["--maelstrom-compat --final-phase", true],
+  ["--final-phase --no-final-phase", false],
+])("with %j, the final phase is %s, also in the repeat command", (flags, finalPhase) => {
+  const options = parseTestArguments(`-w echo --bin node ${flags}`.trim().split(" "));
+  expect(options.finalPhase).toBe(finalPhase);
+  expect(parseTestArguments(toTestArguments(options)).finalPhase).toBe(finalPhase);
+});

@@ -15,7 +15,7 @@ import {
 import { parseScript, type ScriptContext } from "../script/notation.ts";
 import { parseWorkloadReference } from "../workloads/registry.ts";
 import { MAX_CLIENTS, MAX_KEYS, MAX_NODES, MAX_TXN_LENGTH, positiveIntegerUpTo } from "./limits.ts";
-import { flag, type OptionEntry, option, repeated } from "./option.ts";
+import { flag, listForms, type OptionEntry, option, repeated, toggle } from "./option.ts";
 import {
   InvalidValue,
   integerFrom,
@@ -326,24 +326,15 @@ export const runOptions = {
     flags: "--recovery <s>",
     fallback: "10",
     parse: nonNegativeNumber,
-    description: "seconds between the end of all faults and the final operations, if the workload has any",
+    description: "most seconds that the nodes get between the end of all faults and the final phase",
   }),
-  finalPhase: flag({
+  finalPhase: toggle({
     ...OWN_GROUP,
     flags: "--final-phase",
+    alsoIn: ["sweep", "explore"],
     description:
-      "after the faults and --recovery, read all data back from every node; the test fails if a node no longer replies",
-  }),
-  officialFigures: flag({
-    ...OWN_GROUP,
-    flags: "--official-figures",
-    description:
-      "with --final-phase, keep the network latency during the final phase, and exclude that phase from the metrics, to match Maelstrom",
-  }),
-  probeRecovery: flag({
-    ...OWN_GROUP,
-    flags: "--probe-recovery",
-    description: "poll the nodes during --recovery, and end it early once all replies are correct",
+      "after the faults and --recovery, require every node to reply and to return the acknowledged data; the default, except with --maelstrom-compat",
+    offDescription: "end the run where Maelstrom ends it",
   }),
   invariantsFile: option({
     ...OWN_GROUP,
@@ -417,7 +408,8 @@ export const runOptions = {
     ...OWN_GROUP,
     flags: "--maelstrom-compat",
     alsoIn: ["challenges", "sweep", "explore"],
-    description: "use Maelstrom's verdict: bugs that Maelstrom would miss become warnings",
+    description:
+      "use Maelstrom's test and verdict: there is no final phase, and bugs that Maelstrom would miss become warnings",
   }),
 };
 
@@ -480,7 +472,7 @@ export const ignoredOptions: readonly OptionEntry[] = [
 /** All options of `glomers test`. */
 export const testOptions: readonly OptionEntry[] = [
   ...Object.values<OptionEntry>(clusterOptions),
-  ...Object.values<OptionEntry>(runOptions),
+  ...Object.values<OptionEntry>(runOptions).flatMap(listForms),
   ...Object.values<OptionEntry>(callOptions),
   ...ignoredOptions,
 ].map((entry) => ({ group: "Maelstrom's options:", ...entry }));

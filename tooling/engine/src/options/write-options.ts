@@ -2,7 +2,7 @@
 import type { TraceHeader } from "@gossip-glomers/history";
 import { formatScript } from "../script/notation.ts";
 import { isMaelstromWorkload } from "../workloads/registry.ts";
-import { getLongFlag, type OptionEntry } from "./option.ts";
+import { getLongFlag, negateFlag, type OptionEntry } from "./option.ts";
 import { hasOperations } from "./read-options.ts";
 import type { Subject, TestOptions } from "./resolved-options.ts";
 import { runOptions } from "./test-options.ts";
@@ -24,6 +24,11 @@ export function toRunArguments(options: TestOptions): readonly string[] {
 
   for (const { name, flags, fallback, value } of listRunOptions(options)) {
     if (name === "script") continue;
+    if (name === "finalPhase") {
+      const isDefault = options.finalPhase === !options.maelstromCompat;
+      if (!isDefault) argv.push(options.finalPhase ? flags : negateFlag(flags));
+      continue;
+    }
     const text = name === "concurrency" ? formatConcurrency(options) : formatValue(value);
     const isDefault = text === fallback && isFallbackCertain(name, options);
     if (text === null || isDefault) continue;

@@ -13,6 +13,7 @@ import {
   type TraceHeader,
 } from "@gossip-glomers/history";
 import { milliseconds } from "@gossip-glomers/simulator/vocabulary";
+import { matchParts } from "../challenges/match-challenges.ts";
 import { isExcusedInScript } from "../script/excuses.ts";
 import { listUnfiredLines } from "../script/unfired-faults.ts";
 import { computePatience } from "../workloads/final-phase.ts";
@@ -26,12 +27,11 @@ export interface Checks {
   readonly consistencyModels: readonly string[];
   readonly availability: number | "total" | null;
   readonly maelstromCompat: boolean;
-  /** Whether the run had `--final-phase`. */
+  /** Whether the run had a final phase. */
   readonly finalPhase?: boolean;
-  /** Whether the run had `--official-figures`. */
-  readonly officialFigures?: boolean;
-  /** The number of clients. The final phase needs it to tell them apart. */
+  /** The final phase needs this and `nodeCount` to tell the clients apart. */
   readonly concurrency?: number;
+  readonly nodeCount?: number;
   /** The run's `--recovery`. */
   readonly recoverySeconds?: number;
   /** Whether the operations came from a script. */
@@ -113,11 +113,12 @@ function runCheckers(
   const finalPhaseRules = {
     ...workload.finalPhase,
     patience: computePatience(checks.recoverySeconds ?? 0),
-    concurrency: checks.concurrency ?? 1,
+    concurrency: Math.max(checks.concurrency ?? 1, checks.nodeCount ?? 1),
   };
   const verdict = judge(run, workload.createChecker(checks), {
     ...checks,
     isExcused,
+    isOfficialTest: checks.header !== undefined && matchParts(checks.header).length > 0,
     ...(isAnswer && { isAnswer }),
     ...(isRefusal && { isRefusal }),
     ...(checks.finalPhase === true && { finalPhaseRules }),

@@ -74,6 +74,8 @@ export interface RunResult {
   readonly wallClockDay?: string | undefined;
   /** The time of the last event. */
   readonly duration: Nanoseconds;
+  /** Set if the figures describe only the run up to this time, because the final phase follows. */
+  readonly figuresEnd?: Nanoseconds | undefined;
   /** The reason for which the run was aborted, or null if it completed. */
   readonly interrupted: string | null;
   /** Set if a node's mistake has ended the run early. The verdict is about the run up to then. */

@@ -9,7 +9,10 @@ import type { Checks } from "./judge-run.ts";
 export const DEFAULT_MODELS: readonly string[] = ["strict-serializable"];
 
 /** An older trace lacks the options that were added since, so each has a default. */
-export function readRecordedChecks({ options }: Pick<TraceHeader, "options">): Required<Checks> {
+export function readRecordedChecks({
+  options,
+  nodes = [],
+}: Pick<TraceHeader, "options"> & Partial<TraceHeader>): Required<Checks> {
   const { availability, script, recovery, concurrency } = options;
   const models = options["consistency-models"];
   return {
@@ -17,8 +20,8 @@ export function readRecordedChecks({ options }: Pick<TraceHeader, "options">): R
     availability: typeof availability === "number" || availability === "total" ? availability : null,
     maelstromCompat: options["maelstrom-compat"] === true,
     finalPhase: options["final-phase"] === true,
-    officialFigures: options["official-figures"] === true,
     concurrency: typeof concurrency === "number" ? concurrency : 1,
+    nodeCount: nodes.length,
     recoverySeconds: typeof recovery === "number" ? recovery : 0,
     hasScriptedOperations: Array.isArray(script) && script.map(String).some(isOperationLine),
   };

@@ -268,6 +268,7 @@ function judgeEvents(
     machineLoad: run.machineLoad,
     wallClockDay: wallClockDay && hasFailed(status) && !maySendWallTime(run) ? undefined : wallClockDay,
     duration: events.at(-1)?.at ?? 0,
+    figuresEnd: verdict.verdict.figuresEnd,
     interrupted,
     ...(fatalMistake !== undefined && { fatalMistake }),
     workloadFile: options.workloadFile,

@@ -63,7 +63,7 @@ describe("the options", () => {
       isForeignRun: false,
       hasScriptedOperations: false,
       finalPhase: false,
-      officialFigures: false,
+      nodeCount: 1,
       concurrency: 1,
       recoverySeconds: 0,
       isStoredVerdictMaelstroms: false,

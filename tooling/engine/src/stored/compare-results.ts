@@ -66,6 +66,8 @@ export interface ComparisonOptions {
   readonly workload: string;
   /** Whether the history has timestamps. */
   readonly timed: boolean;
+  /** Whether the stored figures may include the final phase, which ours exclude. */
+  readonly hasOtherFigures?: boolean;
 }
 
 export function compareResults(
@@ -74,7 +76,7 @@ export function compareResults(
   options: ComparisonOptions,
 ): Comparison {
   const found: (readonly AnyDifference[])[] = [];
-  for (const part of ["stats", "availability", "net"]) {
+  for (const part of options.hasOtherFigures === true ? ["availability"] : ["stats", "availability", "net"]) {
     const ourPart = ours[part];
     const storedPart = stored[part];
     // A section may be missing if the run has no journal, or comes from an early Maelstrom version.
@@ -134,7 +136,7 @@ function countExceptions(results: DatumRecord): DatumRecord {
 function compareWorkload(
   ours: DatumRecord,
   stored: DatumRecord,
-  { workload, timed }: ComparisonOptions,
+  { workload, timed, hasOtherFigures = false }: ComparisonOptions,
 ): readonly AnyDifference[] {
   const { "valid?": ourVerdict = null, ...ourFigures } = getPart(ours, "workload");
   const { "valid?": storedVerdict = null, ...storedFigures } = getPart(stored, "workload");
@@ -150,7 +152,7 @@ function compareWorkload(
 
   function normalize(figures: DatumRecord): DatumRecord {
     const deterministic = keepDeterministic(workload, figures);
-    return timed ? deterministic : stripTimeFields(deterministic);
+    return timed && !hasOtherFigures ? deterministic : stripTimeFields(deterministic);
   }
   return [...verdictDifferences, ...diff("workload", normalize(ourFigures), normalize(storedFigures))];
 }

@@ -72,10 +72,28 @@ describe("the date of a stored run", () => {
   });
 });
 
+test.each([
+  ["-w echo --bin a", "--no-final-phase -w echo --bin a", false],
+  ["-w echo --bin a --maelstrom-compat", "-w echo --bin a --maelstrom-compat", false],
+  [
+    "-w echo --bin a --final-phase --official-figures --probe-recovery",
+    "-w echo --bin a --final-phase",
+    true,
+  ],
+])("a run that 0.5.0 stored with %s is repeated with %s", (stored, updated, finalPhase) => {
+  const options = { version: 2, testArguments: stored.split(" "), programArguments: [], seed: 1 };
+  const run = { command: `glomers test ${stored} -- --probe-recovery`, options, startDate: null };
+  expect(parseTestArguments(read(run)?.testArguments ?? []).finalPhase).toBe(finalPhase);
+  expect(hasFormerDefaults("run", toFiles(run))).toBe(stored !== updated);
+  expect(updateRepeatCommand(run.command, "run", toFiles(run))).toBe(
+    `glomers test ${updated} -- --probe-recovery`,
+  );
+});
+
 describe("a run that recorded only its command", () => {
   test("loses --no-color, unless that is an argument of the node", () => {
     expect(read({ command: "glomers --no-color test -w echo --no-color --seed 1 -- --no-color" })).toEqual({
-      testArguments: ["-w", "echo", "--seed", "1", "--even-turns"],
+      testArguments: ["-w", "echo", "--seed", "1", "--even-turns", "--no-final-phase"],
       programArguments: ["--no-color"],
       seed: 1,
     });
@@ -93,6 +111,7 @@ describe("a run that recorded only its command", () => {
         "--seed",
         "1",
         "--even-turns",
+        "--no-final-phase",
       ],
       programArguments: ["node.py", "true", "x", "-v"],
     });
@@ -100,7 +119,14 @@ describe("a run that recorded only its command", () => {
 
   test("may have been started from a folder with 'test' in its name", () => {
     const command = "node '/my test dir/bin.js' test --at '1s n0 read' --seed 3";
-    expect(read({ command })?.testArguments).toEqual(["--at", "1s n0 read", "--seed", "3", "--even-turns"]);
+    expect(read({ command })?.testArguments).toEqual([
+      "--at",
+      "1s n0 read",
+      "--seed",
+      "3",
+      "--even-turns",
+      "--no-final-phase",
+    ]);
   });
 
   test("has no options if another command made it", () => {

@@ -1,7 +1,7 @@
 /**
  * The options that a run records in run.json, for `shrink` and `debug`.
  *
- * We store them as `glomers test` arguments, because every later release accepts that format. The user's
+ * We store them as `glomers test` arguments, and update them when a later release reads them. The user's
  * original command may refer to a script file. The stored arguments inline the script, so they need no other
  * file.
  */
@@ -14,6 +14,7 @@ import {
 } from "@gossip-glomers/history";
 import { DEFAULT_START_DATE } from "@gossip-glomers/simulator/vocabulary";
 import { findRepeatSubcommand, splitOperands } from "../options/command-line.ts";
+import { listFormerFinalPhase, withoutRemovedFlags } from "../options/former-options.ts";
 import type { TestOptions } from "../options/resolved-options.ts";
 import { runOptions } from "../options/test-options.ts";
 import { toTestArguments } from "../options/write-options.ts";
@@ -31,9 +32,9 @@ export type RecordedOptions = {
 
 /**
  * The format version. Runs from older releases have no version, and used different defaults: `--even-turns`
- * was on, and `--module` runs had no latency.
+ * was on, and `--module` runs had no latency. Up to version 2, the final phase was off by default.
  */
-const VERSION = 2;
+const VERSION = 3;
 
 /** The virtual start date used by releases that did not record one. */
 const FORMER_START_DATE = "2026-01-01";
@@ -61,7 +62,8 @@ export function readRecordedOptions(directory: string, files: Files): RecordedOp
   const recorded = parseRecordedOptions(content);
   if (recorded === null) return null;
   const { testArguments } = recorded;
-  return { ...recorded, testArguments: [...testArguments, ...listFormerDefaults(testArguments, content)] };
+  const defaults = listFormerDefaults(testArguments, content);
+  return { ...recorded, testArguments: [...withoutRemovedFlags(testArguments), ...defaults] };
 }
 
 /** Updates a stored command so that it still repeats the run in this release. */
@@ -70,20 +72,31 @@ export function updateRepeatCommand(command: string, directory: string, files: F
   const subcommand = findRepeatSubcommand(words);
   if (subcommand < 0) return command;
   const defaults = listFormerDefaults(words, readRunJson(directory, files));
-  if (defaults.length === 0) return command;
-  return words
+  const kept = withoutRemovedFlags(words);
+  if (defaults.length === 0 && kept.length === words.length) return command;
+  return kept
     .toSpliced(subcommand + 1, 0, ...defaults)
     .map(shellQuote)
     .join(" ");
 }
 
 /**
- * Whether a default has changed since the run was stored. If so, the commands in its folder and HTML report
+ * Whether a default has changed, or a flag was removed, since the run was stored. If so, the commands in its folder and HTML report
  * no longer repeat the run.
  */
 export function hasFormerDefaults(directory: string, files: Files): boolean {
   const content = readRunJson(directory, files);
-  return listFormerDefaults(splitCommand(content), content).length > 0;
+  const words = splitCommand(content);
+  return listFormerDefaults(words, content).length > 0 || withoutRemovedFlags(words).length < words.length;
+}
+
+/** Whether the run is from a release that counted the final phase in its figures. */
+export function hasFormerFigures(directory: string, files: Files): boolean {
+  return hasOptionalFinalPhase(parseRecordedOptions(readRunJson(directory, files)));
+}
+
+function hasOptionalFinalPhase(recorded: RecordedOptions | null): boolean {
+  return (recorded?.version ?? 0) <= 2;
 }
 
 function readRunJson(directory: string, files: Files): unknown {
@@ -99,6 +112,7 @@ function listFormerDefaults(args: readonly string[], content: unknown): readonly
     if (needsLatency) defaults.push("--latency", readFlag(recorded.testArguments, "--latency") ?? "0");
     defaults.push(runOptions.evenTurns.flags);
   }
+  if (recorded !== null && hasOptionalFinalPhase(recorded)) defaults.push(...listFormerFinalPhase(args));
   const startDate = readStartDate(content);
   const needsDate = startDate !== null && startDate !== DEFAULT_START_DATE;
   if (needsDate && readFlag(args, "--start-date") === null) defaults.push("--start-date", startDate);

@@ -4,16 +4,25 @@
  *
  * 1. If a node has stopped answering a request type, we send it one more such request. Any reply counts, even
  *    an error.
- * 2. If a node's last reply to a request type was an error, we retry on each node in turn until one succeeds.
+ * 2. If a node's last reply to a request type was an error, or no request of the type has succeeded, we retry
+ *    until that node succeeds. If the workload allows a leader, a success on any node is enough.
  *
  * Each retry is a copy of the request that failed, because a node may fail for only one key. Each workload
  * lists the request types that may be retried. Workload files list none, because their updates may
  * legitimately block, for example on a lock.
  */
-import { ASK_AGAIN, isAskedAgain, isServed, listFinalCalls, readAskedType } from "@gossip-glomers/checkers";
+import {
+  ASK_AGAIN,
+  findClient,
+  isAskedAgain,
+  isServed,
+  listFinalCalls,
+  readAskedType,
+} from "@gossip-glomers/checkers";
 import {
   type Datum,
   type ExactRecord,
+  groupBy,
   isExactRecord,
   isVector,
   keyword,
@@ -25,11 +34,12 @@ import {
   askInTurns,
   type Completion,
   type Connection,
+  type FailedRequests,
   type FinalStage,
+  type Generator,
   phases,
-  type Question,
-  type RefusedRequest,
   RpcTimeout,
+  type Turn,
   type Workload,
 } from "@gossip-glomers/simulator/workloads";
 import {
@@ -109,63 +119,84 @@ function askAfterTimeouts(finalPhase: FinalPhase, renewals: Renewals, options: F
 
 function askAfterErrors(finalPhase: FinalPhase, renewals: Renewals, options: FinalOptions): FinalStage {
   const patience = computePatience(options.recoverySeconds);
-  return (history, failedRequests) => {
-    const refused = listUnserved(finalPhase, failedRequests?.refused ?? [], history);
-    if (refused.length === 0 || !canRefusalsDecide(finalPhase, options, history)) return phases();
+  const hasLeader = finalPhase.allowsSingleLeader === true;
+  return (history, failedRequests = { hung: [], refused: [] }) => {
+    const unserved = listUnserved(finalPhase, options, failedRequests, history);
+    if (unserved.length === 0 || hasAlreadyFailed(finalPhase, options, history)) return phases();
     const firstNewValue = findValueAfterCopies(history);
-    const questions: Question[] = [];
-    for (const body of refused) {
-      const renewal = renewals[String(body.type)];
-      if (renewal === undefined || renewal.hasSucceededEarlier === true) continue;
+    const stages: Generator[] = [];
+    for (const [type, requests] of groupBy(unserved, ({ body }) => String(body.type))) {
+      const renewal = renewals[type];
+      const [first] = requests;
+      if (first === undefined || renewal === undefined || renewal.hasSucceededEarlier === true) continue;
       const acceptable = renewal.renewRefused?.(history);
       if (acceptable === null) continue;
-      questions.push({
+      const toTurn = ({ thread, body }: UnservedRequest): Turn => ({
+        thread,
         createOp(attempts) {
           const changes = acceptable ?? renewal.renew(body, firstNewValue + attempts.length, history);
           return { f: ASK_AGAIN, value: { ...body, ...changes }, final: true };
         },
         isSettledBy: (attempt) => isServed(attempt, finalPhase),
       });
+      // Once one node has accepted `acceptable`, the others need not accept it again.
+      const refusers = acceptable === undefined ? requests : [first];
+      const asked = hasLeader ? mapNodes(options, (thread) => ({ ...first, thread })) : refusers;
+      stages.push(askInTurns(asked.map(toTurn), hasLeader ? "any" : "all", patience));
     }
-    return phases(...questions.map((question) => askInTurns(question, options.nodes.length, patience)));
+    return phases(...stages);
   };
 }
 
+interface UnservedRequest {
+  /** The first client of the request's node. */
+  readonly thread: number;
+  readonly body: ExactRecord;
+}
+
 /**
- * Returns one request of each type that got an unexpected error. Omits types for which a retry has since
- * succeeded.
+ * Returns each node's last request of a type, if it got an unexpected error, or if it failed in any way and the
+ * type has never succeeded. Omits a request if a retry has since succeeded.
  */
 function listUnserved(
   finalPhase: FinalPhase,
-  refused: readonly RefusedRequest[],
+  { nodes, concurrency }: FinalOptions,
+  { hung, refused }: FailedRequests,
   history: readonly Operation[],
-): readonly ExactRecord[] {
-  const requests = new Map<string, ExactRecord>();
-  for (const { body, reply } of refused) {
-    const type = String(body.type);
-    const isExpected =
-      finalPhase.expectedErrors?.[type]?.includes(RpcError.fromBody(reply).codeName) === true;
-    if (!isExpected) requests.set(type, body);
-  }
-  for (const call of listFinalCalls(history.filter(isAskedAgain))) {
-    if (isServed(call, finalPhase)) requests.delete(readAskedType(call.invocation));
+): readonly UnservedRequest[] {
+  const unexpected = refused.filter(
+    ({ body, reply }) =>
+      finalPhase.expectedErrors?.[String(body.type)]?.includes(RpcError.fromBody(reply).codeName) !== true,
+  );
+  const neverSuccessful = [...hung, ...refused].filter(({ body }) => {
+    const outcomes = history.filter(({ f }) => f === body.type);
+    return outcomes.length > 0 && outcomes.every(({ type }) => type !== "ok");
+  });
+  const retries = listFinalCalls(history.filter(isAskedAgain));
+  const requests = new Map<string, UnservedRequest>();
+  for (const request of [...neverSuccessful, ...unexpected]) {
+    const { node, body } = request;
+    const thread = nodes.indexOf(node);
+    const isSettled = retries.some(
+      (call) =>
+        readAskedType(call.invocation) === body.type &&
+        (neverSuccessful.includes(request) ? call.completion.type === "ok" : isServed(call, finalPhase)) &&
+        (finalPhase.allowsSingleLeader === true || findClient(call.invocation, concurrency) === thread),
+    );
+    if (!isSettled) requests.set(`${node} ${String(body.type)}`, { thread, body });
   }
   return [...requests.values()];
 }
 
-/**
- * Whether retrying after error replies can affect the verdict. False if the run has already failed. Also
- * false if some node has no client: that node may be the leader, and we cannot ask it.
- */
-function canRefusalsDecide(
+/** Whether an earlier stage has failed the run, so that further retries cannot affect the verdict. */
+function hasAlreadyFailed(
   finalPhase: FinalPhase,
   options: FinalOptions,
   history: readonly Operation[],
 ): boolean {
-  if (options.concurrency < options.nodes.length) return false;
   const { hasGivenUp } = reviewStages(finalPhase, options.concurrency, history);
-  const areSettled = mapNodes(options, (client) => !hasGivenUp(client));
-  return finalPhase.allowsSingleLeader === true ? areSettled.includes(true) : !areSettled.includes(false);
+  const haveGivenUp = mapNodes(options, hasGivenUp);
+  return finalPhase.allowsSingleLeader === true ? !haveGivenUp.includes(false) : haveGivenUp.includes(true);
 }
 
 /** Like `findUnusedValue`, but also avoids the values that earlier retries used. */

@@ -1,11 +1,17 @@
 /**
- * Implements `--final-phase`. After the recovery, clients read all data back from every node, and retry each
+ * Implements the final phase. After the recovery, clients read all data back from every node, and retry each
  * request (a "question") until it is answered. Even a correct node may need retries, for example if the first
  * request triggers an election.
  *
  * Each workload lists its own stages. `checkFinalPhase` in `checkers` judges them by the same rules.
  */
-import { type FinalPhaseRules, findClient, isAnswered, listFinalCalls } from "@gossip-glomers/checkers";
+import {
+  type FinalPhaseRules,
+  findClient,
+  isAnswered,
+  isExcusedRefusal,
+  listFinalCalls,
+} from "@gossip-glomers/checkers";
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
 import {
   type Attempt,
@@ -13,6 +19,7 @@ import {
   type FinalStage,
   type OpSpec,
   type Question,
+  type RecoveryProbe,
   seconds,
 } from "@gossip-glomers/simulator/workloads";
 import type { WorkloadOptions } from "./workload-options.ts";
@@ -23,6 +30,7 @@ import type { WorkloadOptions } from "./workload-options.ts";
  */
 const MIN_PATIENCE_SECONDS = 10;
 
+/** Here, `concurrency` includes the clients that this phase adds, so every node has at least one. */
 export type FinalOptions = Pick<
   WorkloadOptions,
   "nodes" | "concurrency" | "recoverySeconds" | "maxTxnLength" | "ownKeys" | "hasShortEnding"
@@ -30,6 +38,10 @@ export type FinalOptions = Pick<
 
 export interface FinalPhase extends FinalPhaseRules {
   listStages(options: FinalOptions): readonly FinalStage[];
+  /** Ends the recovery period early. Without a probe, the run waits the full period. */
+  readonly probeRecovery?: RecoveryProbe;
+  /** Whether the latency stays as it is, because it affects figures that a challenge limits. */
+  readonly keepsLatency?: boolean;
 }
 
 /** Returns how long the final phase retries a request. */
@@ -80,9 +92,11 @@ export function reviewStages(
   history: readonly Operation[],
 ): Review {
   const earlier = listFinalCalls(history);
-  const findOmission = rules.inspectAnswers?.(earlier);
+  const findOmission = rules.inspectAnswers?.(history, concurrency);
   const isSettledBy = (attempt: Attempt): boolean =>
-    isAnswered(attempt.completion, rules) && findOmission?.(attempt) === undefined;
+    isAnswered(attempt.completion, rules)
+      ? findOmission?.(attempt) === undefined
+      : isExcusedRefusal(attempt, listFinalCalls(history), { ...rules, concurrency });
   return {
     isSettledBy,
     hasGivenUp(client) {
@@ -92,11 +106,9 @@ export function reviewStages(
   };
 }
 
-/**
- * Calls `transform` for the first client of each node. With fewer clients than nodes, some nodes are skipped.
- */
-export function mapNodes<T>({ nodes, concurrency }: FinalOptions, transform: (client: number) => T): T[] {
-  return Array.from({ length: Math.min(nodes.length, concurrency) }, (_, client) => transform(client));
+/** Calls `transform` for the first client of each node. */
+export function mapNodes<T>({ nodes }: FinalOptions, transform: (client: number) => T): T[] {
+  return nodes.map((_, client) => transform(client));
 }
 
 /** Creates a final phase in which every client performs just one operation, `op`. */

@@ -2,7 +2,13 @@
  * The workload `lin-kv` (MAELSTROM.md 10.6): a linearizable key-value store. An operation's value is
  * `[key value]`, or `[key [from to]]` for a cas.
  */
-import { isAnswered, listFinalCalls, readErrorName } from "@gossip-glomers/checkers";
+import {
+  type CompletedCall,
+  findClient,
+  isAnswered,
+  listFinalCalls,
+  readErrorName,
+} from "@gossip-glomers/checkers";
 import { type Datum, type ExactRecord, isVector, type Operation } from "@gossip-glomers/history";
 import { type Json, linKvWorkload } from "@gossip-glomers/protocol";
 import {
@@ -19,7 +25,14 @@ import {
   unfold,
   type Workload,
 } from "@gossip-glomers/simulator/workloads";
-import { createStage, type FinalOptions, type FinalPhase, findUnusedKey, mapNodes } from "./final-phase.ts";
+import {
+  type Ask,
+  createStage,
+  type FinalOptions,
+  type FinalPhase,
+  findUnusedKey,
+  mapNodes,
+} from "./final-phase.ts";
 import type { WorkloadOptions } from "./workload-options.ts";
 
 /** Limits the concurrency per key, because the cost of checking a key grows exponentially with it. */
@@ -74,16 +87,22 @@ export function isLinKvRefusal(completion: Operation): boolean {
   return completion.f !== "write" && error === "key-does-not-exist";
 }
 
-/** Each node writes a new key, which needs a working quorum. Then each node reads every key. */
+/**
+ * Each node writes a new key, which needs a working quorum. Then each node reads every key. A node may be a
+ * shard that refuses foreign keys, so it is offered another key after each refused write.
+ */
 export const linKvFinalPhase: FinalPhase = {
   allowsSingleLeader: true,
   expectedErrors: { cas: ["key-does-not-exist", "precondition-failed"] },
   isRegularFailure: (completion) =>
     completion.f === "read" && readErrorName(completion) === "key-does-not-exist",
+  mayRefuse: isReadOfForeignKey,
   listStages: (options) => [
     createStage(linKvFinalPhase, options, (history) => {
       const firstKey = findUnusedKey(listKeys(history));
-      return mapNodes(options, (client) => [{ f: "write", value: [firstKey + client, 1] }]);
+      return mapNodes(options, (client): readonly Ask[] => [
+        (attempts) => ({ f: "write", value: [firstKey + client + attempts.length, 1] }),
+      ]);
     }),
     ...(options.hasShortEnding === true && options.ownKeys === true ? [readEachKeyOnce(options)] : []),
     createStage(linKvFinalPhase, options, (history) => {
@@ -92,6 +111,20 @@ export const linKvFinalPhase: FinalPhase = {
     }),
   ],
 };
+
+/** Whether another node serves the key in the final phase, and this node has accepted no write to it there. */
+function isReadOfForeignKey(
+  { invocation }: CompletedCall,
+  finalCalls: readonly CompletedCall[],
+  concurrency: number,
+): boolean {
+  const served = finalCalls
+    .filter((call) => readKey(call.invocation) === readKey(invocation))
+    .map(({ completion }) => completion)
+    .filter((completion) => isAnswered(completion, linKvFinalPhase));
+  const isOwn = (op: Operation) => findClient(op, concurrency) === findClient(invocation, concurrency);
+  return invocation.f === "read" && served.some(({ f }) => f === "read") && !served.some(isOwn);
+}
 
 /**
  * Divides the keys among the nodes, because `--own-keys` uses so many. Omits keys with an indeterminate update,
@@ -133,9 +166,12 @@ export function createMatchingCas(history: readonly Operation[]): ExactRecord | 
   return { key, from: value, to: value };
 }
 
+/** Omits the keys that only a refused write of the final phase has used. */
 function listKeys(history: readonly Operation[]): readonly Datum[] {
-  const invocations = history.filter(({ type }) => type === "invoke");
-  return [...new Set(invocations.map(readKey))];
+  const uses = history.filter(({ type, final }) =>
+    final === true ? type === "ok" || type === "info" : type === "invoke",
+  );
+  return [...new Set(uses.map(readKey))];
 }
 
 function readKey({ value }: Operation): Datum {

@@ -14,19 +14,13 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import { validateByExample } from "../script/validate-operation.ts";
 import { addLastStages, type Renewals, withAskingAgain } from "./ask-again.ts";
 import { echoWorkload, uniqueIdsWorkload } from "./echo-and-ids.ts";
+import { counterFinalPhase } from "./final-counters.ts";
 import { askEveryClient } from "./final-phase.ts";
 import { createTransactionFinalPhase } from "./final-transactions.ts";
 import { KAFKA_RENEWALS, kafkaFinalPhase } from "./kafka/final-phase.ts";
 import { createKafkaWorkload } from "./kafka/kafka.ts";
 import { createLinKvWorkload, createMatchingCas, isLinKvRefusal, linKvFinalPhase } from "./lin-kv.ts";
-import {
-  probeBroadcast,
-  probeCounter,
-  probeEcho,
-  probeLogs,
-  probeRegisters,
-  probeUniqueIds,
-} from "./recovery-probes.ts";
+import { probeEcho, probeLinKv, probeTransactions, probeUniqueIds } from "./recovery-probes.ts";
 import {
   createBroadcastWorkload,
   gCounterWorkload,
@@ -37,7 +31,7 @@ import { createListAppendWorkload, createRwRegisterWorkload } from "./transactio
 import type { Workload } from "./workload.ts";
 
 interface MaelstromWorkload
-  extends Pick<Workload, "createClients" | "createChecker" | "finalPhase" | "isRefusal" | "probeRecovery"> {
+  extends Pick<Workload, "createClients" | "createChecker" | "finalPhase" | "isRefusal"> {
   /** The functions that a script may use, each with an example value in EDN. */
   readonly examples: { readonly [f: string]: string };
   /**
@@ -63,7 +57,6 @@ function toWorkload(name: WorkloadName, parts: MaelstromWorkload): Workload {
     createChecker,
     checksLinearizability: name === "lin-kv",
     finalPhase: parts.renewals === undefined ? finalPhase : addLastStages(finalPhase, parts.renewals),
-    ...(parts.probeRecovery && { probeRecovery: parts.probeRecovery }),
     ...(parts.isRefusal && { isRefusal: parts.isRefusal }),
     validateOperation: (f, value) => validateByExample(name, examples, f, value),
     listConflictingOperations: () => conflictingOperations,
@@ -88,26 +81,26 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
   broadcast: toWorkload("broadcast", {
     createClients: createBroadcastWorkload,
     createChecker: () => checkSetFull,
-    finalPhase: finalReads,
+    finalPhase: { ...finalReads, keepsLatency: true },
     renewals: { broadcast: { renew: (_, newValue) => ({ message: newValue }) } },
-    probeRecovery: probeBroadcast,
     examples: { broadcast: "7", read: "nil" },
     conflictingOperations: ["broadcast 1", "broadcast 2", "broadcast 3"],
   }),
   echo: toWorkload("echo", {
     createClients: () => echoWorkload,
     createChecker: () => checkEcho,
-    finalPhase: askEveryClient({ f: "echo", value: "Please echo once more" }),
-    probeRecovery: probeEcho,
+    finalPhase: {
+      ...askEveryClient({ f: "echo", value: "Please echo once more" }),
+      probeRecovery: probeEcho,
+    },
     examples: { echo: '"hello"' },
     conflictingOperations: ['echo "a"', 'echo "b"'],
   }),
   "g-counter": toWorkload("g-counter", {
     createClients: () => gCounterWorkload,
     createChecker: () => checkCounter,
-    finalPhase: finalReads,
+    finalPhase: counterFinalPhase,
     renewals: COUNTER_RENEWALS,
-    probeRecovery: probeCounter,
     examples: { add: "3", read: "nil" },
     conflictingOperations: ["add 1", "add 2", "add 3"],
   }),
@@ -124,7 +117,6 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createChecker: () => checkKafka,
     finalPhase: kafkaFinalPhase,
     renewals: KAFKA_RENEWALS,
-    probeRecovery: probeLogs,
     examples: { send: '[[:send "1" 5]]', poll: "[[:poll]]", assign: '["1" "2"]', crash: "nil" },
     functions: [
       "send",
@@ -148,7 +140,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
   "lin-kv": toWorkload("lin-kv", {
     createClients: createLinKvWorkload,
     createChecker: () => checkLinearizableByKey,
-    finalPhase: linKvFinalPhase,
+    finalPhase: { ...linKvFinalPhase, probeRecovery: probeLinKv },
     renewals: { cas: { renew: () => ({}), renewRefused: createMatchingCas } },
     isRefusal: isLinKvRefusal,
     examples: { read: "[1 nil]", write: "[1 3]", cas: "[1 [3 4]]" },
@@ -157,9 +149,8 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
   "pn-counter": toWorkload("pn-counter", {
     createClients: () => pnCounterWorkload,
     createChecker: () => checkCounter,
-    finalPhase: finalReads,
+    finalPhase: counterFinalPhase,
     renewals: COUNTER_RENEWALS,
-    probeRecovery: probeCounter,
     examples: { add: "-3", read: "nil" },
     conflictingOperations: ["add 1", "add -2", "add 3"],
   }),
@@ -169,7 +160,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
       ({ consistencyModels }) =>
       (run, options) =>
         checkListAppend(run, { ...options, consistencyModels }),
-    finalPhase: createTransactionFinalPhase("append"),
+    finalPhase: { ...createTransactionFinalPhase("append"), probeRecovery: probeTransactions },
     examples: { txn: "[[:r 1 nil] [:append 1 5]]" },
     conflictingOperations: listConflictingTransactions("append"),
   }),
@@ -179,16 +170,14 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
       ({ consistencyModels }) =>
       (run, options) =>
         checkRwRegister(run, { ...options, consistencyModels }),
-    finalPhase: createTransactionFinalPhase("w"),
-    probeRecovery: probeRegisters,
+    finalPhase: { ...createTransactionFinalPhase("w"), probeRecovery: probeTransactions },
     examples: { txn: "[[:r 1 nil] [:w 1 5]]" },
     conflictingOperations: listConflictingTransactions("w"),
   }),
   "unique-ids": toWorkload("unique-ids", {
     createClients: () => uniqueIdsWorkload,
     createChecker: () => checkUniqueIds,
-    finalPhase: askEveryClient({ f: "generate", value: null }),
-    probeRecovery: probeUniqueIds,
+    finalPhase: { ...askEveryClient({ f: "generate", value: null }), probeRecovery: probeUniqueIds },
     examples: { generate: "nil" },
     conflictingOperations: ["generate", "generate"],
   }),

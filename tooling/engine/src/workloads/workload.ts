@@ -4,7 +4,7 @@
  */
 import type { Checker } from "@gossip-glomers/checkers";
 import type { Datum, Operation, ReplyContract } from "@gossip-glomers/history";
-import type { Workload as Clients, RecoveryProbe } from "@gossip-glomers/simulator/workloads";
+import type { Workload as Clients } from "@gossip-glomers/simulator/workloads";
 import type { ClientDefinition } from "./define/requests.ts";
 import type { FinalPhase } from "./final-phase.ts";
 import type { WorkloadOptions } from "./workload-options.ts";
@@ -22,12 +22,8 @@ export interface Workload {
   createChecker(options: Pick<WorkloadOptions, "consistencyModels">): Checker;
   /** Whether the workload's checker requires linearizability. */
   readonly checksLinearizability: boolean;
-  /** With `--final-phase`, this replaces the final operations of `createClients`. */
+  /** Unless it is switched off, this replaces the final operations of `createClients`. */
   readonly finalPhase: FinalPhase;
-  /**
-   * Lets `--probe-recovery` end the recovery period early. Without a probe, the run waits the full period.
-   */
-  readonly probeRecovery?: RecoveryProbe;
   /**
    * Validates an operation of a script.
    * @throws {InvalidValue} if the workload has no such operation, or the value has the wrong shape

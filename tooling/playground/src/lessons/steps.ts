@@ -33,10 +33,10 @@ const LARGE_BROADCAST_OPTIONS =
   "-w broadcast --node-count 25 --time-limit 3 --latency 100 --jitter --recovery 3";
 const KAFKA_OPTIONS = "-w kafka --time-limit 5 --rate 20 --concurrency 2n --latency 5 --recovery 2";
 const TXN_OPTIONS =
-  "-w txn-rw-register --time-limit 6 --rate 50 --concurrency 2n --latency 5 --latency-dist exponential --fifo --availability total";
+  "-w txn-rw-register --time-limit 6 --rate 50 --concurrency 2n --latency 5 --latency-dist exponential --fifo --availability total --recovery 2";
 /** Provokes a fractured read with long transactions, unevenly delayed writes, and empty keys. */
 const OVERTAKING_TXN_OPTIONS =
-  "-w txn-rw-register --time-limit 2 --rate 200 --concurrency 2n --latency 5 --latency-dist exponential --fifo --availability total --max-txn-length 8 --key-count 20 --max-writes-per-key 2";
+  "-w txn-rw-register --time-limit 2 --rate 200 --concurrency 2n --latency 5 --latency-dist exponential --fifo --availability total --recovery 2 --max-txn-length 8 --key-count 20 --max-writes-per-key 2";
 
 export const STEPS: readonly [Step, ...Step[]] = [
   {
@@ -46,7 +46,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     starterText:
       "This node’s reply is wrong. The run shows what a client sent and received. Change the code until the run is valid: it runs as you type.",
     relevantApi: ["node.serve"],
-    options: "-w echo --node-count 1 --time-limit 5 --rate 3",
+    options: "-w echo --node-count 1 --time-limit 5 --rate 3 --recovery 0",
   },
   {
     id: "2",
@@ -55,7 +55,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     starterText:
       "This node never repeats an ID of its own, and yet the run fails. Every node runs the same code, with its own copy of each variable. How can the nodes avoid duplicate IDs without exchanging messages?",
     relevantApi: ["node.id"],
-    options: "-w unique-ids --node-count 3 --time-limit 5 --rate 10 --availability total --at '1-3s cut n0'",
+    options:
+      "-w unique-ids --node-count 3 --time-limit 5 --rate 10 --availability total --recovery 0 --at '1-3s cut n0'",
   },
   {
     id: "3a",
@@ -155,7 +156,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
       "This node does not replicate its writes, so a client of the other node never sees them. How can it replicate them, and still reply to every request?",
     relevantApi: ["message", "node.send", "node.on", "node.peers"],
     // Add the final phase to detect missing writes. Read uncommitted alone passes nodes that never replicate.
-    options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 2 --final-phase --recovery 2 --at '2-3s cut n0'`,
+    options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 2 --at '2-3s cut n0'`,
   },
   {
     id: "6c",

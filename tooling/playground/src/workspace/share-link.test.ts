@@ -22,12 +22,19 @@ test.each([
 );
 
 test.each([
-  [1, "-w echo --latency 0 --even-turns --start-date 2026-01-01"],
-  [2, "-w echo --start-date 2026-01-01"],
-  [3, "-w echo"],
+  [1, "-w echo --no-final-phase --latency 0 --even-turns --start-date 2026-01-01"],
+  [2, "-w echo --no-final-phase --start-date 2026-01-01"],
+  [3, "-w echo --no-final-phase"],
+  [4, "-w echo"],
 ])("a link of version %d gets the defaults that its author had", async (version, options) => {
   const { workspace } = await loadWorkspace(`#1=${version}.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA`);
   expect(workspace.options).toBe(options);
+});
+
+test("an older link loses the flags that no longer exist", async () => {
+  const options = "-w echo --at '1s n0 echo \"a  b\"' --final-phase";
+  const link = await encodeLink({ step: "1", code: "", options: `${options} --official-figures`, seed: 1 });
+  expect(await loadWorkspace(link.replace("=4.", "=3."))).toMatchObject({ workspace: { options } });
 });
 
 test("any code survives a round trip through a link", async () => {

@@ -1,17 +1,19 @@
 /**
  * Encodes a workspace in a URL fragment, so that sharing needs no server:
  *
- *     #3c=3.VY7BCsIwEER_ZemlLaS…
+ *     #3c=4.VY7BCsIwEER_ZemlLaS…
  *
  * The parts are the step, the format's version, and the payload. The payload is the JSON array
  * `[code, options, seed]`, deflated and in base64url. A released version never changes. A new format or meaning
- * gets a new number, so that old links keep working. Versions 1 and 2 have the same payload, but their runs start on
- * 1 January 2026. In version 1, clients also take even turns, and the latency is 0 by default.
+ * gets a new number, so that old links keep working. All versions have the same payload. Up to version 3, the
+ * final phase is off by default. Up to version 2, runs start on 1 January 2026. In version 1, clients also take
+ * even turns, and the latency is 0 by default.
  */
+import { listFormerFinalPhase, withoutRemovedFlags } from "@gossip-glomers/engine";
 import type { Workspace } from "./workspace.ts";
 
 const LINK_PATTERN = /^#(\w+)=(\d+)\.([\w-]+)$/;
-const CURRENT_VERSION = 3;
+const CURRENT_VERSION = 4;
 
 export async function encodeLink({ step, code, options, seed }: Workspace): Promise<string> {
   const json = JSON.stringify([code, options, seed]);
@@ -31,14 +33,16 @@ export function isNewerLink(hash: string): boolean {
 /** Returns null if the fragment has no payload, or one that cannot be decoded. */
 export async function decodeLink(hash: string): Promise<Workspace | null> {
   const [, step = "", version, payload = ""] = LINK_PATTERN.exec(hash) ?? [];
-  if (version !== "1" && version !== "2" && version !== "3") return null;
+  if (!["1", "2", "3", "4"].includes(version ?? "")) return null;
   return decodePayload(step, payload).catch(() => null);
 }
 
 /** Adds the options that an older link needs to reproduce its original run. */
 export function updateLinkOptions(hash: string, options: string): string {
   const [, , version] = LINK_PATTERN.exec(hash) ?? [];
-  const words = [options];
+  if (version === "4") return options;
+  const args = options.split(" ");
+  const words = [...withoutRemovedFlags(args), ...listFormerFinalPhase(args)];
   if (version === "1") {
     if (!/--latency[ =]/.test(options)) words.push("--latency 0");
     words.push("--even-turns");

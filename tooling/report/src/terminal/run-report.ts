@@ -260,9 +260,9 @@ export function renderRunLocation(
 }
 
 /** Returns a summary such as `echo on 1 node: all 50 operations succeeded in 10.0 s`. */
-function summarizeRun({ header, results, duration }: RunResult): string {
+function summarizeRun({ header, results, duration, figuresEnd = duration }: RunResult): string {
   const clock = header.clock === "virtual" ? " of virtual time" : "";
-  return `${describeCluster(header)}: ${describeOperations(results)} in ${formatSeconds(duration)}${clock}`;
+  return `${describeCluster(header)}: ${describeOperations(results)} in ${formatSeconds(figuresEnd)}${clock}`;
 }
 
 function describeCluster({ workload, nodes }: TraceHeader): string {

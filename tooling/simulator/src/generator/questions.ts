@@ -69,40 +69,60 @@ function measureDuration(attempts: readonly Attempt[]): Nanoseconds {
   return (attempts.at(-1)?.completion.time ?? 0) - (attempts[0]?.invocation.time ?? 0);
 }
 
+/** A question, and the thread that asks it. */
+export interface Turn extends Question {
+  readonly thread: number;
+}
+
+/** The progress of `askInTurns`. */
+interface Round {
+  /** The turns that are left in this round. */
+  readonly waiting: readonly Turn[];
+  /** The turns that this round has not settled. */
+  readonly unsettled: readonly Turn[];
+  readonly startsAt: Nanoseconds;
+  /** Null during the first round. */
+  readonly deadline: Nanoseconds | null;
+}
+
 /**
- * The first `threadCount` threads take turns asking one question, until an attempt settles it. Simultaneous
- * attempts could abort each other forever.
+ * Threads ask one at a time, because simultaneous attempts could abort each other forever. Each question
+ * receives the earlier attempts of all threads.
  *
- * In one round, every thread asks once. The `patience` timeout starts when the first round ends. After the
- * timeout, we start one final round.
+ * In one round, every unsettled question is asked once. The `patience` timeout starts when the first round
+ * ends. After the timeout, we start one final round.
+ *
+ * @param needed - whether to stop once any question is settled, or only once all are
  */
-export function askInTurns(question: Question, threadCount: number, patience: Nanoseconds): Generator {
-  function continueFrom(attempts: readonly Attempt[], invocation: Operation | null): Generator {
-    const thread = attempts.length % threadCount;
+export function askInTurns(turns: readonly Turn[], needed: "any" | "all", patience: Nanoseconds): Generator {
+  function continueFrom(round: Round, attempts: readonly Attempt[], invocation: Operation | null): Generator {
+    const [turn, ...waiting] = round.waiting;
+    if (turn === undefined) return startNextRound(round, attempts);
     const self: Generator = {
       op({ processes, time, random }) {
-        const process = processes.get(thread);
+        const process = processes.get(turn.thread);
         if (invocation !== null || process === undefined) return pending(self);
-        const last = attempts.at(-1);
-        const beginsNextRound = last !== undefined && thread === 0;
-        if (beginsNextRound && hasOutlastedPatience(attempts)) return exhausted;
-        const dueAt = beginsNextRound ? Math.max(time, last.completion.time + RETRY_DELAY_NS) : time;
-        const op = createInvocation(question.createOp(attempts, random), dueAt, thread, process);
+        const dueAt = Math.max(time, round.startsAt);
+        const op = createInvocation(turn.createOp(attempts, random), dueAt, turn.thread, process);
         return { kind: "invoke", op, next: self };
       },
       update(_, { operation }) {
-        if (operation.type === "invoke") return continueFrom(attempts, operation);
+        if (operation.type === "invoke") return continueFrom(round, attempts, operation);
         if (invocation === null) return self;
         const attempt = { invocation, completion: operation };
-        return question.isSettledBy(attempt) ? nothing : continueFrom([...attempts, attempt], null);
+        const isSettled = turn.isSettledBy(attempt);
+        if (isSettled && needed === "any") return nothing;
+        const unsettled = isSettled ? round.unsettled : [...round.unsettled, turn];
+        return continueFrom({ ...round, waiting, unsettled }, [...attempts, attempt], null);
       },
     };
     return self;
   }
-  function hasOutlastedPatience(attempts: readonly Attempt[]): boolean {
-    const firstRoundEnd = attempts[threadCount - 1]?.completion.time ?? 0;
-    const lastRoundStart = attempts.at(-threadCount)?.invocation.time ?? 0;
-    return lastRoundStart >= firstRoundEnd + patience;
+  function startNextRound({ unsettled, startsAt, deadline }: Round, attempts: readonly Attempt[]): Generator {
+    if (unsettled.length === 0 || (deadline !== null && startsAt >= deadline)) return nothing;
+    const now = attempts.at(-1)?.completion.time ?? 0;
+    const next = { waiting: unsettled, unsettled: [], startsAt: now + RETRY_DELAY_NS };
+    return continueFrom({ ...next, deadline: deadline ?? now + patience }, attempts, null);
   }
-  return continueFrom([], null);
+  return continueFrom({ waiting: turns, unsettled: [], startsAt: 0, deadline: null }, [], null);
 }

@@ -24,6 +24,8 @@ export interface InterpreterOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly concurrency: number;
+  /** The number of client threads after `addFinalThreads`. By default, it is `concurrency`. */
+  readonly finalConcurrency?: number;
   readonly turns?: TurnOptions | undefined;
   readonly recorder: HistoryRecorder;
   /**
@@ -57,11 +59,16 @@ export class Interpreter {
 
   constructor(options: InterpreterOptions) {
     this.#options = options;
-    this.#pool = new ThreadPool(options.concurrency, options.turns);
+    this.#pool = new ThreadPool(options.concurrency, options.turns, options.finalConcurrency);
   }
 
   get inFlight(): number {
     return this.#inFlight.size;
+  }
+
+  /** Call this between two phases. */
+  addFinalThreads(): void {
+    this.#pool.addFinalThreads();
   }
 
   /** Runs `generator`, and resolves when it is exhausted and all its operations have completed. */

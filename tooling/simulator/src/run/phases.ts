@@ -71,7 +71,7 @@ export function listFinalStages(config: SimulationConfig): readonly FinalStage[]
   const { finalGenerator } = workload;
   const ownStages: readonly FinalStage[] =
     finalGenerator === undefined ? [] : [(history) => finalGenerator({ nodes, concurrency }, history)];
-  return (finalPhase ?? ownStages).map(
+  return (finalPhase?.stages ?? ownStages).map(
     (stage) => (history, failedRequests) =>
       clients(withRandom(random.split("final"), stage(history, failedRequests))),
   );

@@ -26,8 +26,8 @@ export class RecoveryProber {
     this.#clock = clock;
   }
 
-  /** Repeats `probe` until it returns true, but for no longer than `recovery`. Call it once. */
-  wait(probe: (askAll: AskAll) => Promise<boolean>, recovery: Nanoseconds): Promise<void> {
+  /** Repeats `probe` until it returns true, but not past `deadline`. Call it once. */
+  wait(probe: (askAll: AskAll) => Promise<boolean>, deadline: Nanoseconds): Promise<void> {
     const clock = this.#clock;
     this.#clients = this.#context.nodes.map((node) => openClient(this.#context, node));
     return new Promise((resolve, reject) => {
@@ -40,7 +40,7 @@ export class RecoveryProber {
         else this.#nextProbe = clock.schedule(clock.now() + PAUSE_BETWEEN_PROBES_NS, attempt);
       };
       const attempt = (): void => void probe(this.#askAll).then(conclude, reject);
-      this.#deadline = clock.schedule(clock.now() + recovery, end);
+      this.#deadline = clock.schedule(deadline, end);
       attempt();
     });
   }

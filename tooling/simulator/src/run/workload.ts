@@ -76,7 +76,7 @@ export interface GeneratorOptions {
 
 /**
  * Generates one stage of the final operations, after recovery. Receives the history and the failed requests
- * so far.
+ * so far. The history keeps growing while the stage runs.
  */
 export type FinalStage = (history: readonly Operation[], failedRequests?: FailedRequests) => Generator;
 

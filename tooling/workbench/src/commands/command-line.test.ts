@@ -108,10 +108,7 @@ describe("the options of test", () => {
       watch: false,
       seqKv: "clamped",
       maelstromCompat: false,
-      notes: [
-        "no -w given, so the workload is lin-kv, as in Maelstrom",
-        "lin-kv needs two clients per node, so it runs with --concurrency 2n; on Maelstrom you must set this option",
-      ],
+      notes: ["no -w given, so the workload is lin-kv, as in Maelstrom"],
     } satisfies Partial<TestOptions>);
   });
 

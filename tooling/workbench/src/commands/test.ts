@@ -117,10 +117,10 @@ Exit codes:
   },
   run(options, context) {
     if (!options.watch) return testSeeds(options, context);
-    const { program, workload, loadedWorkload } = options;
+    const { program } = options;
     // Watch rounds cannot prompt the user, so add the chosen program to their arguments.
     const watchContext = program.origin === "named" ? nameProgram(program, context) : context;
-    return watchAndTest(options, selectWorkload(workload, loadedWorkload), watchContext);
+    return watchAndTest(options, watchContext);
   },
 });
 

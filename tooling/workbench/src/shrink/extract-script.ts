@@ -1,6 +1,6 @@
 /** Turns what happened in a run into a script that reproduces it. */
 
-import type { RunOutcome, TestOptions } from "@gossip-glomers/engine";
+import { countClients, type RunOutcome, type TestOptions } from "@gossip-glomers/engine";
 import {
   type Fault,
   type Grudge,
@@ -53,10 +53,8 @@ export function extractMessageFaults(run: Run, latencyMs: number): readonly Scri
 }
 
 /** Extracts the operations and faults of the main phase. A script does not control the final phase. */
-export function extractScript(
-  run: Run,
-  { nodes, timeLimitSeconds, concurrency, script }: TestOptions,
-): Script {
+export function extractScript(run: Run, options: TestOptions): Script {
+  const { nodes, timeLimitSeconds, script } = options;
   const end = seconds(timeLimitSeconds);
   const mainPhase = run.history.filter(({ time, final }) => time < end && final !== true);
   const isScripted = script !== null && script.operations.length > 0;
@@ -69,7 +67,7 @@ export function extractScript(
         ({ verb }) => verb === "lose" || verb === "delay" || verb === "repeat",
       ),
     ],
-    operations: isScripted ? script.operations : extractOperations(mainPhase, concurrency),
+    operations: isScripted ? script.operations : extractOperations(mainPhase, countClients(options)),
   };
 }
 
@@ -102,11 +100,11 @@ function extractOperations(mainPhase: readonly Operation[], concurrency: number)
  */
 export function findCompletions(
   run: Run,
-  { script, concurrency }: TestOptions,
+  options: TestOptions,
 ): ReadonlyMap<ScriptedOperation, Operation | undefined> {
   const completions = run.history.filter(({ type, process }) => type !== "invoke" && process !== "nemesis");
-  const byThread = groupBy(completions, ({ process }) => Number(process) % concurrency);
-  const operations = (script?.operations ?? []).toSorted((a, b) => a.at - b.at);
+  const byThread = groupBy(completions, ({ process }) => Number(process) % countClients(options));
+  const operations = (options.script?.operations ?? []).toSorted((a, b) => a.at - b.at);
   return new Map(operations.map((operation) => [operation, byThread.get(operation.thread)?.shift()]));
 }
 
@@ -128,7 +126,7 @@ export function findCitedTimes({ outcome, options }: CompletedRun): ReadonlySet<
   if (outcome.kind === "crashed") return new Set();
   const { history } = outcome.judged.run;
   const { operations } = extractScript(outcome.judged.run, options);
-  const findThread = ({ process }: Operation): number => Number(process) % options.concurrency;
+  const findThread = ({ process }: Operation): number => Number(process) % countClients(options);
   const times = new Set<number>();
   for (const index of outcome.judged.findings[0]?.operations ?? []) {
     const cited = history[index];

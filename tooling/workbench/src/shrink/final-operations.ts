@@ -5,6 +5,7 @@
  * of each trial, and no removal from the script can shorten it.
  */
 import { isAskedAgain } from "@gossip-glomers/checkers";
+import { countClients } from "@gossip-glomers/engine";
 import { isRecord, type Operation } from "@gossip-glomers/history";
 import { milliseconds, seconds } from "@gossip-glomers/simulator";
 import type { CompletedRun } from "../run/run-test.ts";
@@ -41,7 +42,7 @@ export function listFinalPhaseEdits(run: CompletedRun): readonly Edit[] {
     const { faults, operations } = getScript(options);
     const added = cited.map(({ time, process, f, value }, position) => ({
       at: start + time - first.time + position * SPACING_NS,
-      thread: Number(process) % run.options.concurrency,
+      thread: Number(process) % countClients(run.options),
       f,
       value,
     }));

@@ -50,7 +50,8 @@ export async function offerSnippet(
   const snippet = {
     title,
     file: relative(directory, await resolveSubjectPath(options.subject, directory)),
-    shrunk: { options, seeds: [seed] },
+    // The failure may not need the final phase, but without it, a node that answers nothing could pass.
+    shrunk: { options: { ...options, finalPhase: found.options.finalPhase }, seeds: [seed] },
     random: hasOperations(found.options.script)
       ? null
       : { options: found.options, seeds: chooseSeeds(found) },

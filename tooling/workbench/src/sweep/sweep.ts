@@ -109,7 +109,6 @@ export async function runSweep(
     isPreemptible: isPreemptible(code.subject),
     isTargeted: true,
     testArguments: [
-      "--final-phase",
       ...(options.invariantsFile === null ? [] : ["--invariants", options.invariantsFile]),
       ...options.testArguments,
     ],

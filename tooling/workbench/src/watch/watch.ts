@@ -5,7 +5,7 @@
  */
 
 import { resolve } from "node:path";
-import { type Subject, type TestOptions, usesRecovery, type Workload } from "@gossip-glomers/engine";
+import type { Subject, TestOptions } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
@@ -42,9 +42,9 @@ export interface WatchedCommand {
 /** Prompts the user after a round. A file change or an interruption cancels the prompt through `signal`. */
 type Prompt = (round: RoundResult, signal: AbortSignal) => Promise<"repeat" | "stop">;
 
-export function watchAndTest(options: TestOptions, workload: Workload, context: Context): Promise<ExitCode> {
+export function watchAndTest(options: TestOptions, context: Context): Promise<ExitCode> {
   const { subject, store, workloadFile } = options;
-  const argv = buildChildOptions(context.argv, usesRecovery(options, workload));
+  const argv = buildChildOptions(context.argv);
   return watchAndRepeat(
     { subjects: [subject], store, workloadFile, argv, programArgs: subject.args },
     context,
@@ -132,12 +132,9 @@ function toExitCode(code: number): ExitCode {
 }
 
 /** Removes `--watch`, and adds each default that the user has not overridden. */
-function buildChildOptions(argv: readonly string[], hasRecovery: boolean): readonly string[] {
+function buildChildOptions(argv: readonly string[]): readonly string[] {
   const args = argv.filter((argument) => argument !== "--watch");
   for (const [flag, value] of WATCH_DEFAULTS) {
-    // Omit an inapplicable `--recovery`, or every round would print a note about an option that the user
-    // never passed.
-    if (flag === "--recovery" && !hasRecovery) continue;
     const isSet = argv.some((argument) => argument === flag || argument.startsWith(`${flag}=`));
     if (!isSet) args.push(flag, value);
   }

@@ -20,6 +20,12 @@ export const FINAL_PHASE_WORDING = {
     `${p.node} did not complete ${withArticle(p.type)} request in the final phase, although the cluster was healthy.`,
   "final-commit-unlisted": (p: { node: string; key: string }): string =>
     `${p.node} listed no committed offset for key ${p.key}, although it had acknowledged a commit.`,
+  "final-commit-outdated": (p: { node: string; key: string }): string =>
+    `${p.node} kept listing an outdated offset for key ${p.key}, although it had acknowledged a higher commit.`,
+  "final-key-empty": (p: { node: string; key: string; writer: string }): string =>
+    `${p.node} ended with nothing in key ${p.key}, although ${p.writer} had acknowledged a write to it.`,
+  "totals-never-agreed":
+    "An add with an unknown outcome may or may not count, but all nodes must count it alike. They still disagreed when the final phase ended.",
   "final-write-unread": (p: { node: string; key: string; writer: string }): string =>
     `${p.writer}'s write to key ${p.key} never became visible on ${p.node}, although the cluster was healthy.`,
   "final-overwrite-unread": (p: { node: string; writer: string }): string =>

@@ -18,7 +18,7 @@ const OVERSIGHTS = {
   "final-phase": "does not require every node to return complete results at the end of the run",
   "garbage-read": "does not check that a value which is read was ever written",
   internal: "does not check, under this model, that a transaction's reads fit its earlier steps",
-  kafka: "checks neither each node's final polls nor the committed offsets",
+  kafka: "does not check where a poll starts, each node's final polls, or the committed offsets",
   linearizability: "ignores what errors and reads of null say about a key",
   "node-faults": "judges only the clients' operations, not the nodes' other mistakes",
   "set-full": "checks only the last read for missing values",

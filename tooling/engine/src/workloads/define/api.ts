@@ -111,7 +111,7 @@ interface CallBase<Type, Fields> {
   readonly endedAtMs: number;
   /**
    * Whether the call belongs to the final phase. Final requests come from the workload's `final` function if
-   * it has one, and otherwise from `--final-phase`.
+   * it has one, and otherwise from the final phase.
    */
   readonly isFinal: boolean;
 }

@@ -59,7 +59,8 @@ describe("a model", () => {
   });
 
   test("verifies a declared error", async () => {
-    const { valid, run } = await runDefined(tickets, () => ({ take: () => 1000 }), script("take {:count 1}"));
+    const args = [...script("take {:count 1}"), "--no-final-phase"];
+    const { valid, run } = await runDefined(tickets, () => ({ take: () => 1000 }), args);
     expect(listCompletions(run.history)).toEqual(["fail take [:sold-out nil]"]);
     expect(valid).toBe(false);
   });

@@ -32,6 +32,7 @@ export function createFinalPhase(definition: ClientDefinition): FinalPhase {
   const { messages, final } = definition;
   const rules: FinalPhaseRules = {
     allowsSingleLeader: true,
+    asksMaelstromsReads: final !== null,
     isRegularFailure(completion) {
       // Do not retry after an unknown outcome, because repeating an update is unsafe. A correct update may
       // also time out, for example while waiting for a lock.
@@ -42,6 +43,10 @@ export function createFinalPhase(definition: ClientDefinition): FinalPhase {
   };
   return {
     ...rules,
+    // No request is known to be harmless, so the probe sends none. It ends a recovery that follows no fault.
+    ...(final === null && {
+      probeRecovery: async (_, history) => history.every(({ process }) => process !== "nemesis"),
+    }),
     listStages(options) {
       if (final !== null) {
         const listAsks = (history: readonly Operation[]) =>
