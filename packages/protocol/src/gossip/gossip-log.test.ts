@@ -41,6 +41,21 @@ test("in a full mesh, a follower neither acknowledges nor forwards another's ent
   expect(await recordGossip(100)).toEqual(["n2>n0", "n2>n1"]);
 });
 
+test("a restarted node sends its own saved entries even over a one-way link, and resends no others", async () => {
+  const { node, advance, dropMessages, isolate } = await createLogCluster(2, OPTIONS);
+  node("n0").log.append(1);
+  await advance(3_000);
+  isolate("n1");
+  node("n1").log.append(2);
+  await advance(100);
+  await node("n1").testNode.restart();
+  dropMessages(({ dest }) => dest === "n1");
+  await advance(1_000);
+  expect(node("n0").values).toEqual([1, 2]);
+  const [firstPush] = node("n1").testNode.sent.filter(({ body }) => body.type === "gossip");
+  expect(firstPush?.body.entries).toHaveLength(1);
+});
+
 test("gossip from outside the cluster is ignored", async () => {
   const { node, advance } = await createLogCluster(2, OPTIONS);
   const gossip = {
