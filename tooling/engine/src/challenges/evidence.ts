@@ -1,6 +1,6 @@
 /** Reduces one run of a challenge to the facts that its verdict rests on. */
 import { type Finding, isStormFinding } from "@gossip-glomers/diagnostics";
-import type { MachineLoad } from "@gossip-glomers/history";
+import { isService, type MachineLoad, type TraceEvent } from "@gossip-glomers/history";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import type { TestOptions } from "../options/resolved-options.ts";
 import type { JudgedRun, RunOutcome } from "../run/outcome.ts";
@@ -8,7 +8,7 @@ import { provesBug } from "../run/proof.ts";
 import { getStatus, hasFailed, type Status } from "../run/status.ts";
 import { describeSuspension } from "../run/suspension.ts";
 import type { Interference } from "./attempts/attempt.ts";
-import { listRequirements, type Part } from "./challenges.ts";
+import { hasDemand, listRequirements, type Part } from "./challenges.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
 import { type ExtraTestVerdict, judgeExtraTest } from "./judge-extra-test.ts";
@@ -21,6 +21,7 @@ import {
   type MetricName,
   readReportedMetrics,
 } from "./metrics.ts";
+import { findServiceDependency } from "./own-transactions.ts";
 import type { PlannedRun, RunName } from "./plan.ts";
 import { findRequirementViolation, type LabelledViolation } from "./requirement-violation.ts";
 
@@ -61,6 +62,8 @@ export interface Evidence extends LoadEvidence {
   readonly hasMoved?: boolean;
   /** Whether a node ignored every request of one type, such as all reads. A partition may explain this. */
   readonly hasIgnoredRequests?: boolean;
+  /** Whether a service replied to a node. Set only if the challenge forbids waiting for a service. */
+  readonly hasUsedService?: boolean;
   /** Whether a late reply was blamed on a busy machine rather than on the node. */
   readonly hasExcusedDelay?: boolean;
   readonly machineLoad?: MachineLoad | null;
@@ -100,6 +103,11 @@ export function examineRun(
 ): Evidence {
   const status = getStatus(outcome);
   const { name: run, kind, budget } = planned;
+  if (run === "no services") {
+    const violation = outcome.kind === "judged" ? findServiceDependency(outcome.judged.run) : null;
+    const facts = { run, status, metrics: [], problem: null };
+    return violation === null ? facts : { ...facts, problem: violation.label, violation, isProven: true };
+  }
   if (status === "unknown" && budget !== undefined && exceedsBudget(outcome.events, budget)) {
     return {
       run,
@@ -124,6 +132,7 @@ export function examineRun(
   const measured: Evidence = {
     ...evidence,
     ...(kind === "official" && { metrics: collectMetrics(part, judged, options.nodes) }),
+    hasUsedService: hasDemand(part, "own transactions") && outcome.events.some(isServiceReply),
     isOnlyRace: findLeadingRace(outcome) !== null,
     hasExcusedDelay: judged.findings.some((finding) => finding.kind === "busy-machine"),
   };
@@ -134,9 +143,13 @@ export function examineRun(
   if (measured.problem !== null || options.maelstromCompat) return measured;
 
   const ignored = kind === "extra" ? null : findIgnoredRequests(judged.run);
-  const violation = findRequirementViolation(part, judged) ?? (planned.demandsAnswers ? ignored : null);
+  const violation = findRequirementViolation(part, judged.run) ?? (planned.demandsAnswers ? ignored : null);
   if (violation === null) return { ...measured, hasIgnoredRequests: ignored !== null };
   return { ...measured, problem: violation.label, violation, isProven: true };
+}
+
+function isServiceReply(event: TraceEvent): boolean {
+  return event.kind === "send" && isService(event.src);
 }
 
 function examineExtraTest(outcome: RunOutcome, options: TestOptions): Pick<Evidence, "problem" | "excuse"> {

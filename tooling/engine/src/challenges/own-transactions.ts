@@ -3,74 +3,83 @@
  * nodes pass the official availability check. However, they are not totally available (Bailis et al., "Highly
  * Available Transactions", 2013).
  *
- *     c1 → n0       txn
- *     n0 → seq-kv   cas
- *     seq-kv → n0   cas_ok
- *     n0 → c1       txn_ok
- *
- * One such sequence may be a coincidence. If a node saves its state in the background, some transactions
- * overlap with a service call. So we require the sequence in every writing transaction.
+ * A trace cannot show whether a node waited for a reply, or only happened to get it first. So we run a test
+ * in which the services' replies are lost. Maelstrom never does that, so this test checks nothing else.
  */
 import {
   bodyField,
+  type ClientRequest,
   clientRequests,
   isExactList,
   isService,
-  Journal,
+  NS_PER_MS,
   type Run,
-  type SendEvent,
-  type TraceHeader,
+  SERVICES,
   typeOf,
 } from "@gossip-glomers/history";
+import { toRunArguments } from "../options/write-options.ts";
+import { CLIENT_TIMEOUT_MS } from "../run/suspension.ts";
+import type { Part } from "./challenges.ts";
+import { getOfficialOptions } from "./official-options.ts";
+import type { LabelledViolation } from "./requirement-violation.ts";
 
-/** With fewer transactions than this, all of them might overlap with service calls by coincidence. */
-const MIN_TRANSACTION_COUNT = 10;
+/** The outage begins after the first requests, for which a node may load its state. */
+const OUTAGE_START_SECONDS = 1;
 
-export interface ServiceDependency {
-  /** The first writing transaction's request. The node waited for `serviceReply` before replying. */
-  readonly request: SendEvent;
-  readonly serviceReply: SendEvent;
-  /** The number of acknowledged transactions with a write. */
-  readonly count: number;
+/** The outage outlasts a client's timeout. */
+const OUTAGE_END_SECONDS = 7;
+
+const RATE = 20;
+
+/** Returns the test as arguments of `glomers test`, without a program. */
+export function listOutageArguments(part: Part): readonly string[] {
+  const official = getOfficialOptions(part);
+  const changes = {
+    nemesis: [],
+    rate: RATE,
+    timeLimitSeconds: OUTAGE_END_SECONDS,
+    availability: null,
+    finalPhase: false,
+  };
+  const links = SERVICES.flatMap((service) => official.nodes.map((node) => `${service}->${node}`));
+  const outage = `${OUTAGE_START_SECONDS}-${OUTAGE_END_SECONDS}s lose ${links.join(" ")}`;
+  return ["-w", official.workload, ...toRunArguments({ ...official, ...changes }), "--at", outage];
 }
 
 /**
- * Returns a dependency if the nodes waited for a service before acknowledging every transaction with a write.
- * Otherwise returns null.
+ * Returns a violation if a transaction failed after the first lost reply, and none with a write succeeded for as
+ * long as a client waits.
  */
-export function findServiceDependency(run: Run, { clock, options }: TraceHeader): ServiceDependency | null {
-  // Skip real-time runs without latency. There, a service may answer before the node replies to its client,
-  // even if the node did not wait for the service.
-  if (clock !== "virtual" && options.latency === 0) return null;
-  // Avoid building the costly journal if no service replied, which is the usual case.
-  if (!run.events.some((event) => event.kind === "send" && isService(event.src))) return null;
-  const waits: Omit<ServiceDependency, "count">[] = [];
-  for (const { request, reply } of clientRequests(run)) {
-    if (reply === undefined || typeOf(reply) !== "txn_ok" || !hasWrite(request)) continue;
-    const serviceReply = findAwaitedReply(run, request, reply);
-    if (serviceReply === undefined) return null;
-    waits.push({ request, serviceReply });
-  }
-  const [first] = waits;
-  if (first === undefined || waits.length < MIN_TRANSACTION_COUNT) return null;
-  return { ...first, count: waits.length };
+export function findServiceDependency(run: Run): LabelledViolation | null {
+  const lost = [...run.messages.values()].find(({ id, src }) => isService(src) && !run.deliveries.has(id));
+  if (lost === undefined) return null;
+  const deadline = lost.at + CLIENT_TIMEOUT_MS * NS_PER_MS;
+  const txns = clientRequests(run).filter(({ request }) => typeOf(request) === "txn");
+  const failed = txns.find((txn) => txn.until > lost.at && hasFailed(txn));
+  const isAvailable = txns.some(
+    (txn) => txn.at > lost.at && txn.until <= deadline && hasSucceeded(txn) && hasWrite(txn),
+  );
+  if (failed === undefined || isAvailable) return null;
+  return {
+    label: "transactions through a service",
+    headline: `The nodes are not totally available: once the replies of ${lost.src} were lost, no transaction with a write succeeded for ${CLIENT_TIMEOUT_MS / 1000} s.`,
+    because:
+      "The official test misses this, because partitions do not affect the services. The challenge asks a node to complete a transaction " +
+      "during a partition: reply from local state, and send the writes from node to node afterwards.",
+    request: failed.request.id,
+    messages: [lost.id],
+  };
 }
 
-function hasWrite(request: SendEvent): boolean {
+function hasSucceeded({ reply }: ClientRequest): boolean {
+  return reply !== undefined && typeOf(reply) === "txn_ok";
+}
+
+function hasFailed({ reply, hasTimedOut }: ClientRequest): boolean {
+  return hasTimedOut || (reply !== undefined && typeOf(reply) === "error");
+}
+
+function hasWrite({ request }: ClientRequest): boolean {
   const steps = bodyField(request, "txn");
   return isExactList(steps) && steps.some((step) => isExactList(step) && step[0] === "w");
-}
-
-/**
- * Finds a service call that started and finished while the node was handling `request`. Returns the service's
- * reply.
- */
-function findAwaitedReply(run: Run, request: SendEvent, reply: SendEvent): SendEvent | undefined {
-  const journal = Journal.of(run);
-  const start = journal.arrivalPosition(request);
-  for (const { message } of journal.deliveriesBetween(request.dest, start, journal.sendPosition(reply))) {
-    const call = isService(message.src) ? journal.requestOf(message) : undefined;
-    if (call !== undefined && journal.sendPosition(call) > start) return message;
-  }
-  return undefined;
 }

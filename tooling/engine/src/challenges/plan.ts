@@ -8,18 +8,19 @@
  */
 import { withoutOptions } from "../options/command-line.ts";
 import { runOptions } from "../options/test-options.ts";
-import { limitsLatency, type Part } from "./challenges.ts";
+import { hasDemand, limitsLatency, type Part } from "./challenges.ts";
 import { describeProcessRun, type ExtraTest, type ExtraTestName, listExtraTests } from "./extra-tests.ts";
 import { type MessageBudget, planMessageBudget } from "./message-budget.ts";
 import { getOfficialOptions } from "./official-options.ts";
+import { listOutageArguments } from "./own-transactions.ts";
 
-export type RunName = ExtraTestName | "official" | "healthy cluster" | "process";
+export type RunName = ExtraTestName | "official" | "healthy cluster" | "no services" | "process";
 
 export interface PlannedRun extends Omit<ExtraTest, "name" | "changes"> {
   readonly name: RunName;
   /**
-   * Performance limits apply only to the official test. The follow-up test runs only if a node ignored
-   * requests during the official test.
+   * Performance limits apply only to the official test. A follow-up test runs only if an earlier run
+   * raised a suspicion.
    */
   readonly kind: "extra" | "official" | "follow-up";
   /**
@@ -74,7 +75,10 @@ export function planRuns(
     args: withoutOptions(official.args, [runOptions.nemesis]),
     demandsAnswers: true,
   };
-  const runs = isHealthy ? [...extraTests, official] : [...extraTests, official, followUp];
+  const runs = [...extraTests];
+  if (hasDemand(part, "own transactions")) runs.push(planServiceOutage(part));
+  runs.push(official);
+  if (!isHealthy) runs.push(followUp);
   if (isRealTime) return runs.map(withoutNeedlessWaits);
   const virtualRuns = runs.map((run) => withStaggeredStart(run, part));
   return hasProcessRun ? [...virtualRuns, planProcessRun(part)] : virtualRuns;
@@ -102,6 +106,16 @@ export function listOfficialArguments(part: Part, isRealTime = false): readonly 
   return limitsLatency(part) && !isRealTime ? [...args, runOptions.jitter.flags] : args;
 }
 
+function planServiceOutage(part: Part): PlannedRun {
+  return {
+    name: "no services",
+    kind: "follow-up",
+    difference: "In this test, the replies of the services are lost after the first second.",
+    askedBy: null,
+    args: listOutageArguments(part),
+  };
+}
+
 /** Plans a run with real processes, because virtual time's shims may accept what the real runtime rejects. */
 function planProcessRun(part: Part): PlannedRun {
   return {
@@ -122,7 +136,7 @@ function withoutNeedlessWaits(run: PlannedRun): PlannedRun {
   return {
     ...run,
     // Always finish the slow node test. If a node exits, we need the rest of the run to tell whether our
-    // added delay was the cause.
-    endsAtFatalMistake: run.name !== "slow node",
+    // added delay was the cause. Likewise, an exit during an outage of the services decides nothing.
+    endsAtFatalMistake: run.name !== "slow node" && run.name !== "no services",
   };
 }

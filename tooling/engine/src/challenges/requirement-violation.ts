@@ -1,9 +1,7 @@
 /** Finds violations of a challenge's requirements in an otherwise valid run. */
 import type { RequirementViolation } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
-import type { RunResult } from "../run/outcome.ts";
 import { hasDemand, type Part } from "./challenges.ts";
-import { findServiceDependency } from "./own-transactions.ts";
 import { findValueFromService } from "./own-values.ts";
 
 /** A violation of a requirement on the challenge's page. */
@@ -12,25 +10,8 @@ export interface LabelledViolation extends RequirementViolation {
   readonly label: string;
 }
 
-type RecordedRun = Pick<RunResult, "run" | "header">;
-
-export function findRequirementViolation(part: Part, recorded: RecordedRun): LabelledViolation | null {
-  if (hasDemand(part, "own values")) return checkOwnValues(recorded.run);
-  return hasDemand(part, "own transactions") ? checkOwnTransactions(recorded) : null;
-}
-
-function checkOwnTransactions({ run, header }: RecordedRun): LabelledViolation | null {
-  const found = findServiceDependency(run, header);
-  if (found === null) return null;
-  return {
-    label: "transactions through a service",
-    headline: `The nodes are not totally available: each of ${found.count} transactions with a write waited for a service, the first for ${found.serviceReply.src}.`,
-    because:
-      "The history is valid only because partitions do not affect the services. The challenge asks a node to complete a transaction " +
-      "during a partition: reply from local state, and send the writes from node to node afterwards.",
-    request: found.request.id,
-    messages: [found.serviceReply.id],
-  };
+export function findRequirementViolation(part: Part, run: Run): LabelledViolation | null {
+  return hasDemand(part, "own values") ? checkOwnValues(run) : null;
 }
 
 function checkOwnValues(run: Run): LabelledViolation | null {

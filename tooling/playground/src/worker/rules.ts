@@ -16,7 +16,6 @@ import type { LimitExplanation } from "./messages.ts";
 interface RuleContext {
   readonly stepId: string | null;
   readonly run: Run;
-  readonly header: RunResult["header"];
   readonly nodes: readonly string[];
   /** In a valid run, these are warnings. */
   readonly findings: readonly Finding[];
@@ -29,9 +28,9 @@ type Wording = Parameters<typeof renderFinding>[1];
 type RuleCheck = (context: RuleContext) => LimitExplanation | null | "not-applicable";
 
 const CHECKS: { readonly [Id in RuleId]: RuleCheck } = {
-  "own-values": ({ run, header, stepId }) => {
+  "own-values": ({ run, stepId }) => {
     const part = PARTS.find(({ id }) => id === stepId);
-    return part === undefined ? "not-applicable" : findRequirementViolation(part, { run, header });
+    return part === undefined ? "not-applicable" : findRequirementViolation(part, run);
   },
   "no-resends": findResend,
   "stored-before-ack": findUnstoredAdds,
@@ -45,7 +44,7 @@ export function evaluateRules(
   wording: Wording,
 ): readonly LimitResult[] {
   const { run, header, valid, findings } = result;
-  const context = { stepId, run, header, nodes: header.nodes, findings, wording };
+  const context = { stepId, run, nodes: header.nodes, findings, wording };
   return listRules(stepId).map((id) => {
     const unchecked = createUncheckedRule(id);
     const violation = valid === true ? CHECKS[id](context) : "not-applicable";
