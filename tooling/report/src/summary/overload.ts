@@ -1,6 +1,7 @@
 /** Explains when CPU load may have affected a run, using the same rule as challenge grading. */
 import { diagnoseOverload, diagnoseSlowStart, type Finding, type Phrase } from "@gossip-glomers/diagnostics";
 import {
+  describeSuspension,
   describeWait,
   examineLoad,
   excuseMisses,
@@ -21,6 +22,8 @@ export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "resul
 
 export function explainOverload(measured: MeasuredRun, clientLatencies: Latencies | null): readonly Phrase[] {
   const { header, valid, run, machineLoad, findings = [] } = measured;
+  // A suspension looks like load, but has a finding of its own.
+  if (valid === "unknown" && describeSuspension(machineLoad) !== null) return [];
   const wait = findExcusingWait(measured);
   const symptoms = wait === null ? null : describeWait(wait);
   return diagnoseOverload({ header, valid, run, findings, machineLoad, symptoms, clientLatencies });
