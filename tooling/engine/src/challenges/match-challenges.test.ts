@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
 import { withDefaultLatency } from "../options/read-options.ts";
-import { buildTraceHeader } from "../options/write-options.ts";
-import { matchParts, withDefaultPreemption } from "./match-challenges.ts";
+import { buildTraceHeader, toTestArguments } from "../options/write-options.ts";
+import { matchParts, withDefaultPreemption, withVirtualTimeDefaults } from "./match-challenges.ts";
 
 const OFFICIAL = "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --bin node";
 
@@ -24,6 +24,18 @@ test("a run that was stored before an option existed is still an official one", 
   const header = parseHeader(OFFICIAL);
   const { reorder: _, ...options } = header.options;
   expect(matchParts({ ...header, options }).map(({ id }) => id)).toEqual(["3d", "3e"]);
+});
+
+test.each([
+  ["", true, ["3d", "3e"]],
+  [" --no-jitter", false, []],
+  [" --loss 0.1", null, []],
+])("latencies in virtual time meet limits only under jitter: 3d%s", (extraOptions, jitter, ids) => {
+  const line = OFFICIAL.replace("--bin", "--module") + extraOptions;
+  const options = withVirtualTimeDefaults(parseTestArguments(line.split(" ")));
+  expect(options.jitter).toBe(jitter);
+  expect(parseTestArguments(toTestArguments(options)).jitter).toBe(jitter);
+  expect(matchParts(buildTraceHeader(options, 1)).map(({ id }) => id)).toEqual(ids);
 });
 
 const OFFICIAL_3B = "-w broadcast --node-count 5 --time-limit 20 --rate 10 --bin node";

@@ -1,9 +1,10 @@
 /** Recognises a run that has the options of an official challenge, so that reports can show its limits. */
 import { getOrAdd, type TraceHeader } from "@gossip-glomers/history";
+import { withDefaultLatency } from "../options/read-options.ts";
 import type { TestOptions } from "../options/resolved-options.ts";
 import { computeDefaultHopMs, DEFAULT_PREEMPT_MS } from "../options/test-options.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
-import { PARTS, type Part } from "./challenges.ts";
+import { limitsLatency, PARTS, type Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
 /** Options that do not affect which challenge a run matches. Only older traces record `official-figures`. */
@@ -37,13 +38,25 @@ export function matchParts(header: TraceHeader): readonly Part[] {
   if (header.clock === "virtual" && isDefaultHop) options.latency = 0;
   const runKey = toComparisonKey({ ...header, options });
   const isDistorted = DISTORTING_OPTIONS.some((name) => (header.options[name] ?? 0) !== 0);
-  return PARTS.filter(({ args, limit }) => {
+  // Without jitter, the nodes' timers fire in step, and latencies can be far from Maelstrom's.
+  const hasExactTimers = header.clock === "virtual" && options.jitter !== true;
+  return PARTS.filter((part) => {
+    const { args, limit } = part;
     if (limit === null || (isDistorted && limit.length > 0)) return false;
+    if (hasExactTimers && limitsLatency(part)) return false;
     // Parsing is slow, so first rule out the obvious mismatches.
     if (!args.includes(`-w ${header.workload} `)) return false;
     if (!args.includes(`--node-count ${header.nodes.length}`)) return false;
     return toComparisonKey(parseHeader(args)) === runKey;
   });
+}
+
+/** Sets the default latency, and turns on `--jitter` if the run's latencies will be compared with limits. */
+export function withVirtualTimeDefaults(given: TestOptions): TestOptions {
+  const options = withDefaultLatency(given);
+  if (options.jitter !== null) return options;
+  const jittered = { ...options, jitter: true };
+  return matchParts(buildTraceHeader(jittered, 0)).some(limitsLatency) ? jittered : options;
 }
 
 /**

@@ -190,11 +190,12 @@ export const runOptions = {
     description:
       "give each operation to the client that has been idle longest; by default the first client gets a double share, as in Maelstrom",
   }),
-  jitter: flag({
+  jitter: toggle({
     ...OWN_GROUP,
     flags: "--jitter",
     description:
-      "in virtual time, start the nodes at different times and add a little processing time to each hop, so that latencies are close to Maelstrom's",
+      "in virtual time, start the nodes at different times and add a little processing time to each hop, so that latencies are close to Maelstrom's; the default with the options of challenges 3d and 3e",
+    offDescription: "start all nodes at once; latencies are then not compared with a challenge's limits",
   }),
   // No `fallback`, because it would be recorded in every trace header.
   startDate: option({

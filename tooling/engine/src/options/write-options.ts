@@ -29,6 +29,7 @@ export function toRunArguments(options: TestOptions): readonly string[] {
       if (!isDefault) argv.push(options.finalPhase ? flags : negateFlag(flags));
       continue;
     }
+    if (name === "jitter" && value === false) argv.push(negateFlag(flags));
     const text = name === "concurrency" ? formatConcurrency(options) : formatValue(value);
     const isDefault = text === fallback && isFallbackCertain(name, options);
     if (text === null || isDefault) continue;

@@ -86,7 +86,7 @@ export async function streamRun(
     nodeCount: nodes.length,
     latencyMs,
     isRealTime: subject.kind === "bin",
-    hasJitter: config.options.jitter,
+    hasJitter: config.options.jitter === true,
   });
   // These signals are combined only if a limit is set. The playground sets no limit, so it still works in
   // browsers without `AbortSignal.any`.

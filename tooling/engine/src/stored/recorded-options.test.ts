@@ -31,6 +31,17 @@ test.each([null, {}, { options: null, command: "glomers test" }, { options: { te
   (runJson) => expect(read(runJson)).toBeNull(),
 );
 
+test.each([
+  [2, "--node-count 25", false],
+  [2, "--node-count 25 --jitter", true],
+  [2, "--node-count 5", null],
+  [3, "--node-count 25", null],
+])("a run of version %d with %s keeps its jitter: %s", (version, line, jitter) => {
+  const options = parseTestArguments(`-w broadcast --module a.js ${line}`.split(" "));
+  const recorded = read({ options: { ...toRecordedOptions(options, 1), version } });
+  expect(parseTestArguments(recorded?.testArguments ?? []).jitter).toBe(jitter);
+});
+
 describe("the date of a stored run", () => {
   function record(line: string) {
     const options = parseTestArguments(line.split(" "));

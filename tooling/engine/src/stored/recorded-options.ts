@@ -99,6 +99,12 @@ function hasOptionalFinalPhase(recorded: RecordedOptions | null): boolean {
   return (recorded?.version ?? 0) <= 2;
 }
 
+/** Up to version 2, `--jitter` was off by default even for challenges 3d and 3e, which simulate 25 nodes. */
+function listFormerJitter({ testArguments: args }: RecordedOptions): readonly string[] {
+  const mayMatch = readFlag(args, "--node-count") === "25" && readFlag(args, "--module") !== null;
+  return mayMatch && !args.includes("--jitter") ? ["--no-jitter"] : [];
+}
+
 function readRunJson(directory: string, files: Files): unknown {
   return readJson(joinPath(directory, "run.json"), files);
 }
@@ -112,7 +118,8 @@ function listFormerDefaults(args: readonly string[], content: unknown): readonly
     if (needsLatency) defaults.push("--latency", readFlag(recorded.testArguments, "--latency") ?? "0");
     defaults.push(runOptions.evenTurns.flags);
   }
-  if (recorded !== null && hasOptionalFinalPhase(recorded)) defaults.push(...listFormerFinalPhase(args));
+  if (recorded !== null && hasOptionalFinalPhase(recorded))
+    defaults.push(...listFormerFinalPhase(args), ...listFormerJitter(recorded));
   const startDate = readStartDate(content);
   const needsDate = startDate !== null && startDate !== DEFAULT_START_DATE;
   if (needsDate && readFlag(args, "--start-date") === null) defaults.push("--start-date", startDate);

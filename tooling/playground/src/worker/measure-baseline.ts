@@ -7,7 +7,7 @@ import {
   readReportedMetrics,
   runAndJudge,
   splitShellWords,
-  withDefaultLatency,
+  withVirtualTimeDefaults,
 } from "@gossip-glomers/engine";
 import { loadServer } from "./load-module.ts";
 import type { SimulateRequest } from "./messages.ts";
@@ -29,7 +29,9 @@ export async function measureBaseline(
   const cacheKey = JSON.stringify([baselineCode, options, seed, metric]);
   if (!baselineCache.has(cacheKey)) {
     const { results } = await runAndJudge({
-      options: withDefaultLatency(parseTestArguments([...splitShellWords(options), "--module", SOURCE_FILE])),
+      options: withVirtualTimeDefaults(
+        parseTestArguments([...splitShellWords(options), "--module", SOURCE_FILE]),
+      ),
       seed,
       environment: inVirtualTime(loadServer(baselineCode, NULL_OBSERVER)),
     });

@@ -6,7 +6,7 @@ import {
   parseTestArguments,
   recordRun,
   splitShellWords,
-  withDefaultLatency,
+  withVirtualTimeDefaults,
 } from "@gossip-glomers/engine";
 import type { Recorder, ScriptRecorder } from "@gossip-glomers/guests/recorder";
 import {
@@ -64,7 +64,9 @@ async function recordCode(
     if (event.at > plan.until || recorder.lineCount > maxLines) end.abort();
   };
   const replayed = await recordRun({
-    options: withDefaultLatency(parseTestArguments([...splitShellWords(options), "--module", SOURCE_FILE])),
+    options: withVirtualTimeDefaults(
+      parseTestArguments([...splitShellWords(options), "--module", SOURCE_FILE]),
+    ),
     seed,
     environment: createRecordedEnvironment(source, recorder, bundle),
     signal: end.signal,

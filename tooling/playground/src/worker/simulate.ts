@@ -19,8 +19,8 @@ import {
   runAndJudge,
   splitShellWords,
   type TestOptions,
-  withDefaultLatency,
   withoutTargets,
+  withVirtualTimeDefaults,
 } from "@gossip-glomers/engine";
 import { type SourceLocation, type TraceEvent, traceHeaderLine, traceLine } from "@gossip-glomers/history";
 import type { Node } from "@gossip-glomers/protocol";
@@ -99,7 +99,7 @@ export async function simulate(
   let outcome: RunOutcome;
   try {
     const argv = splitShellWords(request.options);
-    options = withDefaultLatency(parseTestArguments([...argv, "--module", SOURCE_FILE]));
+    options = withVirtualTimeDefaults(parseTestArguments([...argv, "--module", SOURCE_FILE]));
     // Reject options that could inject a shell command. Options may come from a shared link, and end up in a
     // command line that the user copies.
     if (options.subject.build !== undefined) throw new OptionError("--build works only on the command line");

@@ -7,7 +7,6 @@ import type { Validity } from "@gossip-glomers/checkers";
 import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
 import {
   type CloseFigure,
-  dependsOnExactTimers,
   describeMeasure,
   excuseMisses,
   findCloseFigures,
@@ -15,7 +14,6 @@ import {
   formatMetric,
   type Grade,
   gradeRun,
-  limitsLatency,
   type MetricName,
   type Metrics,
   matchParts,
@@ -41,10 +39,6 @@ export interface PartVerdict {
   readonly missedLimit: boolean;
 }
 
-const EXACT_TIMERS_WARNING =
-  "These latencies may be far from Maelstrom's. Your nodes send from timers, and in this run, all nodes " +
-  "started at once, so their timers fired in step. Add --jitter, as `glomers challenges` does.";
-
 export function renderPartVerdict(measured: MeasuredRun, palette: Palette): PartVerdict {
   const { header, results, valid, run, machineLoad } = measured;
   const metrics = readReportedMetrics(results);
@@ -52,8 +46,7 @@ export function renderPartVerdict(measured: MeasuredRun, palette: Palette): Part
   const lines: string[] = [];
   const warn = (text: string) => lines.push(`${palette.yellow("warning:")} ${text}`);
   const parts = matchParts(header).map(withoutTargets);
-  const isTooExact = valid === true && parts.some(limitsLatency) && dependsOnExactTimers(header, run);
-  const isEstimate = valid === true && header.clock === "virtual" && !isTooExact;
+  const isEstimate = valid === true && header.clock === "virtual";
   for (const part of parts) {
     const grade = gradeRun(part, valid, metrics);
     missed.push(...grade.missed);
@@ -68,7 +61,6 @@ export function renderPartVerdict(measured: MeasuredRun, palette: Palette): Part
     });
     for (const { headline, cause } of warnings) warn(`${headline} ${cause}`);
   }
-  if (isTooExact) warn(EXACT_TIMERS_WARNING);
   const missedLimit = valid === true && missed.length > 0;
   if (missedLimit) lines.push(...explainMissedLimits(run, header.nodes, missed));
   return { lines, missedLimit };

@@ -70,7 +70,7 @@ export function listNetworkEdits(): readonly Edit[] {
     { duplicate: 0 },
     { reorderMs: 0 },
     { slowMs: new Map() },
-    { jitter: false },
+    { jitter: null },
   ];
   const withoutPreemption: Edit = (options) =>
     options.preemptMs === null ? options : { ...options, preemptMs: 0 };

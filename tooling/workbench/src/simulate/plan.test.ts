@@ -5,7 +5,7 @@ import {
   parseTestArguments,
   splitShellWords,
   type TestOptions,
-  withDefaultLatency,
+  withVirtualTimeDefaults,
 } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { renderSnippet } from "../shrink/simulate-snippet.ts";
@@ -45,7 +45,7 @@ test.each([
 ])("the snippet for %s repeats that run exactly", async (line) => {
   const file = 'my "server" #1 100%.ts';
   const argv = [...splitShellWords(line), "--module", file];
-  const options = withDefaultLatency(parseTestArguments(argv, ["--name", "two words"]));
+  const options = withVirtualTimeDefaults(parseTestArguments(argv, ["--name", "two words"]));
   const snippet = {
     title: 'a "title"\n',
     file,

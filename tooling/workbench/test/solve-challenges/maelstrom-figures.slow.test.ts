@@ -44,12 +44,6 @@ test.each([
   expect(out.includes("Maelstrom may decide otherwise")).toBe(!hasRoom);
 });
 
-test.each([
-  [HUB, "", true],
-  [HUB, " --jitter", false],
-  [WITHOUT_TIMER, "", false],
-])("`test` advises --jitter only if timers fired in step: %s%s", async (program, flag, isAdvised) => {
-  const out = await print(OFFICIAL_TEST + flag, program);
-  expect(out).toContain("3d: met");
-  expect(out.includes("Add --jitter")).toBe(isAdvised);
+test("`test` finds the missed limit that timers in step would hide", async () => {
+  expect(await print(OFFICIAL_TEST, "node.mjs tree 24 300")).toContain("3d: not met");
 });
