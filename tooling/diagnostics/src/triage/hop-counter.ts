@@ -41,6 +41,8 @@ class Batch {
   readonly shortestByType = new Map<string, Hop>();
   readonly #received: SendEvent[] = [];
   readonly #answered: SendEvent[] = [];
+  /** The receiver and type of each answered request that has not been repeated since. */
+  readonly #repeatable = new Set<string>();
   #receivedFields: ReadonlySet<string> | undefined;
   #answeredFields: ReadonlySet<string> | undefined;
   #fewestAnsweredHops = Number.POSITIVE_INFINITY;
@@ -57,6 +59,7 @@ class Batch {
   add(input: Input): void {
     if ("answered" in input) {
       this.#answered.push(input.answered.request);
+      this.#repeatable.add(nameCall(input.answered.request));
       this.#fewestAnsweredHops = Math.min(this.#fewestAnsweredHops, input.answered.count);
       return;
     }
@@ -64,6 +67,11 @@ class Batch {
     const type = typeOf(hop.request);
     this.#received.push(hop.request);
     if (hop.count < getOrAdd(this.shortestByType, type, () => hop).count) this.shortestByType.set(type, hop);
+  }
+
+  /** Whether the batch contains the reply to a request like this one. Each reply explains one request. */
+  takeReplyTo(request: SendEvent): boolean {
+    return this.#repeatable.delete(nameCall(request));
   }
 
   /**
@@ -88,6 +96,10 @@ class Batch {
   }
 }
 
+function nameCall(request: SendEvent): string {
+  return `${request.dest} ${typeOf(request)}`;
+}
+
 function listFields(message: SendEvent): string[] {
   return Array.from(flattenFields([message]), ([path, value]) => `${path} ${value}`);
 }
@@ -109,6 +121,7 @@ export class HopCounter {
   /** A node joins this set when it receives a client request, and leaves when it sends a looping request. */
   readonly #nodesWithClientInput = new Set<string>();
   #latestReceiver: string | undefined;
+  #latestRetry: SendEvent | undefined;
 
   constructor(nodeCount: number, isResuming: IsResuming = () => false) {
     this.#nodeCount = nodeCount;
@@ -129,6 +142,11 @@ export class HopCounter {
     // doing useful work, such as passing a token that collects client requests.
     const mayCarryNewInput = hop.request === event && this.#nodesWithClientInput.delete(event.src);
     return mayCarryNewInput ? undefined : hop;
+  }
+
+  /** Whether the reply to the sender's previous request triggered this one. Call it right after `record`. */
+  isRetry(request: SendEvent): boolean {
+    return request === this.#latestRetry;
   }
 
   #noteDelivery(id: number, at: Nanoseconds): void {
@@ -158,7 +176,9 @@ export class HopCounter {
       this.#noteServiceCall(message, batch);
       return undefined;
     }
-    const hop = batch?.findNextHop(message) ?? { request: message, count: this.#countWithoutCause(message) };
+    const forward = batch?.findNextHop(message);
+    if (forward === undefined && batch?.takeReplyTo(message)) this.#latestRetry = message;
+    const hop = forward ?? { request: message, count: this.#countWithoutCause(message) };
     this.#inFlight.set(id, { dest, input: { received: hop } });
     this.#awaitReply(message, { answered: hop });
     return hop;

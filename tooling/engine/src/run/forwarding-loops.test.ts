@@ -154,6 +154,15 @@ describe.each<[string, CreateFields]>([
   });
 });
 
+test("nodes that poll each other with equal requests go on, and are not said to forward", async () => {
+  const pull: Behaviour = (node) => {
+    const ask = (): void => node.relay(0, 0, ask);
+    ask();
+    return () => {};
+  };
+  expect(await run(3, () => ({}), pull)).toEqual({ isStopped: false, isCalledLoop: false });
+});
+
 test("a token may circulate while it collects the clients' requests", async () => {
   let total = 0;
   const passToken: Behaviour = (node) => {

@@ -37,6 +37,11 @@ export class LoopTracker {
     return this.#hasConcurrentLoops;
   }
 
+  /** Whether a reply triggered the request. Call it right after `catchUp`. */
+  isRetry(request: SendEvent): boolean {
+    return this.#hops?.isRetry(request) === true;
+  }
+
   noteBurstLength(messages: number): void {
     const needed = Math.min(messages * KEPT_EVENTS.perMessageInBurst, KEPT_EVENTS.max);
     this.#keptEvents = Math.max(this.#keptEvents, needed);

@@ -329,7 +329,7 @@ export class StormLimit implements TraceSink {
     this.#charactersInBurst += content.length;
     this.#messagesSinceNewBody = isLooping && !isCopy ? 0 : this.#messagesSinceNewBody + 1;
     this.#fingerprintsInBurst.add(fingerprint);
-    const isPoll = this.#polls.noteMessage(event, content) && !isLooping;
+    const isPoll = this.#polls.noteMessage(event, content, this.#loops.isRetry(event)) && !isLooping;
     this.#repeats.add(isRepeat, isPoll, this.#repeatsPerNewMessage);
     const isBetweenNodes = !involvesService(event);
     if (isBetweenNodes) this.#repeatsBetweenNodes.add(isRepeat, isPoll, this.#repeatsPerNewMessage);
