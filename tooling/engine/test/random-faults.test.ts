@@ -1,18 +1,37 @@
-/** Where our random faults differ from Maelstrom's, `--maelstrom-compat` selects Maelstrom's. */
+/** A pass under random faults means that the faults took place. `--maelstrom-compat` injects them as Maelstrom does. */
 import { type Run, typeOf } from "@gossip-glomers/history";
-import { broadcast, type Node } from "@gossip-glomers/protocol";
+import { broadcast, type Json, type Node } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
-import { inVirtualTime, parseTestArguments, runAndJudge } from "../src/index.ts";
+import {
+  inVirtualTime,
+  parseTestArguments,
+  type RunResult,
+  runAndJudge,
+  type TestOptions,
+} from "../src/index.ts";
 
 function server(node: Node): void {
-  node.serve(broadcast, { topology() {}, broadcast() {}, read: () => ({ messages: [] }) });
+  const values: Json[] = [];
+  node.serve(broadcast, {
+    topology() {},
+    broadcast: ({ message }) => void values.push(message),
+    read: () => ({ messages: values }),
+  });
+}
+
+async function judge(args: string, changes: Partial<TestOptions> = {}): Promise<RunResult> {
+  const options = parseTestArguments(`-w broadcast --module any --rate 1 ${args}`.split(" "));
+  const outcome = await runAndJudge({
+    options: { ...options, ...changes },
+    seed: 1,
+    environment: inVirtualTime(server),
+  });
+  if (outcome.kind === "crashed") throw new Error(outcome.reason);
+  return outcome.judged;
 }
 
 async function run(args: string): Promise<Run> {
-  const options = parseTestArguments(`-w broadcast --module any --rate 1 ${args}`.split(" "));
-  const outcome = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
-  if (outcome.kind === "crashed") throw new Error(outcome.reason);
-  return outcome.judged.run;
+  return (await judge(args)).run;
 }
 
 /** Returns how many links each partition of a run has cut. */
@@ -43,4 +62,19 @@ test.each([
   const types = [...messages.values()].map((message) => typeOf(message));
   expect(types.filter((type) => type === "init")).toHaveLength(3);
   expect(types.filter((type) => type === "topology")).toHaveLength(topologies);
+});
+
+const SINGLE_NODE = "--node-count 1 --rate 20 --time-limit 1";
+
+test.each(["--faults kill --max-down minority", "--faults pause --aim --nemesis-interval 1000"])(
+  "a run has no verdict if its fault never fires, unless a sweep drew it: %s",
+  async (args) => {
+    const judged = await judge(`${SINGLE_NODE} ${args}`);
+    expect(judged).toMatchObject({ valid: "unknown", findings: [{ kind: "unfired-fault" }] });
+    expect((await judge(`${SINGLE_NODE} ${args}`, { hasDrawnFaults: true })).valid).toBe(true);
+  },
+);
+
+test("a single node passes faults of the links between nodes", async () => {
+  expect((await judge(`${SINGLE_NODE} --faults partition,one-way,straggle`)).valid).toBe(true);
 });

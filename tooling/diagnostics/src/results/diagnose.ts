@@ -31,7 +31,7 @@ import { render } from "../wording/render.ts";
 import { explainDisagreement } from "./disagreement.ts";
 import { explainMalformedOperation, explainVerdict } from "./explain.ts";
 import { explainReplies } from "./explain-replies.ts";
-import { explainUnfiredFaults, type UnfiredFault } from "./unfired-faults.ts";
+import { explainUnfiredFaults, explainUnfiredKinds, type UnfiredFault } from "./unfired-faults.ts";
 
 export interface Results {
   readonly valid: Validity;
@@ -53,6 +53,8 @@ interface DiagnoseOptions extends CheckOptions {
   readonly omitsCostlyWarnings?: boolean;
   /** The lines of the run's script whose faults never fired. */
   readonly unfiredFaults?: readonly UnfiredFault[];
+  /** The kinds of random fault that never fired. */
+  readonly unfiredKinds?: readonly string[];
 }
 
 /** Explains a verdict. It never changes the verdict's validity. */
@@ -93,6 +95,7 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
       ? explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat))
       : []),
     ...explainSafely(run, () => explainUnfiredFaults(run, options.unfiredFaults ?? [])),
+    ...explainUnfiredKinds(options.unfiredKinds ?? []),
     // Put the uncaught-error warning last, so that it tops the report only if there are no other findings.
     ...explainSafely(run, () => explainUncaughtErrors(run)),
   ].map(

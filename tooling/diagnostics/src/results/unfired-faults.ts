@@ -1,4 +1,4 @@
-/** Explains the lines of a script whose faults never fired. The engine finds them, because it reads scripts. */
+/** Explains the requested faults that never fired. The engine finds them, because it reads scripts. */
 import { type CrashPoint, isExactRecord, type Run } from "@gossip-glomers/history";
 import { type Finding, plainFinding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -20,6 +20,14 @@ export function explainUnfiredFaults(run: Run, faults: readonly UnfiredFault[]):
   const because = [...explainLine(run, first), phrase("advice-script-may-miss-bug")];
   const finding = plainFinding("unfired-fault", "warning", { headline, because });
   return [{ ...finding, signature: lines.join("\n") }];
+}
+
+export function explainUnfiredKinds(kinds: readonly string[]): readonly Finding[] {
+  if (kinds.length === 0) return [];
+  const headline = phrase("random-faults-unfired", { kinds });
+  return [
+    plainFinding("unfired-fault", "warning", { headline, because: [phrase("advice-more-random-faults")] }),
+  ];
 }
 
 function explainLine(run: Run, { verb, targets, point }: UnfiredFault): readonly Phrase[] {

@@ -157,6 +157,7 @@ export type HeadlineId =
   | "request-still-in-progress"
   | "request-timed-out"
   | "request-unanswered"
+  | "random-faults-unfired"
   | "run-incomplete"
   | "run-interrupted"
   | "scripted-faults-unfired"

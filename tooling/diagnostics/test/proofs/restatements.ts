@@ -49,6 +49,7 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "sent-without-type",
   "stdout-has-text",
   // The result of the engine's comparison of a script with its trace, which has tests of its own
+  "random-faults-unfired",
   "scripted-faults-unfired",
   // The result of another run, which the workbench's `verify-experiments.ts` repeats
   "races-without-faults",

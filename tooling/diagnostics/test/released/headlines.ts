@@ -292,6 +292,7 @@ interface Promised {
   "request-still-in-progress": { node: string; type: string; client: string };
   "request-timed-out": { node: string; type: string; time: number };
   "request-unanswered": { node: string; type: string; client: string };
+  "random-faults-unfired": { kinds: readonly string[] };
   "run-incomplete": None;
   "run-interrupted": { text: string };
   "scripted-faults-unfired": { lines: readonly string[] };

@@ -41,6 +41,11 @@ export interface TestOptions
    * a run, and no command can repeat it. A sweep sets this to screen its seeds.
    */
   readonly hasShortEnding?: boolean;
+  /**
+   * Whether a sweep or `simulate` drew the random faults. Only some of their runs get each fault, so a run need
+   * not inject all that it drew.
+   */
+  readonly hasDrawnFaults?: boolean;
   /** False if the latency is only a default, which `withDefaultLatency` may replace. */
   readonly isLatencyFixed: boolean;
   /** Warnings for the user, about options that are ignored or probably not what they meant. */

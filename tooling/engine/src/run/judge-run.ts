@@ -21,6 +21,7 @@ import { workloadNames } from "../workloads/names.ts";
 import type { Workload } from "../workloads/workload.ts";
 import { isWrongAnswer } from "./proof.ts";
 import { describeSuspension, hasNodeExited } from "./suspension.ts";
+import { listUnfiredKinds } from "./unfired-kinds.ts";
 
 /** The options of a test that its verdict depends on. */
 export interface Checks {
@@ -45,8 +46,10 @@ interface Circumstances {
   readonly isBareHistory?: boolean;
   /** Whether the run was stopped before its end. */
   readonly isCutShort?: boolean;
-  /** The header of the trace, to check that its scripted faults fired. Omit it if the test crashed. */
+  /** The header of the trace, to check that its faults fired. Omit it if the test crashed. */
   readonly header?: TraceHeader | undefined;
+  /** See `TestOptions`. */
+  readonly hasDrawnFaults?: boolean;
   readonly monitor?: SearchMonitor;
   /** See `RunConfig`. */
   readonly omitsCostlyWarnings?: boolean;
@@ -67,16 +70,19 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
   const options = { ...checks, lateness: milliseconds(run.machineLoad?.latestMs ?? 0) };
   const { header, isCutShort } = checks;
   // In a run that was cut short, a fault might have fired later.
-  const unfiredFaults = header === undefined || isCutShort ? [] : listUnfiredLines(run, header, workload);
+  const isComplete = header !== undefined && isCutShort !== true;
+  const unfiredFaults = isComplete ? listUnfiredLines(run, header, workload) : [];
+  const unfiredKinds = isComplete && checks.hasDrawnFaults !== true ? listUnfiredKinds(run, header) : [];
   const verdict = runCheckers(run, workload, {
     ...options,
-    unfiredLines: unfiredFaults.map(({ line }) => line),
+    unfired: [...unfiredFaults.map(({ line }) => line), ...unfiredKinds],
   });
   const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
   const explained = diagnose(withReplies(run, workload), verdict, {
     ...options,
     isUnknownToMaelstrom,
     unfiredFaults,
+    unfiredKinds,
   });
   const suspension = describeSuspension(run.machineLoad);
   if (suspension !== null && !hasNodeExited(run) && !explained.findings.some(isWrongAnswer)) {
@@ -103,7 +109,7 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
 function runCheckers(
   run: Run,
   workload: Workload,
-  checks: Checks & Circumstances & { readonly unfiredLines: readonly string[] },
+  checks: Checks & Circumstances & { readonly unfired: readonly string[] },
 ): RunVerdict {
   const { isAnswer, isRefusal } = workload;
   const isScripted = checks.hasScriptedOperations === true;
@@ -117,6 +123,8 @@ function runCheckers(
   };
   const verdict = judge(run, workload.createChecker(checks), {
     ...checks,
+    // Only the checkers of sets and counters read this. The default model is for transactions.
+    forbidsStaleReads: checks.consistencyModels.includes("linearizable"),
     isExcused,
     isOfficialTest: checks.header !== undefined && matchParts(checks.header).length > 0,
     ...(isAnswer && { isAnswer }),

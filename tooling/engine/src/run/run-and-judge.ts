@@ -248,6 +248,7 @@ function judgeEvents(
     header,
     monitor,
     isCutShort,
+    hasDrawnFaults: options.hasDrawnFaults === true,
     omitsCostlyWarnings,
   });
   const interrupted = signal?.aborted === true ? describeAbortReason(signal) : null;

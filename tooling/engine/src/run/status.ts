@@ -25,9 +25,9 @@ export function getStatus(outcome: Outcome): Status {
   return outcome.kind === "crashed" ? "crashed" : outcome.judged.status;
 }
 
-/** Whether a fault in the run's script never fired. Such a run is never valid. */
+/** Whether a requested fault never fired. Such a run is never valid. */
 export function hasUnfiredFault({ results }: { readonly results: DatumRecord }): boolean {
-  return results.script !== undefined;
+  return results.faults !== undefined;
 }
 
 /** A run whose status is `unknown` has neither failed nor passed. */

@@ -20,6 +20,7 @@ import {
   describeWorkloadChoices,
   findExample,
   findWorkload,
+  isSetOrCounter,
   isTransactional,
 } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
@@ -54,7 +55,10 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
   const configured = definition === null ? null : configureWorkload(run, definition, overrides);
 
   const assumed = [...(configured?.assumed ?? [])];
-  const consistencyModels = overrides.consistencyModels ?? recorded?.consistencyModels ?? null;
+  // `assertOptionsApply` has accepted only synonyms of linearizable for a set or a counter.
+  const chosenModels =
+    overrides.consistencyModels && isSetOrCounter(workload) ? ["linearizable"] : overrides.consistencyModels;
+  const consistencyModels = chosenModels ?? recorded?.consistencyModels ?? null;
   if (consistencyModels === null && recorded === null && isTransactional(workload)) {
     assumed.push({
       headline: phrase("assumed-models", { models: DEFAULT_MODELS }),

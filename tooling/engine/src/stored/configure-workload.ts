@@ -15,7 +15,6 @@ import { type PlainContent, phrase } from "@gossip-glomers/diagnostics";
 import { keyword, type Operation, type StoredRun } from "@gossip-glomers/history";
 import bank, { defineBank } from "../workloads/examples/bank.ts";
 import queue from "../workloads/examples/queue.ts";
-import { isSetOrCounter } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import { inferTotal } from "./bank-total.ts";
 import type { CheckSettings } from "./check-settings.ts";
@@ -34,20 +33,7 @@ export function configureWorkload(
   const { consistencyModels, total } = settings;
   if (workload === bank) return configureBank(run, total);
   if (workload === queue) return configureQueue(run, consistencyModels);
-  if (isSetOrCounter(workload.name) && consistencyModels?.some(isLinearizable)) {
-    return { workload: forbidStaleReads(workload), assumed: [] };
-  }
   return { workload, assumed: [] };
-}
-
-function forbidStaleReads(workload: Workload): Workload {
-  return {
-    ...workload,
-    createChecker(checkerOptions) {
-      const check = workload.createChecker(checkerOptions);
-      return (run, options) => check(run, { ...options, forbidsStaleReads: true });
-    },
-  };
 }
 
 function configureBank({ trace, history }: StoredRun, total: number | null): ConfiguredWorkload {

@@ -29,7 +29,13 @@ async function planSnippet(source: string): Promise<readonly Plan[]> {
 
 function normalize(options: TestOptions): TestOptions {
   // The snippet imports the invariants instead of naming their file.
-  return { ...options, notes: [], invariantsFile: null, keyCount: options.keyCount ?? DEFAULT_KEY_COUNT };
+  return {
+    ...options,
+    notes: [],
+    hasDrawnFaults: true,
+    invariantsFile: null,
+    keyCount: options.keyCount ?? DEFAULT_KEY_COUNT,
+  };
 }
 
 test.each([

@@ -80,7 +80,10 @@ test.each(["module", "bin"] as const)(
     for (const seed of SEEDS) {
       const drawn = swarm.draw(seed);
       const parsed = parseTestArguments(toTestArguments(drawn));
-      expect({ ...parsed, notes: [], isLatencyFixed: true }).toEqual({ ...drawn, notes: [] });
+      expect({ ...parsed, notes: [], isLatencyFixed: true, hasDrawnFaults: true }).toEqual({
+        ...drawn,
+        notes: [],
+      });
     }
   },
 );

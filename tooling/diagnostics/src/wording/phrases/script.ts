@@ -1,4 +1,4 @@
-/** The wording for scripted faults that never fired. */
+/** The wording for faults that never fired. */
 import { joinWithAnd, listNodes } from "../english.ts";
 import { truncateLine } from "../excerpts.ts";
 
@@ -11,6 +11,10 @@ export const SCRIPT_WORDING = {
     if (lines.length > quotes.length) quotes.push(`${lines.length - quotes.length} more`);
     return `The scripted ${lines.length === 1 ? "fault" : "faults"} ${joinWithAnd(quotes)} never fired.`;
   },
+  "random-faults-unfired": ({ kinds }: { kinds: readonly string[] }): string =>
+    `The random ${kinds.length === 1 ? "fault" : "faults"} ${joinWithAnd(kinds)} never fired.`,
+  "advice-more-random-faults":
+    "Raise --time-limit, or lower --nemesis-interval. A kill is also skipped if it would exceed --max-down.",
   "type-never-sent": ({ nodes, type }: { nodes: readonly string[]; type: string }): string =>
     `${listNodes(nodes)} sent no message of type ${truncateLine(type)}.`,
   "advice-script-may-miss-bug":
