@@ -32,9 +32,13 @@ async function run(
   return outcome.judged;
 }
 
-function expectUnfired({ valid, findings }: RunResult, lines: readonly string[]): void {
+function expectUnfired(
+  { valid, findings }: RunResult,
+  lines: readonly string[],
+  verdict: RunResult["valid"] = "unknown",
+): void {
   const headline = { id: "scripted-faults-unfired", params: { lines } };
-  expect(valid).toBe("unknown");
+  expect(valid).toBe(verdict);
   expect(findings).toMatchObject([
     { kind: "unfired-fault", severity: "warning", story: { phrases: { headline } } },
   ]);
@@ -61,14 +65,19 @@ test.each([
   "2-2.1s kill n0 after send echo_ok",
   "0-0.1s kill n0 after send echo_ok 2",
   "0s power-loss n0 before write",
-  "1.5-2.5s lose n0->n1",
-  "0s delay n1->n0 10ms",
   "0s repeat n0->lin_kv",
   "0s cut n0 n1 n2",
   "0s cut n0->n7",
 ])("%s never fires", async (line) => {
   expectUnfired(await run([line]), [line]);
 });
+
+test.each(["1.5-2.5s lose n0->n1", "0s delay n1->n0 10ms", "0s repeat n0->lin-kv"])(
+  "%s meets no message, which a correct node may cause, so the run passes with a warning",
+  async (line) => {
+    expectUnfired(await run(["0.5-1.5s lose n0->n1", line]), [line], true);
+  },
+);
 
 test("the warning points out a message type that the node never sent", async () => {
   const { findings } = await run(["0-0.1s kill n0 after send eko_ok"]);
@@ -79,7 +88,6 @@ test("the warning points out a message type that the node never sent", async () 
 
 test.each([
   ["0-0.1s kill n0 after send echo_ok", "0.5-0.6s kill n0 after send echo_ok"],
-  ["0.5-1.5s lose n0->n1", "1.5-2.5s lose n0->n1"],
   ["1.5-2.5s kill n0", "2-2.1s pause n0"],
 ])("%s does not count for %s", async (fired, unfired) => {
   expectUnfired(await run([fired, unfired]), [unfired]);

@@ -7,13 +7,15 @@ export interface UnfiredFault {
   readonly line: string;
   readonly verb: "kill" | "power-loss" | "pause" | "clock" | "cut" | "lose" | "repeat" | "delay";
   readonly targets: readonly string[];
+  /** Whether the fault was in force on a link that carried no message. */
+  readonly wasLinkIdle: boolean;
   /** The event that the fault waited for. */
   readonly point?: CrashPoint;
 }
 
-/** Returns one warning for all the lines. It explains the first line. */
+/** Returns one warning for all the lines. It explains the first line, but prefers one that cost the verdict. */
 export function explainUnfiredFaults(run: Run, faults: readonly UnfiredFault[]): readonly Finding[] {
-  const [first] = faults;
+  const first = faults.find(({ wasLinkIdle }) => !wasLinkIdle) ?? faults[0];
   if (first === undefined) return [];
   const lines = faults.map(({ line }) => line);
   const headline = phrase("scripted-faults-unfired", { lines });

@@ -73,9 +73,11 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
   const isComplete = header !== undefined && isCutShort !== true;
   const unfiredFaults = isComplete ? listUnfiredLines(run, header, workload) : [];
   const unfiredKinds = isComplete && checks.hasDrawnFaults !== true ? listUnfiredKinds(run, header) : [];
+  // A correct node may have nothing to send on a link, so a fault that met no message only gets a warning.
+  const unfiredLines = unfiredFaults.filter(({ wasLinkIdle }) => !wasLinkIdle).map(({ line }) => line);
   const verdict = runCheckers(run, workload, {
     ...options,
-    unfired: [...unfiredFaults.map(({ line }) => line), ...unfiredKinds],
+    unfired: [...unfiredLines, ...unfiredKinds],
   });
   const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
   const explained = diagnose(withReplies(run, workload), verdict, {

@@ -10,6 +10,7 @@ import {
   type CrashPoint,
   type Fault,
   groupBy,
+  isService,
   isVector,
   listFaults,
   NEMESIS_OPERATIONS,
@@ -28,7 +29,11 @@ export function listUnfiredLines(run: Run, header: TraceHeader, workload: Worklo
   const lines = Array.isArray(options.script) ? options.script.map(String) : [];
   const faultLines = lines.filter((line) => !isOperationLine(line));
   const { faults } = parseScript(faultLines, { workload, nodes, timeLimitSeconds: Number.POSITIVE_INFINITY });
-  return listUnfiredFaults(run, faults, nodes).map((fault) => ({ ...fault, line: formatFault(fault) }));
+  return listUnfiredFaults(run, faults, nodes).map((fault) => ({
+    ...fault,
+    line: formatFault(fault),
+    wasLinkIdle: affectsMessages(fault.verb) && hasLink(run, fault, nodes),
+  }));
 }
 
 /** @param faults - all the faults of the run's script. The run must be complete. */
@@ -40,20 +45,23 @@ export function listUnfiredFaults(
   const ordered = faults.toSorted((a, b) => a.from - b.from);
   function mayHaveFired(fault: ScriptedFault, index: number): boolean {
     const { verb, targets, point } = fault;
-    if (verb === "cut") return mayHaveCutLink(run, fault, nodes);
-    if (verb === "lose" || verb === "delay" || verb === "repeat") return mayHaveHitMessage(run, fault, nodes);
+    // A partition fires even if it drops no message.
+    if (verb === "cut") return hasLink(run, fault, nodes);
+    if (affectsMessages(verb)) return mayHaveHitMessage(run, fault, nodes);
     if (point === undefined) return !wasSkipped(run, fault, NEMESIS_OPERATIONS[verb].start);
     return targets.some((node) => mayHaveBeenTriggered(run, fault, node, ordered.slice(0, index)));
   }
   return ordered.filter((fault, index) => !mayHaveFired(fault, index));
 }
 
-/**
- * A partition fires even if it drops no message, because nodes that do not communicate tolerate it by design.
- * It only has to separate two addresses that exist.
- */
-function mayHaveCutLink(run: Run, { targets }: ScriptedFault, nodes: readonly string[]): boolean {
-  const exists = (address: string): boolean => nodes.includes(address) || listReceivers(run).has(address);
+function affectsMessages(verb: ScriptedFault["verb"]): verb is "lose" | "delay" | "repeat" {
+  return verb === "lose" || verb === "delay" || verb === "repeat";
+}
+
+/** Whether the fault applies to a link between two addresses that exist. */
+function hasLink(run: Run, { targets }: ScriptedFault, nodes: readonly string[]): boolean {
+  const exists = (address: string): boolean =>
+    nodes.includes(address) || isService(address) || listReceivers(run).has(address);
   return expandToLinks(targets, nodes).some((link) => link.every(exists));
 }
 

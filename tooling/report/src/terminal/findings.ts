@@ -48,7 +48,10 @@ export function renderVerdict(
   const warnings = findings.length === 1 ? "a warning" : `${findings.length} warnings`;
   // Short reports omit later warnings, but must still say why there is no verdict.
   const reason = findings.find(
-    (finding) => getTraits(finding).absence === "read" || finding.kind === "unfired-fault",
+    (finding) =>
+      getTraits(finding).absence === "read" ||
+      finding.kind === "unfired-fault" ||
+      finding.kind === "interrupted",
   );
   const hasLaterReason = valid === "unknown" && reason !== undefined && reason !== first;
   return [

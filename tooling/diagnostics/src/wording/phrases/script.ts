@@ -26,5 +26,5 @@ export const SCRIPT_WORDING = {
     "A fault is skipped if its nodes are already down, or if it would exceed --max-down. A pause also skips paused nodes.",
   "advice-fault-needs-message":
     "A link fault affects only the messages that are sent on its links between its start and its end.",
-  "advice-cut-needs-link": "A cut must separate a node from another node, or from a service that is in use.",
+  "advice-cut-needs-link": "A cut must separate a node from another node, or from a service.",
 };
