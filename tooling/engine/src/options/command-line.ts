@@ -2,6 +2,7 @@
 
 import { shellQuote } from "@gossip-glomers/history";
 import type { Workload } from "../workloads/workload.ts";
+import { listIneffectiveOptions } from "./ineffective-options.ts";
 import {
   getLongFlag,
   type OptionEntry,
@@ -35,7 +36,20 @@ export function buildRepeatCommand(
 
 /** Builds the command that repeats a run which had no command line, such as a `simulate` call. */
 export function buildTestCommand(options: TestOptions, seed: number, program?: string): string {
-  return buildRepeatCommand(["test", ...toTestArguments(options)], options.subject.args, seed, program);
+  const argv = withoutIneffectiveOptions(toTestArguments(options), options);
+  return buildRepeatCommand(["test", ...argv], options.subject.args, seed, program);
+}
+
+/**
+ * Removes the options that `glomers test` would reject for having no effect. A command such as `sweep` passes
+ * them to all its runs, although only some can use them.
+ */
+export function withoutIneffectiveOptions(
+  argv: readonly string[],
+  options: TestOptions,
+  isPreemptible?: boolean,
+): readonly string[] {
+  return withoutOptions(argv, listIneffectiveOptions(options, isPreemptible));
 }
 
 /** Removes options in any of their forms: `--seed 3`, `--seed=3`, or a flag without a value. */

@@ -1,7 +1,7 @@
 /** Builds `TestOptions` from a command line: parses each option, then resolves those that interact. */
 import { unknownModels } from "@gossip-glomers/checkers";
 import type { Script } from "@gossip-glomers/simulator";
-import { findFaultsWithoutLinks, findUnknownNodes, parseScript } from "../script/notation.ts";
+import { parseScript } from "../script/notation.ts";
 import {
   isMaelstromWorkload,
   isTransactional,
@@ -68,7 +68,7 @@ export function readTestOptions(
   const isGiven = (flag: string): boolean => reader.spelling(flag) !== null;
   const notes = [
     ...collectNotes(reader, options),
-    ...noteOtherWorkloadsOptions(workload.name, isGiven),
+    ...noteOtherWorkloadsOptions(options, isGiven),
     ...noteUnusedOptions({ ...options, notes: [] }, isGiven),
   ];
   return { ...options, notes };
@@ -187,7 +187,7 @@ export function countScriptedClients(script: Script | null): number {
 }
 
 function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">): readonly string[] {
-  const { workload, nodes, script } = options;
+  const { workload, nodes } = options;
   const notes: string[] = [];
   for (const { flags } of ignoredOptions) {
     const flag = reader.spelling(getLongFlag(flags));
@@ -205,29 +205,11 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
         "strict-serializable and many more",
     );
   }
-  if (options.preemptMs !== null && options.subject.kind === "bin") {
-    notes.push("--preempt has no effect with --bin; pass the source in Go, Python or Rust to --module");
-  }
-  if (options.startDate !== null && options.subject.kind === "bin") {
-    notes.push("--start-date has no effect with --bin, because a process reads the machine's clock");
-  }
   // The user may have meant `--nodes 5` as a count, but it creates one node named "5".
   const [firstNode = ""] = nodes;
   if (nodes.length === 1 && /^\d+$/.test(firstNode)) {
     notes.push(
       `there is a single node, named ${firstNode}; for ${firstNode} nodes, use --node-count ${firstNode}`,
-    );
-  }
-  if (script !== null && script.faults.length === 0 && script.operations.length === 0) {
-    notes.push("the script contains no faults or operations");
-  }
-  for (const node of script === null ? [] : findUnknownNodes(script, nodes)) {
-    notes.push(`there is no node ${node}, so the script's faults on its links have no effect`);
-  }
-  for (const line of script === null ? [] : findFaultsWithoutLinks(script, nodes)) {
-    notes.push(
-      `"${line}" has no effect: it applies to the links between the named nodes and the others, ` +
-        "and there are no others; name the nodes of one side only",
     );
   }
   return notes;

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { parseTestArguments } from "./command-line.ts";
+import { buildTestCommand, parseTestArguments } from "./command-line.ts";
+import { assertOptionsTakeEffect } from "./ineffective-options.ts";
 import { toTestArguments } from "./write-options.ts";
 
 test.each([
@@ -38,22 +39,42 @@ test.each([
   expect(() => parseTestArguments(argv)).toThrow(`Failed to validate "${option}": ${message}`);
 });
 
-test("a scripted partition with all nodes on one side gets a note", () => {
-  const readNotes = (line: string) =>
-    parseTestArguments(["-w", "echo", "--bin", "node", "--node-count", "2", "--at", line]).notes;
-  expect(readNotes("0-2s cut n0 n1")).toEqual([expect.stringContaining('"0-2s cut n0 n1" has no effect')]);
-  expect(["0-2s cut n0", "0-2s cut n0->n1", "0-2s kill n0 n1"].flatMap(readNotes)).toEqual([]);
-});
-
-test("a scripted link to a node that does not exist gets a note, and one to a service does not", () => {
-  const argv = ["-w", "echo", "--bin", "node", "--node-count", "2", "--at", "1s lose n0->n9 n1->lin-kv"];
-  expect(parseTestArguments(argv).notes).toEqual([
-    "there is no node n9, so the script's faults on its links have no effect",
-  ]);
+test.each([
+  [["--at", "0-2s cut n0 n1"], '"0-2s cut n0 n1" has no effect'],
+  [["--at", "1s lose n0->n9 n1->lin-kv"], "a link of n9"],
+  [["--at", "# nothing"], "no faults or operations"],
+  [["--aim"], "--aim has no effect"],
+  [["--faults", "kill", "--moving-cut"], "--moving-cut has no effect"],
+  [["--faults", "pause", "--brief-faults"], "--brief-faults has no effect"],
+  [["--faults", "pause", "--max-down", "1"], "--max-down has no effect"],
+  [["--assign-share", "0.125"], "--assign-share has no effect"],
+  [["--own-keys"], "--own-keys has no effect"],
+  [["--preempt", "5"], "--preempt has no effect"],
+])("%j is an error, because it has no effect", (args, message) => {
+  const options = parseTestArguments(["-w", "echo", "--module", "node.js", "--node-count", "2", ...args]);
+  expect(() => assertOptionsTakeEffect(options, false)).toThrow(message);
 });
 
 test.each([
-  ["-w g-set --consistency-models linearizable", "--consistency-models has no effect on a run of g-set"],
+  [["--at", "0-2s cut n0", "--at", "0-2s lose n0->n1 n1->lin-kv"]],
+  [["--at", "0-2s kill n0 n1", "--max-down", "1"]],
+  [["--faults", "kill", "--aim", "--brief-faults", "--preempt", "5", "--jitter"]],
+  [["--consistency-models", "linearizable"]],
+])("%j takes effect", (args) => {
+  const options = parseTestArguments(["-w", "g-set", "--module", "main.go", "--node-count", "2", ...args]);
+  expect(() => assertOptionsTakeEffect(options)).not.toThrow();
+  expect(options.notes).toEqual([]);
+});
+
+test("the command that repeats a run omits the options that would be errors", () => {
+  const options = parseTestArguments("-w echo --bin node --max-down 1 --jitter --fifo".split(" "));
+  expect(buildTestCommand(options, 1)).toBe(
+    "glomers test -w echo --bin node --nodes n1,n2,n3,n4,n5 --fifo --seed 1",
+  );
+});
+
+test.each([
+  ["-w g-set --consistency-models serializable", "--consistency-models has no effect on a run of g-set"],
   ["-w g-set --topology line", "--topology has no effect on a run of g-set; it is only for broadcast"],
   ["-w kafka --max-txn-length 2", "--max-txn-length has no effect"],
   ["-w queue --key-count 2", "--key-count has no effect"],

@@ -361,7 +361,8 @@ export const runOptions = {
     alsoIn: ["sweep", "explore"],
     fallback: "strict-serializable",
     parse: parseModels,
-    description: "comma-separated consistency models that transactions must satisfy",
+    description:
+      "comma-separated consistency models that transactions must satisfy; linearizable also forbids stale reads of sets and counters",
   }),
   keyCount: option({
     flags: "--key-count <n>",

@@ -212,14 +212,13 @@ export function findUnknownNodes({ faults }: Script, nodes: readonly string[]): 
 }
 
 /**
- * Returns the script lines in which a network fault targets every node. Such a fault has no effect: it
- * applies only to links between the targets and the remaining nodes.
+ * Whether a network fault targets every node. Such a fault has no effect: it applies only to links between the
+ * targets and the remaining nodes.
  */
-export function findFaultsWithoutLinks({ faults }: Script, nodes: readonly string[]): readonly string[] {
-  return faults
-    .filter(({ verb, targets }) => NETWORK_VERBS.includes(verb) && !targets.some(isLink))
-    .filter(({ targets }) => nodes.every((node) => targets.includes(node)))
-    .map(formatFault);
+export function affectsNoLink({ verb, targets }: ScriptedFault, nodes: readonly string[]): boolean {
+  return (
+    NETWORK_VERBS.includes(verb) && !targets.some(isLink) && nodes.every((node) => targets.includes(node))
+  );
 }
 
 /** Parses `n0` or `n0/2` to a client thread. Threads are assigned to the nodes round-robin. */

@@ -144,3 +144,11 @@ describe("a run that recorded only its command", () => {
     expect(read({ command: "glomers demo" })).toBeNull();
   });
 });
+
+test("a stored command loses the options that are now errors, but keeps the program's arguments", () => {
+  const options = parseTestArguments("-w echo --module a.js --aim".split(" "), ["--aim"]);
+  const files = toFiles({ options: toRecordedOptions(options, 1), startDate: toRecordedStartDate(options) });
+  expect(updateRepeatCommand("glomers test -w echo --module a.js --aim -- --aim", "run", files)).toBe(
+    "glomers test -w echo --module a.js -- --aim",
+  );
+});

@@ -13,8 +13,14 @@ import {
   splitShellWords,
 } from "@gossip-glomers/history";
 import { DEFAULT_START_DATE } from "@gossip-glomers/simulator/vocabulary";
-import { findRepeatSubcommand, splitOperands } from "../options/command-line.ts";
+import {
+  findRepeatSubcommand,
+  parseTestArguments,
+  splitOperands,
+  withoutIneffectiveOptions,
+} from "../options/command-line.ts";
 import { listFormerFinalPhase, withoutRemovedFlags } from "../options/former-options.ts";
+import { OptionError } from "../options/option.ts";
 import type { TestOptions } from "../options/resolved-options.ts";
 import { runOptions } from "../options/test-options.ts";
 import { toTestArguments } from "../options/write-options.ts";
@@ -71,8 +77,9 @@ export function updateRepeatCommand(command: string, directory: string, files: F
   const words = splitQuotedCommand(command);
   const subcommand = findRepeatSubcommand(words);
   if (subcommand < 0) return command;
-  const defaults = listFormerDefaults(words, readRunJson(directory, files));
-  const kept = withoutRemovedFlags(words);
+  const content = readRunJson(directory, files);
+  const defaults = listFormerDefaults(words, content);
+  const kept = withoutRejectedFlags(words, content);
   if (defaults.length === 0 && kept.length === words.length) return command;
   return kept
     .toSpliced(subcommand + 1, 0, ...defaults)
@@ -87,7 +94,26 @@ export function updateRepeatCommand(command: string, directory: string, files: F
 export function hasFormerDefaults(directory: string, files: Files): boolean {
   const content = readRunJson(directory, files);
   const words = splitCommand(content);
-  return listFormerDefaults(words, content).length > 0 || withoutRemovedFlags(words).length < words.length;
+  return (
+    listFormerDefaults(words, content).length > 0 ||
+    withoutRejectedFlags(words, content).length < words.length
+  );
+}
+
+/** Removes the flags that `glomers test` no longer has, and those that it rejects for having no effect. */
+function withoutRejectedFlags(words: readonly string[], content: unknown): readonly string[] {
+  const kept = withoutRemovedFlags(words);
+  const recorded = parseRecordedOptions(content);
+  if (recorded === null) return kept;
+  try {
+    const options = parseTestArguments(withoutRemovedFlags(recorded.testArguments));
+    const end = kept.includes("--") ? kept.indexOf("--") : kept.length;
+    return [...withoutIneffectiveOptions(kept.slice(0, end), options), ...kept.slice(end)];
+  } catch (error) {
+    // The options of a workload file cannot be parsed without loading it.
+    if (error instanceof OptionError) return kept;
+    throw error;
+  }
 }
 
 /** Whether the run is from a release that counted the final phase in its figures. */

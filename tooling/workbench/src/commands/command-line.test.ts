@@ -10,7 +10,6 @@ import { runProgram } from "./command-line.ts";
 
 const files: { readonly [path: string]: string } = {
   "hosts.txt": "alpha\n\n beta \n",
-  "empty.txt": "# nothing yet\n",
   "old-mac.txt": "1s pause n5\r2s kill n5\r",
 };
 
@@ -316,7 +315,6 @@ describe("an unusual command line", () => {
     expect(await notes("--nodes 5")).toEqual([
       "there is a single node, named 5; for 5 nodes, use --node-count 5",
     ]);
-    expect(await notes("--script empty.txt")).toEqual(["the script contains no faults or operations"]);
     expect(await notes("--nodes n5 --script old-mac.txt")).toEqual([]);
   });
 

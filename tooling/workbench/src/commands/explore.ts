@@ -15,7 +15,7 @@ import { exploreAndReport } from "../explore/explore-and-report.ts";
 import { defaultScript } from "../explore/operations.ts";
 import { withProjectModule, withProjectWorkload } from "../program/find/project-defaults.ts";
 import { createProgram } from "../program/program.ts";
-import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
+import { workloadOption } from "../sweep/shared-options.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 
 const command = defineCommand({
@@ -94,7 +94,6 @@ Exit codes:
     return { ...values, workload, subject: readSubject(reader, programArgs), testArguments };
   },
   run(options, context) {
-    noteIgnoredArguments(options.workload.name, options.testArguments, context);
     return exploreAndReport(createProgram(options.subject, context), options, context);
   },
 });

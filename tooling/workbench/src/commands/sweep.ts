@@ -23,7 +23,7 @@ import { withProjectWorkload } from "../program/find/project-defaults.ts";
 import { resolveProgram } from "../program/resolve-program.ts";
 import { resultOptions } from "../result/options.ts";
 import { REAL_TIME_SECONDS } from "../shrink/budget.ts";
-import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
+import { workloadOption } from "../sweep/shared-options.ts";
 import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";
 import { runSweep, type Shard, type SweepOptions } from "../sweep/sweep.ts";
 
@@ -191,7 +191,6 @@ Exit codes:
   },
   async run({ program, ...options }, context) {
     announceProgram(program, context);
-    noteIgnoredArguments(options.workload, options.testArguments, context);
     const { subject, load } = await resolveProgram(program, null, context);
     return runSweep({ ...options, subject }, load, nameProgram(program, context));
   },

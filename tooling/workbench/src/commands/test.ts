@@ -6,6 +6,7 @@
 import { resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import {
+  assertOptionsTakeEffect,
   buildRepeatCommand,
   clusterOptions,
   isWorkloadFile,
@@ -43,7 +44,7 @@ import { runAndStore } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { searchProgress } from "../run/search-progress.ts";
-import { noteIgnoredPreemption, type Test } from "../run/test.ts";
+import { isPreemptible, type Test } from "../run/test.ts";
 import { shrinkForReport } from "../shrink/shrink-for-report.ts";
 import { prepareStore } from "../store/prepare-store.ts";
 import { warnOfLargeStore } from "../store/size.ts";
@@ -151,10 +152,10 @@ async function testSeeds(
   const built = await (hasBuild ? resolving : resolving.catch(addAdvice));
   const options = { ...given, subject: built.subject };
   const subject = await built.load().catch(addAdvice);
+  assertOptionsTakeEffect(options, isPreemptible(subject));
   const workload = selectWorkload(options.workload, loadedWorkload);
   prepareStore(resolve(directory, options.store), options.store);
-  const notes = [...options.notes, ...noteIgnoredPreemption(options.preemptMs !== null, subject)];
-  for (const note of notes) output.printError(`note: ${note}`);
+  for (const note of options.notes) output.printError(`note: ${note}`);
   const firstSeed = options.seed ?? context.drawSeed();
   for (let index = 0; index < options.testCount; index += 1) {
     // In virtual time, each run needs its own seed, or all runs would be identical.

@@ -1,6 +1,7 @@
 /** Runs an exploration, shows its progress, and reports its result or its shrunk failure. */
 import { resolve } from "node:path";
 import {
+  assertOptionsTakeEffect,
   buildRepeatCommand,
   hasUnfiredFault,
   OptionError,
@@ -18,10 +19,11 @@ import { storeRun } from "../run/run-and-store.ts";
 import { exploreGuests } from "../run/run-guests.ts";
 import { defersSourceLines, loadFallbackIfNeeded, runTest } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
-import { isPreemptible, noteIgnoredPreemption, withSubjectDefaults } from "../run/test.ts";
+import { isPreemptible, withSubjectDefaults } from "../run/test.ts";
 import { chooseBudget } from "../shrink/budget.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
+import { noteIgnoredArguments } from "../sweep/shared-options.ts";
 import { adviseLateStart } from "./late-start.ts";
 import { replayAsScript } from "./replay-as-script.ts";
 
@@ -49,8 +51,8 @@ export async function exploreAndReport(
   if (subject.kind === "bin") throw new OptionError("explore needs virtual time: use --module");
   const storage = { root: resolve(directory, options.store), version };
   const parsed = parseTestArguments(options.testArguments, program.subject.args, undefined, workload);
-  for (const note of noteIgnoredPreemption(parsed.preemptMs !== null, subject))
-    output.printError(`note: ${note}`);
+  assertOptionsTakeEffect(parsed, isPreemptible(subject));
+  noteIgnoredArguments(parsed, options.testArguments, context);
   // Disable preemption by default, because it depends on the clock. With preemption, two states could look
   // equal to the search but behave differently.
   const preemptMs = parsed.preemptMs ?? (isPreemptible(subject) ? 0 : null);

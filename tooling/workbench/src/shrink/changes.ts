@@ -2,7 +2,7 @@
  * The shrinker's transformations. Each is a pure function from the options of a run to those of a simpler
  * run.
  */
-import type { TestOptions } from "@gossip-glomers/engine";
+import { affectsNoLink, type TestOptions } from "@gossip-glomers/engine";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { type Script, seconds } from "@gossip-glomers/simulator";
 
@@ -136,7 +136,7 @@ export function withoutNode(options: TestOptions, removed: string): TestOptions 
             .filter((ends) => !ends.includes(removed))
             .map((ends) => ends.map(renumber).join("->")),
         }))
-        .filter(({ targets }) => targets.length > 0),
+        .filter((fault) => fault.targets.length > 0 && !affectsNoLink(fault, kept.map(renumber))),
       operations: operations.flatMap((operation) => {
         const node = options.nodes[operation.thread % options.nodes.length] ?? removed;
         const client = Math.floor(operation.thread / options.nodes.length);

@@ -1,7 +1,13 @@
 /** Moves a long script out of a run's replay command, and into a file in the run's folder. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildRepeatCommand, formatScript, type TestOptions, toTestArguments } from "@gossip-glomers/engine";
+import {
+  buildRepeatCommand,
+  formatScript,
+  type TestOptions,
+  toTestArguments,
+  withoutIneffectiveOptions,
+} from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import { displayPath } from "../files.ts";
 import type { CompletedRun } from "../run/run-test.ts";
@@ -36,7 +42,7 @@ export function shortenReplayCommand(
 ): string {
   if (options.script === null || again.length <= MAX_COMMAND_CHARS) return again;
   const file = join(folder, SCRIPT_FILE);
-  const testArguments = toTestArguments({ ...options, script: null });
+  const testArguments = withoutIneffectiveOptions(toTestArguments({ ...options, script: null }), options);
   const argv = ["test", ...testArguments, "--script", displayPath(file, directory)];
   const command = buildRepeatCommand(argv, options.subject.args, seed, program);
   if (command.length >= again.length) return again;

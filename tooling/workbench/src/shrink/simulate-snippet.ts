@@ -14,6 +14,7 @@ import {
   type TestOptions,
   testOptions,
   toRunArguments,
+  withoutIneffectiveOptions,
   withoutOptions,
 } from "@gossip-glomers/engine";
 
@@ -131,7 +132,9 @@ function renderCall({ options, seeds }: SnippetCall, hasSignal: boolean): readon
 /** Also spells out the defaults of `glomers test` that `simulate` would replace with a random choice. */
 function listOtherArguments(options: TestOptions): readonly string[] {
   const { subject, workload, nodes, script, concurrency, keyCount } = options;
-  const words = [...withoutOptions(toRunArguments(options), REWRITTEN_OPTIONS)];
+  const words = [
+    ...withoutOptions(withoutIneffectiveOptions(toRunArguments(options), options), REWRITTEN_OPTIONS),
+  ];
   if (script === null || concurrency !== getDefaultClientsPerNode(workload) * nodes.length) {
     words.push("--concurrency", String(concurrency));
   }

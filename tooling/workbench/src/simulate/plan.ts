@@ -62,6 +62,7 @@ export function planRuns(file: string | null, options: Options): Plan {
   assertValidLoad(range);
   assertSupportedFlags(range);
   const swarm = new Swarm(range, workload);
+  swarm.assertOptionsTakeEffect();
   // Every seed has the same subject, which includes the variables of `--env`.
   const { subject } = swarm.draw(0);
   if (file !== null && (subject.file !== file || subject.build !== undefined)) {

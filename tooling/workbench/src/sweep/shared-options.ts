@@ -1,5 +1,10 @@
 /** The command-line options that `sweep` and `explore` have in common. */
-import { noteOtherWorkloadsOptions, option, parseWorkloadReference } from "@gossip-glomers/engine";
+import {
+  noteOtherWorkloadsOptions,
+  option,
+  parseWorkloadReference,
+  type TestOptions,
+} from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 
 export const workloadOption = option({
@@ -11,11 +16,11 @@ export const workloadOption = option({
 
 /** Prints a note for each forwarded option that the workload does not read. */
 export function noteIgnoredArguments(
-  workload: string,
+  options: TestOptions,
   testArguments: readonly string[],
   { output }: Pick<Context, "output">,
 ): void {
-  for (const note of noteOtherWorkloadsOptions(workload, (flag) => testArguments.includes(flag))) {
+  for (const note of noteOtherWorkloadsOptions(options, (flag) => testArguments.includes(flag))) {
     output.printError(`note: ${note}`);
   }
 }

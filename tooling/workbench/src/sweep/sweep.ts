@@ -12,7 +12,7 @@ import { isExcused, warnOfRealModules } from "../run/real-modules.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { isDead, measureService } from "../run/service.ts";
-import { isPreemptible, noteIgnoredPreemption } from "../run/test.ts";
+import { isPreemptible } from "../run/test.ts";
 import { chooseBudget } from "../shrink/budget.ts";
 import { getRun } from "../shrink/extract-script.ts";
 import { describeFailure, writeFailureRecord } from "../shrink/failure-record.ts";
@@ -23,6 +23,7 @@ import { NetworkSurvival } from "./network-survival.ts";
 import { reportSweep } from "./report-sweep.ts";
 import { SweepResults } from "./results.ts";
 import { runSeeds, type SeedCase } from "./run-seeds.ts";
+import { noteIgnoredArguments } from "./shared-options.ts";
 import { hasEndedEarly, measureLongestPause } from "./short-endings.ts";
 import { Swarm, type SweepRange } from "./swarm.ts";
 import {
@@ -76,8 +77,6 @@ export async function runSweep(
     invariants: await loadInvariants(options.invariantsFile, directory),
     subject: await load(),
   };
-  for (const note of noteIgnoredPreemption(options.testArguments.includes("--preempt"), code.subject))
-    output.printError(`note: ${note}`);
   const storage = { root: resolve(directory, options.store), version: context.version };
   const seeds = listSeeds(options);
   const results = new SweepResults(options.maxFailures);
@@ -114,6 +113,8 @@ export async function runSweep(
     ],
   };
   const swarm = new Swarm(range, workload);
+  swarm.assertOptionsTakeEffect();
+  noteIgnoredArguments(swarm.draw(0), options.testArguments, context);
   const survival = new NetworkSurvival();
   const drawCase = (seed: number): SeedCase => ({
     // `survival` avoids network settings that stalled the cluster in earlier runs. Bypass it for brief

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
-import { glomers } from "../utils/glomers.ts";
+import { fixture, glomers } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
 
 /** Returns an echo program without the library, whose second reply is changed by `statement`. */
@@ -74,4 +74,23 @@ test("no command gives a verdict if a scripted fault never fires", async () => {
     [...EXPLORE, ...fault],
   ];
   expect(await listExitCodes(folder, commands)).toEqual(commands.map(() => exitCode.unknown));
+});
+
+test("every command rejects an option that has no effect", async () => {
+  const folder = createLibraryProject({ "node.js": writeProgram("") });
+  const commands = [
+    [...TEST, "--aim"],
+    [...SWEEP, "--max-down", "1"],
+    [...EXPLORE, "--preempt", "5"],
+  ];
+  expect(await listExitCodes(folder, commands)).toEqual(commands.map(() => 254));
+  await expect(simulate(join(folder, "node.js"), { ...SIMULATE, options: "--aim" })).rejects.toThrow("--aim");
+});
+
+test("test and check both forbid stale reads of a set that must be linearizable", async () => {
+  const folder = createLibraryProject({});
+  const run = ["test", "-w", "broadcast", "--module", fixture("gossip.mjs"), "--node-count", "3"];
+  run.push("--rate", "50", "--time-limit", "1", "--latency", "100", "--seed", "1");
+  const commands = [run, [...run, "--consistency-models", "linearizable"], ["check", "store/latest"]];
+  expect(await listExitCodes(folder, commands)).toEqual([exitCode.valid, exitCode.invalid, exitCode.invalid]);
 });
