@@ -358,86 +358,38 @@ test("an entry is delivered even if a restarted node has repeated its timestamp"
   expect(node("n2").values).toEqual([1, 2]);
 });
 
-test.each([false, true])(
-  "if eager is %s, duplicated and reordered messages do not multiply",
-  async (eager) => {
-    const dice = new TestRuntime({ seed: 1 });
-    const drawLatency = (): number => 50 + 600 * dice.random();
-    const options = { intervalMs: 50, fullMesh: true, eager };
-    const { node, advance, dropMessages } = await createLogCluster(3, options, drawLatency);
-    const entryCount = 150;
-    // Each of the six links has a flush in every round, and each flush may cause a few replies.
-    const maxMessages = 6 * entryCount * 4;
-    let sentCount = 0;
-    dropMessages(({ src, dest, body }) => {
-      sentCount += 1;
-      if (sentCount > maxMessages) return true;
-      const { testNode } = node(dest);
-      testNode.world.clock.setTimer(drawLatency(), () => testNode.deliver(src, body));
-      return false;
-    });
-    for (let value = 0; value < entryCount; value++) {
-      node(`n${value % 3}`).log.append(value);
-      await advance(options.intervalMs);
-    }
-    await advance(5_000);
-    expect(sentCount).toBeLessThan(maxMessages);
-    for (const id of ["n0", "n1", "n2"]) expect(node(id).values, id).toHaveLength(entryCount);
-  },
-);
-
-test("countAcks does not count an unreachable peer after a failover", async () => {
-  const { node, advance, isolate, dropMessages } = await createLogCluster(3, {
-    intervalMs: 100,
-    fullMesh: true,
+test("duplicated and reordered messages do not multiply", async () => {
+  const dice = new TestRuntime({ seed: 1 });
+  const drawLatency = (): number => 50 + 600 * dice.random();
+  const options = { intervalMs: 50, fullMesh: true };
+  const { node, advance, dropMessages } = await createLogCluster(3, options, drawLatency);
+  const entryCount = 150;
+  // Each of the six links has a flush in every round, and each flush may cause a few replies.
+  const maxMessages = 6 * entryCount * 4;
+  let sentCount = 0;
+  dropMessages(({ src, dest, body }) => {
+    sentCount += 1;
+    if (sentCount > maxMessages) return true;
+    const { testNode } = node(dest);
+    testNode.world.clock.setTimer(drawLatency(), () => testNode.deliver(src, body));
+    return false;
   });
-  isolate("n2");
-  const timestamp = node("n1").log.append(1);
-  await advance(500);
-  expect(node("n1").log.countAcks(timestamp)).toBe(1);
-  dropMessages(() => true);
-  node("n1").log.append(2);
-  await advance(2_000);
-  expect(node("n1").log.countAcks(timestamp)).toBe(1);
+  for (let value = 0; value < entryCount; value++) {
+    node(`n${value % 3}`).log.append(value);
+    await advance(options.intervalMs);
+  }
+  await advance(5_000);
+  expect(sentCount).toBeLessThan(maxMessages);
+  for (const id of ["n0", "n1", "n2"]) expect(node(id).values, id).toHaveLength(entryCount);
 });
 
-test.each(["n0", "n1"])(
-  "in an eager mesh, the entries of %s take one round trip to each peer",
-  async (id) => {
-    const { node, advance, recordGossip } = await createLogCluster(3, {
-      intervalMs: 1_000,
-      fullMesh: true,
-      eager: true,
-    });
-    await advance(5_200);
-    const { log, testNode } = node(id);
-    log.append(7);
-    const isAcked = GossipLog.waitForAcks(log, log.append(8), 2, 21);
-    const { peers } = testNode.node;
-    const pushes = peers.map((peer) => `${id}>${peer}`);
-    const acks = peers.map((peer) => `${peer}>${id}`);
-    expect(await recordGossip(100)).toEqual([...pushes, ...acks]);
-    expect(await isAcked).toBe(true);
-  },
-);
-
-test("waitForAcks gives up at its timeout if one acknowledgement is missing", async () => {
-  const { node, advance, isolate } = await createLogCluster(4, { intervalMs: 100, fullMesh: true });
-  isolate("n3");
-  const { log } = node("n1");
-  const timestamp = log.append(7);
-  const results = new Map<number, boolean>();
-  for (const peerCount of [0, 2, 3]) {
-    void GossipLog.waitForAcks(log, timestamp, peerCount, 1_000).then((isAcked) =>
-      results.set(peerCount, isAcked),
-    );
-  }
-  await advance(0);
-  expect(Object.fromEntries(results)).toEqual({ 0: true });
-  await advance(999);
-  expect(Object.fromEntries(results)).toEqual({ 0: true, 2: true });
-  await advance(1);
-  expect(results.get(3)).toBe(false);
+test.each(["n0", "n1"])("in a full mesh without a batch delay, %s sends its entries at once", async (id) => {
+  const options = { intervalMs: 1_000, fullMesh: true, batchDelayMs: 0 };
+  const { node, advance } = await createLogCluster(3, options, 10);
+  await advance(5_200);
+  node(id).log.append(7);
+  await advance(11);
+  for (const peer of ["n0", "n1", "n2"]) expect(node(peer).values, peer).toEqual([7]);
 });
 
 test.each([0, -1, Number.NaN])("an interval of %d ms is rejected", async (intervalMs) => {

@@ -33,50 +33,19 @@ test("the watermark stalls while an unreachable node could still use a lower off
   expect(node("n0").values).toEqual([1, 2, 3]);
 });
 
-test("the replicated watermark waits until enough peers have the entry too", async () => {
-  const options = { intervalMs: 100, fullMesh: true };
-  const { node, advance, dropMessages, heal } = await createOffsetLogCluster(3, options);
-  await advance(1_000);
-  dropMessages(({ dest }) => dest === "n2");
-  node("n2").log.append(1);
-  const offset = node("n2").log.append(2);
-  node("n1").log.append(3);
-  await advance(1_000);
-  expect(node("n0").log.getReplicatedWatermark(1)).toBe(offset);
-  expect(node("n0").log.getReplicatedWatermark(2)).toBe(0);
-  heal();
+// The IDs n10 and n11 start with "n1", but their promises must not count as promises of n1.
+test.each(["n0", "n1", "n11"])("of 12 nodes, %s alone holds back the watermark", async (id) => {
+  const { node, advance, isolate } = await createOffsetLogCluster(12, {
+    intervalMs: 1_000,
+    fullMesh: true,
+  });
   await advance(3_000);
-  expect(node("n0").log.getReplicatedWatermark(2)).toBe(offset);
+  isolate(id);
+  const { log } = node("n2");
+  log.append(7);
+  await advance(15_000);
+  expect(log.watermark).toBe(0);
 });
-
-test.each(["n1", "n2"])("the replicated watermark follows the peer that is ahead, and not %s", async (id) => {
-  const options = { intervalMs: 100, fullMesh: true };
-  const { node, advance, dropMessages } = await createOffsetLogCluster(3, options);
-  await advance(1_000);
-  dropMessages(({ dest }) => dest === id);
-  const offset = node(id).log.append(7);
-  await advance(1_000);
-  const watermarks = [0, 1, 2, 3].map((peerCount) => node("n0").log.getReplicatedWatermark(peerCount));
-  expect(watermarks).toEqual([offset, offset, 0, 0]);
-});
-
-// The IDs n10 and n11 start with "n1", but their acks must not count as acks from n1.
-test.each(["n0", "n1", "n11"])(
-  "of 12 nodes, %s alone holds back the watermark and the last ack",
-  async (id) => {
-    const { node, advance, isolate } = await createOffsetLogCluster(12, {
-      intervalMs: 1_000,
-      fullMesh: true,
-    });
-    await advance(3_000);
-    isolate(id);
-    const { log } = node("n2");
-    const offset = log.append(7);
-    await advance(15_000);
-    expect(log.countAcks(offset)).toBe(10);
-    expect(log.watermark).toBe(0);
-  },
-);
 
 test("the first entries of 12 nodes all get different offsets", async () => {
   const { node, advance } = await createOffsetLogCluster(12, { intervalMs: 1_000 });
