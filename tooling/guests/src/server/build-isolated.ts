@@ -13,6 +13,7 @@ import { ModuleGraph } from "../javascript/build/module-graph.ts";
 import { markStatelessModules } from "../javascript/build/stateless-modules.ts";
 import { type CompiledModule, type JavaScriptProgram, MACHINE_ROOT } from "../javascript/run/program.ts";
 import { assertExports } from "./build-server.ts";
+import { findOwnLibrary } from "./own-library.ts";
 
 export interface IsolatedServer {
   readonly path: string;
@@ -30,7 +31,11 @@ export async function buildIsolatedServer(
   const { directory } = settings;
   const path = realpathSync(server.path);
   const graph = new ModuleGraph(path, { launcher: server.launcher });
-  const program = await buildWholeProgram(graph, server.listArguments(toSeenPath(path)), settings);
+  const library = findOwnLibrary(path, "/stdio");
+  if (library !== null) graph.add(library);
+  const libraryFlags = library === null ? [] : [`--library=${toSeenPath(library)}`];
+  const args = [...libraryFlags, ...server.listArguments(toSeenPath(path))];
+  const program = await buildWholeProgram(graph, args, settings);
   for (const [index, { isDependency, imports }] of program.modules.entries()) {
     if (!isDependency) assertExports(graph.files[index] ?? "", imports, graph);
   }
