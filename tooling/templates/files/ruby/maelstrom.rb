@@ -183,8 +183,8 @@ module Maelstrom
   def self.to_error_reply(error)
     return { type: 'error', code: error.code, text: error.message } unless error.received?
 
-    advice = 'To pass it on, raise a new RpcError with its code'
-    { type: 'error', code: CRASH, text: "uncaught error #{error.code} of a call. #{advice}: #{error.message}" }
+    text = "raise a new RpcError to pass on the uncaught error #{error.code}, \"#{error.message}\""
+    { type: 'error', code: CRASH, text: text }
   end
 
   def self.send_reply(request, body)

@@ -41,8 +41,7 @@ impl RpcError {
         if !self.is_received {
             return json!({ "type": "error", "code": code, "text": text });
         }
-        let advice = "To pass it on, return a new RpcError with its code";
-        let text = format!("uncaught error {code} of a call. {advice}: {text}");
+        let text = format!("return a new RpcError to pass on the error {code}, {text:?}");
         json!({ "type": "error", "code": CRASH, "text": text })
     }
 }
