@@ -38,20 +38,28 @@ export function describeNonJson(label: string, value: unknown): string | null {
   return `${label}: ${subject} is ${found.kind}, which JSON cannot carry`;
 }
 
-/** Every message pays for this search, so it builds a path only on its way back from a finding. */
+/**
+ * Every message pays for this search, so it builds a path only on its way back from a finding. This function
+ * handles only the common values, so that V8 can inline it.
+ */
 function findNonJson(value: unknown, depth: number): NonJson | null {
-  if (typeof value === "string" || typeof value === "boolean") return null;
-  if (typeof value === "number") return Number.isFinite(value) ? null : { path: "", kind: String(value) };
-  if (value === null || value === undefined) return null;
+  if (typeof value === "string" || Number.isFinite(value)) return null;
+  return isObject(value) ? findInContainer(value, depth) : checkPrimitive(value);
+}
+
+function checkPrimitive(value: unknown): NonJson | null {
+  if (typeof value === "boolean" || value === null || value === undefined) return null;
   if (typeof value === "bigint" && hasToJson(Object(value))) return null;
-  if (!isObject(value)) return { path: "", kind: `a ${typeof value}` };
+  return { path: "", kind: typeof value === "number" ? String(value) : `a ${typeof value}` };
+}
+
+function findInContainer(value: { readonly [key: string]: unknown }, depth: number): NonJson | null {
   if (depth === MAX_DEPTH) return { path: "", kind: TOO_DEEP };
-  if (hasToJson(value)) {
-    const converted = value.toJSON();
-    if (converted === null && readTag(value) === "Date") return { path: "", kind: "an invalid Date" };
-    if (converted !== value) return findNonJson(converted, depth + 1);
-  }
-  return Array.isArray(value) ? findInArray(value, depth) : findInObject(value, depth);
+  if (Array.isArray(value)) return findInArray(value, depth);
+  if (!hasToJson(value)) return findInObject(value, depth);
+  const converted = value.toJSON();
+  if (converted === null && readTag(value) === "Date") return { path: "", kind: "an invalid Date" };
+  return converted === value ? findInObject(value, depth) : findNonJson(converted, depth + 1);
 }
 
 function findInArray(items: readonly unknown[], depth: number): NonJson | null {
@@ -93,8 +101,9 @@ function readTag(value: object): string {
 }
 
 function isPlainObject(value: object): boolean {
+  if (value.constructor === Object) return true;
   const prototype: object | null = Object.getPrototypeOf(value);
-  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
 function isObject(value: unknown): value is { readonly [key: string]: unknown } {

@@ -6,8 +6,6 @@
 
 import type { Body, Message } from "../message.ts";
 import type { Violation } from "../violation.ts";
-import { isClient } from "./client-timeout.ts";
-import { checkJsonLimits, MAX_CLIENT_DEPTH, MAX_PEER_DEPTH } from "./json-limits.ts";
 
 /** A body whose fields have not been validated. */
 export interface IncomingBody {
@@ -37,13 +35,12 @@ export function isIncoming(value: unknown): value is Incoming {
 }
 
 /** Returns why a message is not a well-formed request, or null if it is one. */
-export function findRequestViolation({ src, body }: Incoming): Violation | null {
+export function findRequestViolation({ body }: Incoming): Violation | null {
   if (typeof body.type !== "string") return { path: "/type", message: "must be a string" };
   if (body.msg_id !== undefined && getMsgId(body) === undefined) {
     return { path: "/msg_id", message: "must be an integer" };
   }
-  const message = checkJsonLimits(body, isClient(src) ? MAX_CLIENT_DEPTH : MAX_PEER_DEPTH);
-  return message === null ? null : { path: "", message };
+  return null;
 }
 
 export function isRequest(message: Incoming): message is Incoming & Message<Body & IncomingBody> {
