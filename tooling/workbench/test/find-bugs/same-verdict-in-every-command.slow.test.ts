@@ -1,7 +1,9 @@
 /** A mistake that one command proves fails the node in all of them, and an untested fault passes in none. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
+import type { SimulateOptions } from "../../src/simulate/api.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
 import { fixture, glomers } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
@@ -35,6 +37,14 @@ async function listExitCodes(folder: string, commands: readonly (readonly string
   return codes;
 }
 
+/** Returns the exit code that `simulate` stands for. */
+function simulateForCode(folder: string, options: SimulateOptions): Promise<number> {
+  return simulate(join(folder, "node.js"), options).then(
+    () => exitCode.valid,
+    () => exitCode.invalid,
+  );
+}
+
 describe.each([
   ["is correct", writeProgram(""), exitCode.valid],
   ["omits the code of a timeout", writeProgram('reply.type = "error";'), exitCode.valid],
@@ -52,17 +62,75 @@ describe.each([
     const folder = createLibraryProject({ "node.js": source });
     const commands = [TEST, ["check", "store/latest"], SWEEP, EXPLORE, CHALLENGES];
     expect(await listExitCodes(folder, commands)).toEqual(commands.map(() => code));
-    const hasPassed = await simulate(join(folder, "node.js"), SIMULATE).then(
-      () => true,
-      () => false,
-    );
-    expect(hasPassed).toBe(code === exitCode.valid);
+    expect(await simulateForCode(folder, SIMULATE)).toBe(code);
   });
 
   test("passes with --maelstrom-compat", async () => {
     const folder = createLibraryProject({ "node.js": source });
     expect(await listExitCodes(folder, [[...TEST, "--maelstrom-compat"]])).toEqual([exitCode.valid]);
   });
+});
+
+interface Task {
+  readonly workload: SimulateOptions["workload"];
+  readonly nodes: number;
+  readonly options?: string;
+  /** The operations for `explore`, if its own do not reach the mistakes. */
+  readonly operations?: readonly string[];
+}
+
+const COUNTER: Task = { workload: "g-counter", nodes: 2 };
+const LOG: Task = {
+  workload: "kafka",
+  nodes: 1,
+  // A client commits what it has polled.
+  operations: [
+    '0s n0 assign ["0"]',
+    '0.1s n0 send [[:send "0" 1]]',
+    "0.2s n0 poll [[:poll]]",
+    '0.3s n0 send [[:send "0" 2]]',
+    "0.4s n0 poll [[:poll]]",
+  ],
+};
+const STORE: Task = {
+  workload: "txn-rw-register",
+  nodes: 2,
+  options: "--consistency-models read-committed",
+};
+
+test.each<[part: string, mistake: string, task: Task]>([
+  ["4", "none", COUNTER],
+  ["4", "sends-once", COUNTER],
+  ["4", "refuses-adds", COUNTER],
+  ["4", "stops-answering", COUNTER],
+  ["5a", "none", LOG],
+  ["5a", "keeps-first-commit", LOG],
+  ["6c", "none", STORE],
+  ["6c", "never-replicates", STORE],
+  ["6c", "sends-once", STORE],
+])("every command agrees on a node for %s with the mistake %s", async (part, mistake, task) => {
+  const { workload, nodes, options = "", operations = [] } = task;
+  const source = readFileSync(fixture("nodes-with-mistakes.mjs"), "utf8");
+  const folder = createLibraryProject({ "node.js": source.replace('"none"', `"${mistake}"`) });
+  const run = async (command: string, ...args: readonly string[]) =>
+    (await glomers(folder, ...command.trim().split(/ +/), ...args)).code;
+  const subject = `-w ${workload} --module node.js ${options}`;
+  const faults = nodes > 1 ? (["partition"] as const) : [];
+  const partition = nodes > 1 ? ["--at", "2s cut n0"] : [];
+
+  const codes = {
+    test: await run(`test ${subject} --node-count ${nodes} --time-limit 4 --rate 50 --seed 1`, ...partition),
+    check: await run("check store/latest"),
+    sweep: await run(`sweep ${subject} --node-counts ${nodes} --seeds 3 --time-limit 4 --rate 50 --budget 0`),
+    explore: await run(
+      `explore ${subject} --node-count ${nodes} --steps 3`,
+      ...operations.flatMap((line) => ["--at", line]),
+    ),
+    challenges: await run(`challenges ${part} --module node.js --virtual --seed 1 --json`),
+    simulate: await simulateForCode(folder, { workload, nodes, faults, options, seeds: 3, timeLimit: 4 }),
+  };
+  const expected = mistake === "none" ? exitCode.valid : exitCode.invalid;
+  expect(codes).toEqual(Object.fromEntries(Object.keys(codes).map((command) => [command, expected])));
 });
 
 test("no command gives a verdict if a scripted fault never fires", async () => {
