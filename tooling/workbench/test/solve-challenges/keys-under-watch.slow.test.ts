@@ -114,7 +114,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     const terminal = openTerminal(root, "glomers challenges 1 --watch");
     await terminal.waitForText(PROMPT_END);
     for (const file of ["glomers.json", "node.js"]) rmSync(join(root, file));
-    await terminal.waitForText("There is no node here to watch");
+    await terminal.waitForText("Nothing was tested.");
   });
 
   it("offers commands instead of keys if it starts as a background job", async () => {

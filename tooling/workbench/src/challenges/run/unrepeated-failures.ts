@@ -1,5 +1,13 @@
 /** Stores and warns about failures that did not recur in a retry, so that no failure is silently dropped. */
-import { type Cause, decide, type Evidence, nameRun, type Part, type RunName } from "@gossip-glomers/engine";
+import {
+  type Cause,
+  decide,
+  describeSuspension,
+  type Evidence,
+  nameRun,
+  type Part,
+  type RunName,
+} from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
 import { displayPath } from "../../files.ts";
 import { describeRun } from "../../result/describe-run.ts";
@@ -26,7 +34,9 @@ export function keepReplacedRuns(
   shown: ExecutedRun,
   directory: string,
 ): readonly ResultFinding[] {
-  const replaced = runs.flatMap(({ unexplained }) => unexplained);
+  const replaced = runs
+    .flatMap(({ unexplained }) => unexplained)
+    .filter(({ failed }) => !wasOnlySuspended(failed));
   if (replaced.length === 0) return [];
   function describeFailure({ run, evidence, firstFinding }: MadeAttempt): Failure {
     const isOwnFinding = evidence.problem !== null && evidence.violation === undefined;
@@ -43,6 +53,10 @@ export function keepReplacedRuns(
     keep: () => displayPath(failed.save(), directory),
   }));
   return keepUnrepeated(failures, shown.signs.hasFailed ? describeFailure(shown) : null);
+}
+
+function wasOnlySuspended({ run, signs }: MadeAttempt): boolean {
+  return !signs.isProven && describeSuspension(run.machineLoad) !== null;
 }
 
 /** Describes a failure that has no finding, such as a missed limit, or any failure on Maelstrom. */
