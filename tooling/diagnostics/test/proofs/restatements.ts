@@ -5,6 +5,8 @@ import type { PhraseId } from "../../src/wording/phrase.ts";
  * rather than the result of a trace search.
  */
 export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
+  // Which files a folder contains
+  "maelstrom-stored-no-results",
   // The result of a checker, which has tests of its own
   "both-totals-are-allowed",
   "contradictions-not-ruled-out",

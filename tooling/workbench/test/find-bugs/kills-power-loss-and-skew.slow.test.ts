@@ -29,15 +29,16 @@ test.each([
 });
 
 test.each([
-  ["before write", 4],
-  ["after write", 5],
-  ["after send write_ok", 4],
-  ["after send write_ok 2", 5],
-])("a kill %s keeps exactly what the node had done by then", async (point, value) => {
+  ["before write", 4, []],
+  ["after write", 5, []],
+  ["after send write_ok", 4, []],
+  ["after send write_ok 2", 5, ["2s n0 write [1 5]"]],
+])("a kill %s keeps exactly what the node had done by then", async (point, value, laterWrites) => {
   const script = [
     "0s n0 write [1 4]",
     `0.5-0.6s kill n0 ${point}`,
     "1s n0 write [1 5]",
+    ...laterWrites,
     "3s n0 read [1 nil]",
   ];
   const { code } = await runScript(script, "reply-first");

@@ -56,7 +56,9 @@ test("a sweep with --even-turns makes the run that its seed had in an older rele
   const { path } = createDirectory();
   const args = splitShellWords("-w g-counter --from 3 --seeds 1 --budget 0 --even-turns");
   expect((await glomers(path, "sweep", "--module", race, ...args)).code).toBe(exitCode.invalid);
-  const readHistory = (run: string) => [...readTrace(run).events].filter(({ kind }) => kind === "op");
+  // After 8 s, that release drew a partition that cuts no link.
+  const readHistory = (run: string) =>
+    [...readTrace(run).events].filter(({ kind, at }) => kind === "op" && at < 8e9);
   expect(readHistory(join(path, "store/latest"))).toEqual(readHistory(join(race, "..")));
 });
 

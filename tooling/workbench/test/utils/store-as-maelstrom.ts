@@ -114,7 +114,8 @@ function printJepsenLog({ nodeFaults: [exit] }: Run): readonly string[] {
     "INFO\t[jepsen test runner] jepsen.core: Relative time begins now",
     "INFO\t[jepsen test runner] jepsen.core: Run complete, writing",
   ];
-  if (exit?.fault.fault !== "exited") return lines;
+  if (exit?.fault.fault !== "exited")
+    return [...lines, "INFO\t[jepsen test runner] jepsen.core: Analyzing..."];
   return [
     ...lines,
     "WARN\t[jepsen test runner] jepsen.core: Test crashed!",

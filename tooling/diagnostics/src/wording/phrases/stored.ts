@@ -29,7 +29,7 @@ export const STORED_RUN_WORDING = {
   "run-incomplete": "The run is incomplete.",
   "no-results-file": "There is no results.edn, so it was killed or is still in progress.",
   "maelstrom-stored-no-results":
-    "There is no results.edn, so Maelstrom aborted the run, for example because a node exited.",
+    "There is no results.edn. Maelstrom writes none if it aborts a run, for example because a node exited.",
   /** `text` is the `:interrupted` field of results.edn. */
   "run-interrupted": (p: { text: string }): string => `The run was ${p.text}, so there is no verdict.`,
   "report-covers-part": "This report covers what happened until then.",
