@@ -24,7 +24,8 @@ test("an acknowledged write survives the crash of any or all nodes, and every re
     },
   });
   for (const plan of plans) {
-    const options = `${plan.options} ${MODEL}`;
+    // The plan has its own final reads, which must be the last operations.
+    const options = `${plan.options} ${MODEL} --no-final-phase`;
     await simulate(server, { ...plan, workload: "txn-rw-register", options }, ({ operations }) => {
       const txns = operations.filter(({ f }) => f === "txn");
       const faultTimes = operations

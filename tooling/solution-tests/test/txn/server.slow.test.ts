@@ -26,14 +26,16 @@ test("after a partition, all nodes converge on the last write", async () => {
   const options = "--consistency-models read-committed";
   await simulate(server, { workload: "txn-rw-register", nodes: 3, script, options, seeds: 3 }, (run) => {
     const read = ["r", 1, 12];
-    expect(run.operations.slice(-2).map(({ response }) => response)).toEqual([[read], [read]]);
+    const reads = run.operations.filter(({ f }) => f === "txn").slice(3, 5);
+    expect(reads.map(({ response }) => response)).toEqual([[read], [read]]);
   });
 });
 
 test.each(["6b", "6c"] as const)("part %s stops resending on a slow network", async (part) => {
   const script = ["1s n0 txn [[:w 1 7]]", "9s n1 txn [[:r 1 nil]]"];
   const run = { workload: "txn-rw-register", nodes: 2, latency: 1_200, seeds: 1, script } as const;
-  await simulate(createServer({ part }), run, ({ messages }) => {
+  // The final phase would write more, and so send more.
+  await simulate(createServer({ part }), { ...run, options: "--no-final-phase" }, ({ messages }) => {
     expect(messages.filter(({ src, dest }) => src === "n0" && dest === "n1")).toHaveLength(3);
   });
 });
