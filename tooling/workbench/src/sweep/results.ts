@@ -1,5 +1,6 @@
 /** Classifies the runs of a sweep, and decides which of them are reported. */
 
+import { getTraits } from "@gossip-glomers/diagnostics";
 import { getStatus, type RunOutcome, readReportedMetrics, type Workload } from "@gossip-glomers/engine";
 import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
@@ -26,9 +27,12 @@ export function summarizePassedRun(outcome: RunOutcome, workload: Workload): Pas
   };
 }
 
-/** Whether the run is invalid only because too few operations succeeded. */
+/** Whether the run is not valid only because too few operations succeeded, which may leave nothing to check. */
 export function isMerelyUnavailable(outcome: RunOutcome): boolean {
-  return outcome.kind === "judged" && outcome.judged.valid === false && sweepFailureCause(outcome) === null;
+  if (outcome.kind === "crashed" || sweepFailureCause(outcome) !== null) return false;
+  const { valid, interrupted, findings } = outcome.judged;
+  if (valid !== "unknown") return !valid;
+  return interrupted === null && findings.some((finding) => getTraits(finding).absence === "read");
 }
 
 export class SweepResults {
@@ -38,7 +42,9 @@ export class SweepResults {
   /** The warnings of valid runs, by kind. */
   readonly warnings = new Map<string, SweepWarning>();
   readonly #maxFailures: number;
-  readonly #unavailableSeeds: number[] = [];
+  /** The seeds of the unavailable runs that are invalid. The others are unknown. */
+  readonly #invalidSeeds: number[] = [];
+  /** The first that is invalid, or else the first. */
   #firstUnavailable: CompletedRun | null = null;
 
   constructor(maxFailures: number) {
@@ -57,7 +63,10 @@ export class SweepResults {
     const cause = sweepFailureCause(outcome);
     if (outcome.kind === "judged" && isMerelyUnavailable(outcome)) {
       this.#firstUnavailable ??= run;
-      this.#unavailableSeeds.push(run.seed);
+      if (outcome.judged.valid === false) {
+        if (this.#invalidSeeds.length === 0) this.#firstUnavailable = run;
+        this.#invalidSeeds.push(run.seed);
+      }
       this.tally.add("unavailable", new Map(), outcome.judged.duration);
       return "discard";
     }
@@ -83,9 +92,10 @@ export class SweepResults {
 
   /**
    * Call this after the last run. Faults or bad luck can make a correct node unavailable, so such runs neither
-   * pass nor fail. But if no run was valid or failed differently, the node probably never works, and they fail.
+   * pass nor fail. But if no run was valid or failed differently, the node probably never works, and each
+   * run counts with its own verdict.
    *
-   * @returns null unless the runs fail. Otherwise, the first unavailable run and the other runs' seeds.
+   * @returns null if the runs stay unavailable. Otherwise, one of them and the seeds of the other invalid ones.
    */
   async settleUnavailableRuns(
     signal: AbortSignal,
@@ -93,8 +103,9 @@ export class SweepResults {
     const areExcused = this.tally.count("valid") > 0 || this.tally.failures > 0;
     if (areExcused || this.#firstUnavailable === null) return null;
     const first = await excuseRealIo(this.#firstUnavailable, { signal });
-    this.tally.countUnavailableAs(getStatus(first.outcome));
-    return { first, otherSeeds: this.#unavailableSeeds.slice(1) };
+    this.tally.countUnavailableAs(getStatus(first.outcome), this.#invalidSeeds.length);
+    this.tally.countUnavailableAs("unknown");
+    return { first, otherSeeds: this.#invalidSeeds.slice(1) };
   }
 
   #addWarnings(headlines: ReadonlyMap<string, string>, again: string): void {

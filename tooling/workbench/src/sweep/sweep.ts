@@ -157,7 +157,8 @@ export async function runSweep(
     const { otherSeeds } = unavailable;
     const first = await withSourceLines(unavailable.first, { signal: interruption.signal });
     const folder = storeRun(first, storage);
-    writeFailureRecord(folder, { ...describeFailure(first), seed: first.seed, unstoredSeeds: otherSeeds });
+    if (failureCause(first.outcome, false) !== null)
+      writeFailureRecord(folder, { ...describeFailure(first), seed: first.seed, unstoredSeeds: otherSeeds });
     print(first, folder);
   }
   output.print(sweepSummary(tally, performance.now() - start, output.colours));

@@ -73,7 +73,7 @@ test("runs that ended early are counted, with the option that runs them in full"
 
 test("valid runs in which an operation never succeeded are counted", () => {
   expect(serviceText(createTally(["unavailable", 0], ["unavailable", 0]), [])).toBe(
-    "In 2 unavailable runs, one type of operation never succeeded, which faults or bad luck can explain.",
+    "In 2 unavailable runs, too few operations succeeded, which faults or bad luck can explain.",
   );
 });
 

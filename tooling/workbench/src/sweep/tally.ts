@@ -25,7 +25,7 @@ import type { SettingRecord } from "./network-survival.ts";
 /** Ordered from best to worst. */
 const STATUSES: readonly Status[] = ["valid", "unknown", "invalid", "crashed"];
 
-/** An unavailable run is invalid only because too few operations succeeded. */
+/** An unavailable run is not valid only because too few operations succeeded. */
 export type SweepStatus = Status | "unavailable";
 
 export class Tally {
@@ -49,9 +49,9 @@ export class Tally {
     }
   }
 
-  countUnavailableAs(status: Status): void {
-    this.#counts.set(status, this.count(status) + this.count("unavailable"));
-    this.#counts.delete("unavailable");
+  countUnavailableAs(status: Status, runs: number = this.count("unavailable")): void {
+    this.#counts.set(status, this.count(status) + runs);
+    this.#counts.set("unavailable", this.count("unavailable") - runs);
   }
 
   addService(service: Service): void {
@@ -153,7 +153,7 @@ export function serviceText(tally: Tally, deadly: readonly SettingRecord[]): str
   const unavailable = tally.count("unavailable");
   if (unavailable > 0) {
     lines.push(
-      `In ${pluralize(unavailable, "unavailable run")}, one type of operation never succeeded, which faults or bad luck can explain.`,
+      `In ${pluralize(unavailable, "unavailable run")}, too few operations succeeded, which faults or bad luck can explain.`,
     );
   }
   return lines.join("\n");

@@ -32,7 +32,7 @@ import { verifyReport } from "../utils/verify-report.ts";
 import { faultyNodes } from "./faulty-nodes/index.mjs";
 
 const SEEDS = Array.from({ length: Number(process.env.CLAIM_SEEDS ?? 1) }, (_, index) => index + 1);
-const LOAD = "--node-count 3 --concurrency 2n --rate 20 --time-limit 4 --recovery 3";
+const LOAD = "--node-count 3 --concurrency 2n --rate 20 --time-limit 4 --recovery 3 --no-final-phase";
 const PARTITIONS = "--nemesis partition --nemesis-interval 1 --latency 100";
 
 const FAULTY_NODES = workloadNames.flatMap((workload) =>

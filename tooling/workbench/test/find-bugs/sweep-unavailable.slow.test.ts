@@ -1,0 +1,33 @@
+/** A run that leaves nothing to check neither passes nor fails a sweep. */
+import { expect, test } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { glomers } from "../utils/glomers.ts";
+import { createLibraryProject } from "../utils/simulate-projects.ts";
+
+const SET = `import { broadcast } from "@gossip-glomers/protocol";
+export function server(node) {
+  const messages = [];
+  node.serve(broadcast, {
+    topology() {},
+    broadcast: ({ message }) => void messages.push(message),
+    read: () => ({ messages }),
+  });
+}`;
+
+const SWEEP = "sweep -w broadcast --module set.js --node-counts 1 --faults none --time-limit 1 --seeds 8";
+
+async function sweep(rate: string) {
+  return glomers(createLibraryProject({ "set.js": SET }), ...SWEEP.split(" "), "--rate", rate);
+}
+
+test("a sweep passes if only some runs are empty, and does not count those as valid", async () => {
+  const { code, out } = await sweep("1");
+  expect(code).toBe(exitCode.valid);
+  expect(out).toMatch(/[1-7] valid, 0 invalid, 0 unknown, [1-7] unavailable/);
+});
+
+test("a sweep has no verdict if every run is empty", async () => {
+  const { code, out } = await sweep("0");
+  expect(code).toBe(exitCode.unknown);
+  expect(out).toContain("0 valid, 0 invalid, 8 unknown.");
+});
