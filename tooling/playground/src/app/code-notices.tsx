@@ -16,8 +16,8 @@ export function CodeNotices({ link, isLinkCode, isSavingRefused, onLeaveLink }: 
         <p class="notice problem" role="alert">
           <span>
             <b>The playground cannot save your work.</b> This browser’s storage is full or blocked. Your code
-            and its earlier versions last until you close or reload this tab. To keep your code, press{" "}
-            <b>Download project</b>.
+            and its earlier versions last until you close or reload this tab. <b>Download project</b> saves
+            only the code in the editor, so first restore the version that you want to keep.
           </span>
         </p>
       )}

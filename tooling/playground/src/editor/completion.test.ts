@@ -59,3 +59,10 @@ test("they are not offered for another variable", async () => {
 test("the API is offered within a handler", async () => {
   expect(await listOffers("node.serve(echo, { echo(request) { node.| } })")).toContain("rpc");
 });
+
+test.each(["const neighbours = []; // send to each neigh|", "/* node.| */", 'node.log("ec|")'])(
+  "in %s, nothing is offered",
+  async (code) => {
+    expect(await listOffers(code)).toEqual([]);
+  },
+);

@@ -3,7 +3,9 @@ import {
   type Completion,
   type CompletionContext,
   type CompletionResult,
+  type CompletionSource,
   completeAnyWord,
+  ifNotIn,
   snippetCompletion,
 } from "@codemirror/autocomplete";
 import type { WorkloadName } from "@gossip-glomers/protocol";
@@ -34,7 +36,10 @@ const REQUEST_TYPES: readonly ReferenceEntry[] = [...WORKLOADS].flatMap(([import
 
 const WORD = /^\w*$/;
 
-export function complete(context: CompletionContext): CompletionResult | Promise<CompletionResult> | null {
+/** In prose, Enter must start a new line, and not accept a completion. */
+export const complete: CompletionSource = ifNotIn(["LineComment", "BlockComment", "String"], completeCode);
+
+function completeCode(context: CompletionContext): CompletionResult | Promise<CompletionResult> | null {
   const fields = completeRequestField(context);
   if (fields !== null) return fields;
   const member = context.matchBefore(/(?:\bnode\.log|\w*)\.\w*/);
