@@ -2,6 +2,7 @@
 import type { Definition } from "../definition.ts";
 import { createInvalidArgumentError } from "../error/invalid-argument.ts";
 import type { Body } from "../message.ts";
+import { assertJson } from "../non-json.ts";
 import { InvalidReplyError } from "./invalid-reply.ts";
 
 // A payload must not contain these fields. `type` would override the request's type, and `msg_id` would
@@ -23,11 +24,18 @@ export function buildRequestBody(
   msgId?: number,
 ): Body {
   assertDefinition(definition);
-  const { type } = definition;
+  const { type, replyType } = definition;
+  // Only the type of such an object would be sent.
+  if (replyType === undefined && Object.keys(definition).length > 1) {
+    const message = `${type}: got a body in place of a definition; pass message("${type}"), then the payload`;
+    throw createInvalidArgumentError("definition", definition, message);
+  }
   if (!isPayload(payload)) {
     const message = `${type}: the payload must be an object, not ${describeValue(payload)}`;
     throw createInvalidArgumentError("payload", payload, message);
   }
+  // Spreading a Set or a promise would leave an empty body, in which the later check finds nothing.
+  if (payload.constructor !== Object) assertJson(type, payload);
   for (const field of msgId === undefined ? RESERVED_IN_SEND : RESERVED_IN_RPC) {
     if (Object.hasOwn(payload, field)) {
       throw new TypeError(`${type}: a payload must not have the reserved field ${field}; rename it`);
