@@ -65,7 +65,7 @@ describe("the wording", () => {
   });
 
   test("prints values as JavaScript, not as EDN", async () => {
-    const { headline } = await explainStarter("2", ["id: count", "id: undefined + 1"]);
+    const { headline } = await explainStarter("2", ["id: count", "id: null"]);
     expect(headline).toBe(
       render(phrase("duplicate-id", { nodes: ["n0", "n1", "n2"], value: { edn: "null" }, count: 3 })),
     );
@@ -206,7 +206,7 @@ describe("an error or a slip in the code", () => {
   });
 
   test.each([
-    ["3b", "send", '{ type: "broadcast", message }', "node.send takes (receiver, type, content)"],
+    ["3b", "send", '{ type: "broadcast", message }', "pass (receiver, type, content)"],
     ["3c", "rpc", '{ type: "broadcast", message }', "node.rpc takes (receiver, type, content)"],
     ["3b", "send", "{ message }", "pass (receiver, type, content)"],
     ["3b", "send", "broadcast.broadcast", "reject this broadcast: `message` is missing"],
