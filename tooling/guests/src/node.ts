@@ -52,3 +52,4 @@ export { GuestPool, type PoolOptions, takeServerWorker } from "./worker/guest-po
 export { GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";
 export { readGuestLimits } from "./worker/limits.ts";
 export { digestRun, type RecordingRequest } from "./worker/record-run.ts";
+export { type CopyProject, getUserDirectory, returnToUserDirectory } from "./worker/scratch-directory.ts";

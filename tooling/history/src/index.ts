@@ -84,6 +84,7 @@ export {
 export {
   classifyNemesisOperation,
   type Grudge,
+  hasUnsimulatedPowerLoss,
   type ImpairmentEffect,
   type InjectedKind,
   isLinkFaultList,

@@ -31,7 +31,12 @@ import { render } from "../wording/render.ts";
 import { explainDisagreement } from "./disagreement.ts";
 import { explainMalformedOperation, explainVerdict } from "./explain.ts";
 import { explainReplies } from "./explain-replies.ts";
-import { explainUnfiredFaults, explainUnfiredKinds, type UnfiredFault } from "./unfired-faults.ts";
+import {
+  explainMissedPowerLoss,
+  explainUnfiredFaults,
+  explainUnfiredKinds,
+  type UnfiredFault,
+} from "./unfired-faults.ts";
 
 export interface Results {
   readonly valid: Validity;
@@ -55,6 +60,8 @@ interface DiagnoseOptions extends CheckOptions {
   readonly unfiredFaults?: readonly UnfiredFault[];
   /** The kinds of random fault that never fired. */
   readonly unfiredKinds?: readonly string[];
+  /** Whether a power loss could not be simulated. */
+  readonly missesPowerLoss?: boolean;
 }
 
 /** Explains a verdict. It never changes the verdict's validity. */
@@ -94,6 +101,7 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     ...(hasMaelstromVerdict
       ? explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat))
       : []),
+    ...(options.missesPowerLoss === true ? [explainMissedPowerLoss()] : []),
     ...explainSafely(run, () => explainUnfiredFaults(run, options.unfiredFaults ?? [])),
     ...explainUnfiredKinds(options.unfiredKinds ?? []),
     // Put the uncaught-error warning last, so that it tops the report only if there are no other findings.

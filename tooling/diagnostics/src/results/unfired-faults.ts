@@ -32,6 +32,14 @@ export function explainUnfiredKinds(kinds: readonly string[]): readonly Finding[
   ];
 }
 
+export function explainMissedPowerLoss(): Finding {
+  const story = {
+    headline: phrase("power-loss-unsimulated"),
+    because: [phrase("advice-power-loss-needs-disk")],
+  };
+  return plainFinding("unfired-fault", "warning", story);
+}
+
 function explainLine(run: Run, { verb, targets, point }: UnfiredFault): readonly Phrase[] {
   if (verb === "cut") return [phrase("advice-cut-needs-link")];
   if (verb === "lose" || verb === "repeat" || verb === "delay") return [phrase("advice-fault-needs-message")];

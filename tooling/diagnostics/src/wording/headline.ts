@@ -112,6 +112,7 @@ export type HeadlineId =
   | "own-record-polled"
   | "partitions-without-effect"
   | "phantom-element"
+  | "power-loss-unsimulated"
   | "queue-element-lost"
   | "queue-element-unexpected"
   | "queue-elements-undrained"

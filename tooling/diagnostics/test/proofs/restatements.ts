@@ -53,6 +53,8 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   // The result of the engine's comparison of a script with its trace, which has tests of its own
   "random-faults-unfired",
   "scripted-faults-unfired",
+  // A property of the host, which the nemesis records
+  "power-loss-unsimulated",
   // The result of another run, which the workbench's `verify-experiments.ts` repeats
   "races-without-faults",
   // The behaviour of Maelstrom or Elle, in any run

@@ -146,6 +146,7 @@ interface Promised {
   "own-record-polled": { key: string; value: string | Value };
   "partitions-without-effect": { messages: number; partitions: number };
   "phantom-element": { node: string; key: string; value: string };
+  "power-loss-unsimulated": None;
   "queue-element-lost": { value: string };
   "queue-element-unexpected": { value: string; reason: string };
   "queue-elements-undrained": { count: number };

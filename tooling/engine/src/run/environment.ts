@@ -31,7 +31,10 @@ export interface EnvironmentOptions {
 
 export type CreateEnvironment = (options: EnvironmentOptions) => Environment;
 
-type HostHooks = Pick<InProcessHostOptions, "guard" | "createLocator" | "locateError" | "onUncaughtError">;
+type HostHooks = Pick<
+  InProcessHostOptions,
+  "guard" | "createLocator" | "locateError" | "onUncaughtError" | "hasRealFiles"
+>;
 
 /** Runs nodes in this thread, in virtual time. */
 export function inVirtualTime(server: Server | ServerModule, hooks: HostHooks = {}): CreateEnvironment {

@@ -7,6 +7,7 @@ import { diagnose, type Finding, phrase, plainFinding } from "@gossip-glomers/di
 import {
   type DatumRecord,
   hasFaults,
+  hasUnsimulatedPowerLoss,
   keyword,
   type Operation,
   type Run,
@@ -75,9 +76,10 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
   const unfiredKinds = isComplete && checks.hasDrawnFaults !== true ? listUnfiredKinds(run, header) : [];
   // A correct node may have nothing to send on a link, so a fault that met no message only gets a warning.
   const unfiredLines = unfiredFaults.filter(({ wasLinkIdle }) => !wasLinkIdle).map(({ line }) => line);
+  const missesPowerLoss = header !== undefined && hasUnsimulatedPowerLoss(run);
   const verdict = runCheckers(run, workload, {
     ...options,
-    unfired: [...unfiredLines, ...unfiredKinds],
+    unfired: [...unfiredLines, ...unfiredKinds, ...(missesPowerLoss ? ["power-loss"] : [])],
   });
   const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
   const explained = diagnose(withReplies(run, workload), verdict, {
@@ -85,6 +87,7 @@ export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumst
     isUnknownToMaelstrom,
     unfiredFaults,
     unfiredKinds,
+    missesPowerLoss,
   });
   const suspension = describeSuspension(run.machineLoad);
   if (suspension !== null && !hasNodeExited(run) && !explained.findings.some(isWrongAnswer)) {

@@ -2,7 +2,7 @@ import type { CreateEnvironment } from "@gossip-glomers/engine";
 import { VirtualClock } from "@gossip-glomers/simulator";
 import type { CreateGuest } from "./guest.ts";
 import { GuestHost } from "./guest-host.ts";
-import type { IsMachineFolder } from "./memory-disk.ts";
+import type { MachineView } from "./machine-view.ts";
 
 /**
  * Runs each node as a whole program, in this thread and in virtual time.
@@ -11,13 +11,13 @@ import type { IsMachineFolder } from "./memory-disk.ts";
 export function asGuests(
   createGuest: CreateGuest,
   onStep: (node: string) => void = () => {},
-  isMachineFolder?: IsMachineFolder,
+  machineView?: MachineView,
 ): (...args: Parameters<CreateEnvironment>) => { readonly clock: VirtualClock; readonly host: GuestHost } {
   return ({ random, startDate, muteOnFault, beforeTimePasses }) => {
     const clock = new VirtualClock(beforeTimePasses);
     return {
       clock,
-      host: new GuestHost({ clock, random, startDate, muteOnFault, createGuest, onStep, isMachineFolder }),
+      host: new GuestHost({ clock, random, startDate, muteOnFault, createGuest, onStep, machineView }),
     };
   };
 }

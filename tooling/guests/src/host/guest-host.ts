@@ -43,7 +43,8 @@ import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./gu
 import { GuestLog } from "./guest-log.ts";
 import { GuestOutput, MAX_LINE_LENGTH, OutputQuota } from "./guest-output.ts";
 import { findWidestReach, type IoReach } from "./io-reach.ts";
-import { type IsMachineFolder, MemoryDisk } from "./memory-disk.ts";
+import type { MachineView } from "./machine-view.ts";
+import { MemoryDisk } from "./memory-disk.ts";
 import { type DiskWatcher, ProcessFiles } from "./process-files.ts";
 import { StdinPipe } from "./stdin-pipe.ts";
 
@@ -63,7 +64,7 @@ export interface GuestHostOptions {
   readonly createGuest: CreateGuest;
   /** Called before each step, in which a node runs until it blocks. Lets a watchdog identify a stuck node. */
   readonly onStep?: (node: string) => void;
-  readonly isMachineFolder?: IsMachineFolder | undefined;
+  readonly machineView?: MachineView | undefined;
 }
 
 /** The state that all nodes of a run share. */
@@ -157,8 +158,7 @@ export class GuestHost implements Host {
   #getDisk(node: string): MemoryDisk {
     const { clock, wallClocks } = this.#machine;
     const readClockMs = (): number => toUnixMs(wallClocks.read(node, clock.now()));
-    const disk =
-      this.#disks.get(node) ?? new MemoryDisk(readClockMs, undefined, this.#options.isMachineFolder);
+    const disk = this.#disks.get(node) ?? new MemoryDisk(readClockMs, undefined, this.#options.machineView);
     this.#disks.set(node, disk);
     return disk;
   }

@@ -7,6 +7,8 @@ export interface FileInode {
   /** The content is the first `size` bytes. The rest is zero, and lets appends run in amortized O(1). */
   buffer: Uint8Array;
   size: number;
+  /** The path of a real file that holds the content instead of `buffer`, until the node first changes it. */
+  original?: string | undefined;
   /** The file's space is freed when it has neither a name nor an open descriptor. */
   linkCount: number;
   openCount: number;
@@ -19,11 +21,12 @@ export interface DirectoryInode {
   readonly id: number;
   modifiedAtMs: number;
   readonly entries: Map<string, Inode>;
-  /**
-   * Set if this directory mirrors a real folder. Lists the names already looked up on the real disk. We never
-   * repeat a lookup, because a folder that the node removed would reappear.
-   */
-  readonly namesLookedUp?: Set<string>;
+  /** Set if this directory mirrors a real folder. */
+  readonly original?: {
+    readonly path: string;
+    /** We never repeat a lookup on the real disk, because an entry that the node removed would reappear. */
+    readonly namesLookedUp: Set<string>;
+  };
 }
 
 export type Inode = FileInode | DirectoryInode;

@@ -6,13 +6,14 @@
  * `ProcessFiles`. Timestamps come from the run's clock, so they are reproducible from the seed. The in-memory
  * file systems on npm use the real clock instead.
  *
- * When the node first accesses a real folder, this disk creates an empty copy. A program can therefore log to
- * /var/tmp without touching the real disk.
+ * The disk is an overlay on a `MachineView`. A real file or folder appears when the node first looks it up, and
+ * changes go to a copy in memory. A program can therefore log to /var/tmp without touching the real disk.
  */
 import type { LostWrite, SavedFile } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
 import type { DirectoryInode, FileInode, Inode } from "./inodes.ts";
 import type { IoReach } from "./io-reach.ts";
+import { type MachineView, NO_MACHINE } from "./machine-view.ts";
 import { type DirectoryChange, listInodes, loseUnsynced } from "./power-loss.ts";
 
 /** The directory that GLOMERS_DATA_DIR names. It is also the working directory. */
@@ -52,9 +53,6 @@ export class DiskError extends Error {
   }
 }
 
-/** Whether the real machine has a folder at this absolute path. */
-export type IsMachineFolder = (path: string) => boolean;
-
 /** A name in a directory. */
 export interface Place {
   readonly parent: DirectoryInode;
@@ -74,7 +72,7 @@ export class MemoryDisk {
   #unsyncedBytes = 0;
   readonly #readClockMs: () => number;
   readonly #capacityBytes: number;
-  readonly #isMachineFolder: IsMachineFolder;
+  readonly #machine: MachineView;
   #usedBytes = 0;
   #reach: IoReach = "none";
   #nextInodeId = 1;
@@ -83,14 +81,14 @@ export class MemoryDisk {
   constructor(
     readClockMs: () => number,
     capacityBytes: number = DEFAULT_CAPACITY_BYTES,
-    isMachineFolder: IsMachineFolder = () => false,
+    machine: MachineView = NO_MACHINE,
   ) {
     this.#readClockMs = readClockMs;
     this.#capacityBytes = capacityBytes;
-    this.#isMachineFolder = isMachineFolder;
-    this.#root = this.#allocateMachineFolder();
+    this.#machine = machine;
+    this.#root = this.#allocateMachineFolder("");
     this.#root.entries.set(DATA_DIRECTORY.slice(1), this.#allocateDirectory());
-    this.#root.entries.set("tmp", this.#allocateMachineFolder());
+    this.#root.entries.set("tmp", this.#allocateMachineFolder("/tmp"));
   }
 
   get root(): DirectoryInode {
@@ -102,9 +100,9 @@ export class MemoryDisk {
     return this.#reach;
   }
 
-  /** Notes that the node has used a real file, and not this disk. */
-  noteMachineUse(): void {
-    this.#reach = "machine";
+  /** See `MachineView.canonicalize`. */
+  canonicalize(names: readonly string[]): readonly string[] {
+    return this.#machine.canonicalize(names);
   }
 
   /**
@@ -119,19 +117,29 @@ export class MemoryDisk {
     }
   }
 
-  /**
-   * Looks up an entry. The first lookup of a real folder creates an empty copy on this disk. The copy
-   * bypasses the change log, so it survives a power loss.
-   */
   lookUp({ parent, name, path }: Place): Inode | undefined {
     if (!`${path}/`.startsWith(`${DATA_DIRECTORY}/`)) this.#reach = "machine";
     else if (this.#reach === "none") this.#reach = "own";
-    if (parent.namesLookedUp?.has(name) === false) {
-      parent.namesLookedUp.add(name);
-      const isNew = !parent.entries.has(name) && this.#isMachineFolder(path);
-      if (isNew) parent.entries.set(name, this.#allocateMachineFolder());
-    }
+    this.#revealEntry(parent, name);
     return parent.entries.get(name);
+  }
+
+  list(directory: DirectoryInode): string[] {
+    const { original } = directory;
+    const realNames = original === undefined ? [] : this.#machine.list(`${original.path}/`);
+    for (const name of realNames) this.#revealEntry(directory, name);
+    return [...directory.entries.keys()];
+  }
+
+  /** Adds a real entry on its first lookup. It bypasses the change log, so it survives a power loss. */
+  #revealEntry({ original, entries }: DirectoryInode, name: string): void {
+    if (original === undefined || original.namesLookedUp.has(name)) return;
+    original.namesLookedUp.add(name);
+    const path = `${original.path}/${name}`;
+    const real = entries.has(name) ? undefined : this.#machine.stat(path);
+    if (real?.kind === "directory") entries.set(name, this.#allocateMachineFolder(path));
+    if (real?.kind === "file")
+      entries.set(name, { ...this.#allocateFile(), size: real.size, original: path });
   }
 
   createDirectory(place: Place): void {
@@ -139,17 +147,7 @@ export class MemoryDisk {
   }
 
   createFile(place: Place): FileInode {
-    this.#reserve(INODE_BYTES);
-    const file: FileInode = {
-      kind: "file",
-      id: this.#nextInodeId++,
-      modifiedAtMs: this.#readClockMs(),
-      buffer: new Uint8Array(0),
-      size: 0,
-      linkCount: 1,
-      openCount: 0,
-      unsynced: [],
-    };
+    const file = this.#allocateFile();
     this.#setEntries(place.path, [[place, file]]);
     return file;
   }
@@ -180,8 +178,17 @@ export class MemoryDisk {
     this.#freeIfUnused(file);
   }
 
+  /** Reads until `target` is full or the file ends. Returns the number of bytes read. */
+  read(file: FileInode, target: Uint8Array, position: number): number {
+    if (file.original !== undefined) return this.#machine.read(file.original, target, position);
+    const bytes = file.buffer.subarray(position, Math.min(file.size, position + target.length));
+    target.set(bytes);
+    return bytes.length;
+  }
+
   write(file: FileInode, bytes: Uint8Array, position: number): void {
     if (bytes.length === 0) return;
+    this.#copyOriginal(file, file.size);
     const end = position + bytes.length;
     const oldSize = file.size;
     const oldBytes = file.buffer.slice(position, Math.min(end, oldSize));
@@ -192,12 +199,24 @@ export class MemoryDisk {
   }
 
   truncate(file: FileInode, size: number): void {
+    // So large a change is written back at once, so nothing needs the bytes that it removes.
+    this.#copyOriginal(file, file.size - size > MAX_UNSYNCED_BYTES ? size : file.size);
     const oldSize = file.size;
     const oldBytes = file.buffer.slice(size, oldSize);
     this.#resize(file, size);
     if (size === oldSize) return;
     file.unsynced.push({ position: size, length: 0, oldSize, oldBytes });
     this.#countUnsynced(oldBytes.length);
+  }
+
+  /** Replaces the reference to a real file with a copy of its first `size` bytes. */
+  #copyOriginal(file: FileInode, size: number): void {
+    if (file.original === undefined) return;
+    this.#reserve(size);
+    file.buffer = new Uint8Array(size);
+    this.read(file, file.buffer, 0);
+    file.size = size;
+    file.original = undefined;
   }
 
   /**
@@ -234,7 +253,7 @@ export class MemoryDisk {
 
   /** Returns a deep copy of the disk, including unsynced changes. The copy has no open files. */
   clone(): MemoryDisk {
-    const copy = new MemoryDisk(this.#readClockMs, this.#capacityBytes, this.#isMachineFolder);
+    const copy = new MemoryDisk(this.#readClockMs, this.#capacityBytes, this.#machine);
     // Clone both together, so that the log refers to the copied inodes.
     const { root, entries } = structuredClone({ root: this.#root, entries: this.#unsyncedEntries });
     copy.#root = root;
@@ -269,7 +288,7 @@ export class MemoryDisk {
   }
 
   #freeIfUnused(file: FileInode): void {
-    if (file.linkCount === 0 && file.openCount === 0) this.#usedBytes -= INODE_BYTES + file.size;
+    if (file.linkCount === 0 && file.openCount === 0) this.#usedBytes -= INODE_BYTES + countStoredBytes(file);
   }
 
   #countUnsynced(retainedBytes: number): void {
@@ -293,7 +312,7 @@ export class MemoryDisk {
       counted.add(inode);
       inode.linkCount = 1;
       inode.openCount = 0;
-      this.#usedBytes += inode.size;
+      this.#usedBytes += countStoredBytes(inode);
     }
   }
 
@@ -317,14 +336,28 @@ export class MemoryDisk {
     return directory?.kind === "directory" ? copyFiles(directory, "") : [];
   }
 
+  #allocateFile(): FileInode {
+    this.#reserve(INODE_BYTES);
+    return {
+      kind: "file",
+      id: this.#nextInodeId++,
+      modifiedAtMs: this.#readClockMs(),
+      buffer: new Uint8Array(0),
+      size: 0,
+      linkCount: 1,
+      openCount: 0,
+      unsynced: [],
+    };
+  }
+
   #allocateDirectory(): DirectoryInode {
     this.#reserve(INODE_BYTES);
     const id = this.#nextInodeId++;
     return { kind: "directory", id, modifiedAtMs: this.#readClockMs(), entries: new Map() };
   }
 
-  #allocateMachineFolder(): DirectoryInode {
-    return { ...this.#allocateDirectory(), namesLookedUp: new Set() };
+  #allocateMachineFolder(path: string): DirectoryInode {
+    return { ...this.#allocateDirectory(), original: { path, namesLookedUp: new Set() } };
   }
 
   #reserve(bytes: number): void {
@@ -333,9 +366,15 @@ export class MemoryDisk {
   }
 }
 
+function countStoredBytes({ original, size }: FileInode): number {
+  return original === undefined ? size : 0;
+}
+
+/** Skips a real file that the node only moved here. It belongs to the user, and is no result of the run. */
 function copyFiles(directory: DirectoryInode, prefix: string): SavedFile[] {
   return [...directory.entries].flatMap(([name, inode]) => {
     if (inode.kind === "directory") return copyFiles(inode, `${prefix}${name}/`);
+    if (inode.original !== undefined) return [];
     return [{ path: `${prefix}${name}`, content: inode.buffer.slice(0, inode.size) }];
   });
 }

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { showEmptyFolders } from "./machine-view.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 import { type OpenFlags, ProcessFiles } from "./process-files.ts";
 
@@ -26,7 +27,7 @@ test("a folder of the machine is there when it is named, and stays away once it 
     new MemoryDisk(
       () => 0,
       undefined,
-      (path) => /^\/(data|var)(\/logs)?$/.test(path),
+      showEmptyFolders((path) => /^\/(data|var)(\/logs)?$/.test(path)),
     ),
   );
   writeText(files, "/var/logs/a", "entry");

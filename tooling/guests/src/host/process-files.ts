@@ -86,11 +86,6 @@ export class ProcessFiles {
     this.#workingDirectory = absolutePath;
   }
 
-  /** See `MemoryDisk.noteMachineUse`. */
-  noteMachineUse(): void {
-    this.#disk.noteMachineUse();
-  }
-
   chdir(path: string): void {
     this.#findDirectory(path);
     this.#workingDirectory = this.resolve(path);
@@ -146,10 +141,9 @@ export class ProcessFiles {
     if (!openFile.flags.read) throw new DiskError("EBADF");
     const file = requireFile(openFile.inode);
     const start = requireOffset(position ?? openFile.offset);
-    const bytes = file.buffer.subarray(start, Math.min(file.size, start + target.length));
-    target.set(bytes);
-    if (position === null) openFile.offset += bytes.length;
-    return bytes.length;
+    const count = this.#disk.read(file, target, start);
+    if (position === null) openFile.offset += count;
+    return count;
   }
 
   /** @param position - null writes at the descriptor's offset, and advances it */
@@ -214,7 +208,7 @@ export class ProcessFiles {
 
   /** Returns the names in sorted order. */
   readdir(path: string): string[] {
-    return [...this.#findDirectory(path).entries.keys()].sort();
+    return this.#disk.list(this.#findDirectory(path)).sort();
   }
 
   /** Creates a hard link. */
@@ -271,7 +265,7 @@ export class ProcessFiles {
   #findRemovableDirectory(path: string): DirectoryInode {
     const directory = this.#findDirectory(path);
     if (directory === this.#disk.root) throw new DiskError("EINVAL", path);
-    if (directory.entries.size > 0) throw new DiskError("ENOTEMPTY", path);
+    if (this.#disk.list(directory).length > 0) throw new DiskError("ENOTEMPTY", path);
     return directory;
   }
 
@@ -301,7 +295,7 @@ export class ProcessFiles {
     const { root } = this.#disk;
     let entry: Entry = { parent: root, name: "", path: "", inode: root };
     const ancestors: Entry[] = [];
-    for (const name of this.#split(path)) {
+    for (const name of this.#disk.canonicalize(this.#split(path))) {
       const parent = entry.inode;
       if (parent === undefined) throw new DiskError("ENOENT", path);
       if (parent.kind !== "directory") throw new DiskError("ENOTDIR", path);

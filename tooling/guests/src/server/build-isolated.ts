@@ -2,8 +2,8 @@
  * Wraps a `server` module into a standalone program, so that each node has its own globals and packages. The
  * entry point is the same launcher that starts the server as a process.
  *
- * Unlike a plain program, a server can access the CLI's environment variables and real files. This matches
- * its behaviour when all nodes share one realm.
+ * Unlike a plain program, a server can read the CLI's environment variables and the machine's files
+ * (real-files.ts).
  */
 import { realpathSync } from "node:fs";
 import { posix, sep } from "node:path";

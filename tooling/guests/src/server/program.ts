@@ -35,6 +35,11 @@ export interface PackageImport {
   readonly names: readonly string[] | null;
 }
 
+/** Only a module that could tell that it shares its realm can reach `process.env` or a file. */
+export function hasRealModules({ uses }: ServerProgram): boolean {
+  return uses.revealing !== undefined;
+}
+
 /** Uses Node.js's wording, so that `adviseOnImport` recognises it. */
 export function describeMissingExport(specifier: string, name: string): string {
   return `The requested module '${specifier}' does not provide an export named '${name}'`;

@@ -3,7 +3,9 @@ import { getOrAdd, type SourceFile } from "@gossip-glomers/history";
 import { readImportedSource } from "../files.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import { realTimers } from "../real-timers.ts";
+import { hasRealModules } from "../server/program.ts";
 import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
+import { type CopyProject, type Turn, withScratchDirectory } from "./scratch-directory.ts";
 import type { JobResult, JobService, TestCase } from "./worker-protocol.ts";
 
 /** How long to keep an idle worker. Reusing it saves compiling and optimizing the code again. */
@@ -17,6 +19,8 @@ export interface PoolOptions extends WorkerOptions {
   readonly sharesWorkers?: boolean;
   /** Called once per job. */
   readonly createService?: (() => JobService) | undefined;
+  /** Fills the working directory of a server with real modules. By default, that directory is empty. */
+  readonly copyProject?: CopyProject;
 }
 
 class IdleWorkers {
@@ -66,12 +70,18 @@ const sharedWorkers = new Map<string, IdleWorkers>();
 
 function selectIdleWorkers(options: PoolOptions): IdleWorkers {
   const { program, directory, limits, sharesWorkers = false } = options;
+  // These workers are ended when the process leaves its scratch folder, so no other pool may use them.
+  if (needsScratchDirectory(program)) return new IdleWorkers();
   if (sharesWorkers) {
     // A worker copies the environment when it starts, and a test may have changed it since.
     const key = JSON.stringify([program.language, directory, limits, program.env, process.env]);
     return getOrAdd(sharedWorkers, key, () => new IdleWorkers());
   }
   return program.language === "server" ? getServerWorkers(options, program.env) : new IdleWorkers();
+}
+
+function needsScratchDirectory(program: GuestProgram): boolean {
+  return program.language === "server" && hasRealModules(program);
 }
 
 /**
@@ -81,6 +91,7 @@ function selectIdleWorkers(options: PoolOptions): IdleWorkers {
 export class GuestPool {
   readonly #options: PoolOptions;
   readonly #idle: IdleWorkers;
+  readonly #copyProject: CopyProject;
 
   /**
    * @param firstWorker - a worker that the caller started early, in parallel with the build
@@ -89,15 +100,14 @@ export class GuestPool {
    */
   static async create(options: PoolOptions, firstWorker?: GuestWorker): Promise<GuestPool> {
     const pool = new GuestPool(options);
-    const worker = firstWorker ?? pool.#takeWorker();
-    await worker.load(options.program, options.directory);
-    pool.#idle.add(worker);
+    await pool.#withWorker(async () => {}, firstWorker);
     return pool;
   }
 
   private constructor(options: PoolOptions) {
     this.#options = options;
     this.#idle = selectIdleWorkers(options);
+    this.#copyProject = options.copyProject ?? (async (root) => root);
   }
 
   get program(): GuestProgram {
@@ -122,16 +132,34 @@ export class GuestPool {
     listener: JobListener<Note>,
     signal?: AbortSignal,
   ): Promise<JobResult<Summary>> {
-    const worker = this.#takeWorker();
-    await worker.load(this.program, this.#options.directory);
-    const result = await worker.perform<Note, Summary>(
-      job,
-      listener,
-      signal,
-      this.#options.createService?.(),
+    return this.#withWorker((worker) =>
+      worker.perform<Note, Summary>(job, listener, signal, this.#options.createService?.()),
     );
-    if (!worker.hasEnded) this.#idle.add(worker);
-    return result;
+  }
+
+  /** Calls `run`, which loads and runs the program in this thread, in the working directory that it needs. */
+  withoutWorker<Result>(run: (dataDirectory?: string) => Promise<Result>): Promise<Result> {
+    if (!needsScratchDirectory(this.program)) return run();
+    return withScratchDirectory(this.#copyProject, (turn) => {
+      const dataDirectory = turn.enterForLoad();
+      turn.enterForRun();
+      return run(dataDirectory);
+    });
+  }
+
+  /** Calls `use` with a worker that has loaded the program. */
+  #withWorker<Result>(use: (worker: GuestWorker) => Promise<Result>, given?: GuestWorker): Promise<Result> {
+    const { program, directory } = this.#options;
+    const work = async (turn?: Turn): Promise<Result> => {
+      const worker = given ?? this.#takeWorker();
+      turn?.adopt(worker);
+      if (worker.program !== program) await worker.load(program, directory, turn?.enterForLoad());
+      turn?.enterForRun();
+      const result = await use(worker);
+      if (!worker.hasEnded) this.#idle.add(worker);
+      return result;
+    };
+    return needsScratchDirectory(program) ? withScratchDirectory(this.#copyProject, work) : work();
   }
 
   #takeWorker(): GuestWorker {

@@ -123,10 +123,10 @@ export class GuestWorker {
    * @throws {NeedsIsolation} if it cannot be evaluated twice
    * @throws {Error} if it exits or exceeds a limit
    */
-  async load(program: GuestProgram, directory: string): Promise<void> {
+  async load(program: GuestProgram, directory: string, dataDirectory?: string): Promise<void> {
     if (program === this.#program) return;
     this.#program = program;
-    this.#send({ kind: "load", program, directory });
+    this.#send({ kind: "load", program, directory, dataDirectory });
     if (program.language !== "server") return;
     // Buffer the module's output, and print it only if loading fails. After a successful load, each node
     // prints the same output anyway.
@@ -159,6 +159,12 @@ export class GuestWorker {
   end(): void {
     this.#hasEnded = true;
     void this.#thread.terminate();
+  }
+
+  /** Also waits for the I/O that the worker has started. */
+  async endAndWait(): Promise<void> {
+    this.#hasEnded = true;
+    await this.#thread.terminate();
   }
 
   /** If a guest exceeds a limit, this ends the worker, and the result is a crashed run. */

@@ -18,13 +18,14 @@ const idleListeners = new Map<string, readonly ((...args: unknown[]) => void)[]>
 export async function runInThisThread(
   program: GuestProgram,
   config: Omit<RunConfig, "environment"> & { readonly omitsSourceLines?: boolean },
+  dataDirectory?: string,
 ): Promise<{ readonly outcome: RunOutcome } & Required<Pick<RunEnd, "files" | "ioReach">>> {
   const { prepareStackTrace, stackTraceLimit } = Error;
   Error.stackTraceLimit = STACK_TRACE_LIMIT;
   swapErrorListeners();
   const restoreSignalListeners = suspendSignalListeners();
   try {
-    const { prepareRun } = await loadProgram(program);
+    const { prepareRun } = await loadProgram(program, dataDirectory);
     let stepCount = 0;
     const nodes = prepareRun(config.options, config.omitsSourceLines)(() => (stepCount += 1));
     const { environment } = nodes;

@@ -47,9 +47,14 @@ export type TestCase = Pick<RunConfig, "options" | "seed">;
 export type Request<Job = TestCase> =
   /**
    * Loads a program. If the program is a server, the worker replies with `result` or `failed`. Workload file
-   * paths are relative to `directory`.
+   * paths are relative to `directory`. A server with real modules gets `dataDirectory` while it loads.
    */
-  | { readonly kind: "load"; readonly program: GuestProgram; readonly directory: string }
+  | {
+      readonly kind: "load";
+      readonly program: GuestProgram;
+      readonly directory: string;
+      readonly dataDirectory?: string | undefined;
+    }
   | { readonly kind: "job"; readonly job: Job; readonly hasService: boolean }
   | { readonly kind: "abort"; readonly reason: string };
 

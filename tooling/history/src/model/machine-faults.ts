@@ -41,7 +41,7 @@ export type LostWrite =
 export type Crash = {
   /** Null if the process was idle when it was killed. */
   readonly point: CrashPoint | null;
-  /** Null unless the machine lost power. */
+  /** Null unless the machine lost power. A power loss that could not be simulated also has null. */
   readonly lost: readonly LostWrite[] | null;
 };
 

@@ -87,6 +87,14 @@ export type NemesisEffect =
   /** `nodes` is null for a network fault. */
   | { readonly phase: "stop"; readonly kind: InjectedKind; readonly nodes: readonly string[] | null };
 
+/** Whether a power loss only killed a node, because the node had real files. */
+export function hasUnsimulatedPowerLoss(run: Run): boolean {
+  return listNemesisEffects(run).some((effect) => {
+    if (effect.phase !== "start" || effect.injection.kind !== "power-loss") return false;
+    return [...effect.injection.crashes.values()].some(({ lost }) => lost === null);
+  });
+}
+
 export function listNemesisEffects({ history }: Run): readonly (NemesisAct & NemesisEffect)[] {
   const effects: (NemesisAct & NemesisEffect)[] = [];
   let invocation: Operation | undefined;

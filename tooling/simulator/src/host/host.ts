@@ -71,6 +71,8 @@ export interface Host {
   start(node: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode>;
   /** Makes the disk of a killed node lose writes that were not synced. Absent if the host has no such disks. */
   losePower?(node: string): readonly LostWrite[];
+  /** Whether the nodes can write files that are beyond the reach of a simulated power loss. */
+  readonly hasRealFiles?: boolean;
   /** Skews a node's wall clock from now on, also across restarts. Null corrects it. Absent in real time. */
   skewClock?(node: string, skew: ClockSkew | null): void;
 }

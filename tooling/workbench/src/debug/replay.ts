@@ -3,6 +3,7 @@ import type { Nanoseconds, TraceEvent } from "@gossip-glomers/history";
 import { type HostedNode, Random, SimulatedNetwork } from "@gossip-glomers/simulator";
 import { ProcessHost, RunFolders, WallClock } from "@gossip-glomers/simulator/node";
 import { type Executable, toHostOptions } from "../program/executable.ts";
+import { enterScratchFolders } from "../program/scratch-folders.ts";
 import { MockPeers } from "./mock-peers.ts";
 import { type Input, type TranscriptLine, toOutput } from "./transcript.ts";
 
@@ -83,7 +84,7 @@ export async function replay(
   const folders = new RunFolders();
   const host = new ProcessHost({
     clock,
-    ...toHostOptions(executable),
+    ...toHostOptions(await enterScratchFolders(executable, folders)),
     folders,
   });
   const node = await host.start(name, network, {

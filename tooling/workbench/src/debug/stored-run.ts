@@ -17,6 +17,7 @@ import { splitAtTerminator } from "../cli/argv.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import type { Executable } from "../program/executable.ts";
+import { inProjectCopy } from "../program/project-copy.ts";
 import { resolveExecutable } from "../program/resolve-executable.ts";
 import { detectLanguage } from "../program/runtimes/detect.ts";
 import { shortenReplayCommand } from "../shrink/script-file.ts";
@@ -56,7 +57,11 @@ export async function resolveReplayedProgram(
   const file = bin ?? findProcess(testArguments, directory);
   const assignments = testArguments.filter((_, index) => testArguments[index - 1] === "--env");
   const env = Object.fromEntries(assignments.map(parseVariable));
-  if (file !== null) return resolveExecutable({ file, args: programArguments, env }, directory);
+  if (file !== null) {
+    const subject = { kind: "bin", file, args: programArguments, env } as const;
+    const executable = await resolveExecutable(subject, directory);
+    return inProjectCopy(executable, { subject, directory, runsOriginalCode: true });
+  }
   const { recorded } = checked;
   if (recorded === null)
     throw new OptionError("The run does not contain the path of its program: set it with --bin FILE");

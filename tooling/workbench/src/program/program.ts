@@ -9,11 +9,16 @@
  * A command that is given its program, and runs no build command, begins at the third step with `createProgram`.
  */
 import type { Subject } from "@gossip-glomers/engine";
+import type { CopyProject } from "@gossip-glomers/guests/node";
 import type { Context } from "../cli/context.ts";
+import { QUICK_COPY } from "./inputs/plan-copy.ts";
+import { inProjectCopy, planProjectCopy, withCopiedCode } from "./project-copy.ts";
+import { resolveExecutable } from "./resolve-executable.ts";
 import { resolveSubject, resolveSubjectPath } from "./resolve-subject.ts";
 import type { ResolvedSubject, TestSubject } from "./resolved-subject.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectRuntime } from "./runtimes/detect.ts";
+import { copyToScratch } from "./scratch-folders.ts";
 
 /** A program that can be loaded for real or virtual time. Both methods cache their result. */
 export interface Program<Loaded extends TestSubject = ResolvedSubject> {
@@ -57,14 +62,18 @@ export function createProgram(
     output?.printError(`note: ${text}`);
   }
 
-  function load(controls: BuildControls = { directory, env: process.env }): Promise<ResolvedSubject> {
+  async function resolve(controls: BuildControls): Promise<ResolvedSubject> {
     const showProgress = output?.interactive ? printNote : undefined;
     const signal = controls.signal ?? interruption?.signal;
-    loading ??= resolveSubject(subject, directory, watch, {
-      ...controls,
-      showProgress,
-      ...(signal && { signal }),
-    });
+    const buildControls = { ...controls, showProgress, ...(signal && { signal }) };
+    const poolOptions = { copyProject: createProjectCopier(subject, directory) };
+    const resolved = await resolveSubject(subject, directory, watch, buildControls, poolOptions);
+    if (resolved.kind !== "bin") return resolved;
+    return { kind: "bin", ...(await inProjectCopy(resolved, { subject, directory })) };
+  }
+
+  function load(controls: BuildControls = { directory, env: process.env }): Promise<ResolvedSubject> {
+    loading ??= resolve(controls);
     return loading;
   }
 
@@ -73,7 +82,9 @@ export function createProgram(
     const path = await resolveSubjectPath(subject, directory);
     const runtime = await detectRuntime(path);
     const asProcess = await runtime.buildProcess({ subject, path, signal: interruption?.signal }, directory);
-    return { subject: asProcess, resolved: await resolveSubject(asProcess, directory) };
+    const executable = await resolveExecutable(asProcess, directory);
+    const confined = await withCopiedCode(executable, { subject: asProcess, directory });
+    return { subject: asProcess, resolved: { kind: "bin", ...confined } };
   }
 
   function loadProcess(): Promise<LoadedProcess> {
@@ -82,4 +93,14 @@ export function createProgram(
   }
 
   return { subject, load, loadProcess };
+}
+
+/** Copies the project for a server with real modules. The copy is small, because the code loads in place. */
+export function createProjectCopier(subject: Subject, directory: string): CopyProject {
+  return async (root) =>
+    copyToScratch(
+      await planProjectCopy({ subject, directory, runsOriginalCode: true }, QUICK_COPY),
+      directory,
+      root,
+    );
 }

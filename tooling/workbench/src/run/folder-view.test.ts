@@ -2,7 +2,7 @@
  * Other files must not be mistaken for files that a node wrote. A repeated run cannot see such files, so a
  * failing part could end up "not judged".
  */
-import { closeSync, openSync, statSync, utimesSync } from "node:fs";
+import { closeSync, openSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { expect, onTestFinished, test } from "vitest";
@@ -19,6 +19,13 @@ test("a file that is dated in the future does not count as written", () => {
   const inAnHour = new Date(Date.now() + 3_600_000);
   utimesSync(file, inAnHour, inAnHour);
   expect(listWrittenFiles(subject, statSync(file).ctimeMs, store)).toEqual([]);
+});
+
+test("code that an editor or a build saves does not count as written", () => {
+  const { file, subject, store } = createSubject();
+  writeFileSync(join(subject.cwd, "node.py"), "");
+  writeFileSync(join(subject.cwd, "node"), "", { mode: 0o755 });
+  expect(listWrittenFiles(subject, 0, store)).toEqual([file]);
 });
 
 test("the file that takes our own output does not count as written", () => {

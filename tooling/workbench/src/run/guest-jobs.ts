@@ -18,8 +18,6 @@ export interface RunJob extends JudgedJob {
   readonly kind: "run" | "screen";
   readonly endsEarly: boolean;
   readonly omitsSourceLines: boolean;
-  /** Whether to avoid changing real files, as far as we can prevent it. */
-  readonly isDryRun?: boolean;
   readonly baseline?: RunConfig["baseline"];
   readonly maxMessages: RunConfig["maxMessages"];
   readonly maxEvents: RunConfig["maxEvents"];

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { RunFolders } from "@gossip-glomers/simulator/node";
 import type { Executable } from "../program/executable.ts";
-import { enterScratchFolders } from "./scratch-folders.ts";
+import { enterScratchFolders } from "../program/scratch-folders.ts";
 
 /** Maelstrom waits this long for the reply to `init`. */
 const TIMEOUT_MS = 10_000;
@@ -20,7 +20,7 @@ export async function tryStart(
 ): Promise<readonly string[] | null> {
   const [node = "n0"] = nodes;
   const folders = new RunFolders();
-  const { file, args, cwd, env } = enterScratchFolders({ ...program, scratch: "empty" }, folders);
+  const { file, args, cwd, env } = await enterScratchFolders({ ...program, scratch: "empty" }, folders);
   const dataDirectory = folders.prepareDataDirectory(node);
   const child = spawn(file, args, { cwd, env: { ...process.env, ...env, GLOMERS_DATA_DIR: dataDirectory } });
   let log = "";

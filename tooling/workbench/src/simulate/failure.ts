@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describeOptionWarnings, render } from "@gossip-glomers/diagnostics";
 import { hasOperations, shellQuote } from "@gossip-glomers/engine";
+import { getUserDirectory } from "@gossip-glomers/guests/node";
 import { type RunCode, runOfEvents } from "@gossip-glomers/history";
 import {
   createStyle,
@@ -69,8 +70,9 @@ function explainFailure({ outcome }: CompletedRun, code: RunCode | null): readon
     const listing = code === null ? [] : renderSetupCode(code, runOfEvents(outcome.events), style);
     return [`The run crashed: ${outcome.reason}`, listing.join("\n")];
   }
-  const { findings, run } = outcome.judged;
-  const [first] = findings;
+  const { valid, findings, run } = outcome.judged;
+  const reason = valid === "unknown" ? findings.find(({ kind }) => kind === "unfired-fault") : undefined;
+  const first = reason ?? findings[0];
   if (first === undefined) return ["The verdict is unknown, for an unknown reason."];
   const { headline, because } = first.story;
   const disagreement = findings.find(({ kind }) => kind === "verdicts-differ")?.summary ?? "";
@@ -93,7 +95,7 @@ function tryToStore(result: CompletedRun): string | null {
   try {
     const root = mkdtempSync(join(tmpdir(), "glomers-"));
     const folder = storeRun(result, { root, version: manifest.version });
-    if (result.subject.kind === "function") saveSendingFiles(result, folder, process.cwd());
+    if (result.subject.kind === "function") saveSendingFiles(result, folder, getUserDirectory());
     return folder;
   } catch {
     return null;
@@ -106,7 +108,7 @@ function describeSeed(result: CompletedRun, folder: string | null): string {
   const advice = `Seed ${seed}. To run only this seed, use seeds: [${seed}].`;
   if (folder === null) return advice;
   const program = fileURLToPath(new URL("../bin.js", import.meta.url));
-  const glomers = detectCliName(program, process.cwd(), process.env.PATH ?? "");
+  const glomers = detectCliName(program, getUserDirectory(), process.env.PATH ?? "");
   const open = `To see every message, run:\n${glomers} open ${shellQuote(folder)}`;
   if (!canShrink(result)) return `${advice} ${open}`;
   return [advice, offerShrink(result, glomers, folder), open].join("\n");

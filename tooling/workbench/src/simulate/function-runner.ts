@@ -1,6 +1,8 @@
 /** Runs a `server` function in the test's own thread. */
+
 import { inspect } from "node:util";
 import { hasOperations } from "@gossip-glomers/engine";
+import { getUserDirectory } from "@gossip-glomers/guests/node";
 import { isRpcError } from "@gossip-glomers/protocol";
 import { runForVerdict, withSourceLines } from "../run/run-test.ts";
 import type { Server } from "./api.ts";
@@ -15,7 +17,7 @@ const USE_MODULE =
 const GENERAL_ADVICE = `These nodes shared their modules. To isolate them, simulate their files and list the code that ran,\n${USE_MODULE}`;
 
 export function createFunctionRunner(server: Server): Runner {
-  const sourceRoot = { folder: process.cwd(), directory: process.cwd() };
+  const sourceRoot = { folder: getUserDirectory(), directory: getUserDirectory() };
   const uncaughtErrors: unknown[] = [];
   function onUncaughtError(_node: string, error: unknown): void {
     if (uncaughtErrors.length === 0 && !isFailedRpc(error)) uncaughtErrors.push(error);

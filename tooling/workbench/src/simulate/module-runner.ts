@@ -2,13 +2,16 @@
  * Runs a module in a worker thread, with the same code as `--module`. The test's thread judges each run, so
  * invariants, a workload's model and the callback may all use the test's variables.
  */
+
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 import { serveWorkload } from "@gossip-glomers/engine";
+import { getUserDirectory } from "@gossip-glomers/guests/node";
 import { displayPath } from "../files.ts";
+import { createProjectCopier } from "../program/program.ts";
 import { resolveSubject } from "../program/resolve-subject.ts";
 import { withExperiments } from "../run/experiments.ts";
 import { warnOfRealModules } from "../run/real-modules.ts";
@@ -31,8 +34,8 @@ export function toModuleFile(module: unknown): string {
       `simulate cannot run ${given}. Pass a module's path or file: URL, or a server function.`,
     );
   }
-  const path = location.startsWith("file:") ? fileURLToPath(location) : resolve(location);
-  return displayPath(findSourceOrCompiled(path), process.cwd());
+  const path = location.startsWith("file:") ? fileURLToPath(location) : resolve(getUserDirectory(), location);
+  return displayPath(findSourceOrCompiled(path), getUserDirectory());
 }
 
 /** A test that `tsc` has compiled still names `./server.ts` in its URL, but has only `server.js` beside it. */
@@ -45,9 +48,11 @@ function findSourceOrCompiled(path: string): string {
 export async function createModuleRunner(plan: Plan): Promise<Runner> {
   const { clientDefinition } = plan.workload;
   const createService = clientDefinition && (() => serveWorkload(clientDefinition));
-  const poolOptions = { sharesWorkers: true, createService };
+  const directory = getUserDirectory();
+  const copyProject = createProjectCopier(plan.subject, directory);
+  const poolOptions = { sharesWorkers: true, createService, copyProject };
   const subject = await withWorker(() =>
-    resolveSubject(plan.subject, process.cwd(), undefined, undefined, poolOptions),
+    resolveSubject(plan.subject, directory, undefined, undefined, poolOptions),
   );
   return {
     run: (test, controls) => withWorker(() => runForVerdict({ ...test, subject }, controls)),

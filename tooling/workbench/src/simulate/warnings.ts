@@ -1,7 +1,6 @@
 /** Collects the warnings of one call to `simulate`, so that each is printed once however many seeds have it. */
 import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
 import type { RunResult } from "@gossip-glomers/engine";
-import { REAL_MODULES_KIND } from "../run/real-modules.ts";
 
 export interface RunWarning {
   /** Warnings with the same key are printed once. */
@@ -10,17 +9,13 @@ export interface RunWarning {
   readonly story: Pick<Finding["story"], "headline" | "because">;
 }
 
-/** @param caveat - see `warnOfRealModules` */
-export function listWarnings(judged: RunResult, caveat: string | null): readonly RunWarning[] {
-  const warnings: RunWarning[] = selectFindings(judged).map((finding) => ({
+export function listWarnings(judged: RunResult): readonly RunWarning[] {
+  return selectFindings(judged).map((finding) => ({
     // Tell exceptions and script lines apart, because the user has to fix each one.
     key: isDefiniteProblem(finding) ? `${finding.kind} ${finding.signature}` : finding.kind,
     summary: finding.summary,
     story: finding.story,
   }));
-  if (caveat !== null)
-    warnings.push({ key: REAL_MODULES_KIND, summary: caveat, story: { headline: caveat, because: "" } });
-  return warnings;
 }
 
 /**

@@ -4,7 +4,6 @@ import { getTraits } from "@gossip-glomers/diagnostics";
 import { getStatus, type RunOutcome, readReportedMetrics, type Workload } from "@gossip-glomers/engine";
 import { failureCause, nameFailure, notableWarnings, sweepFailureCause } from "../run/cause.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
-import { addPowerLossWarning } from "../run/real-modules.ts";
 import { type CompletedRun, excuseRealIo } from "../run/run-test.ts";
 import { measureService } from "../run/service.ts";
 import { measureLongestPause } from "./short-endings.ts";
@@ -79,7 +78,7 @@ export class SweepResults {
     // Print only the first inconclusive run, as an example.
     const isFirstUnknown = isUnknown && this.tally.count("unknown") === 1;
     if (cause === null) {
-      if (!isUnknown) this.#addWarnings(addPowerLossWarning(notableWarnings(outcome), run), run.again);
+      if (!isUnknown) this.#addWarnings(notableWarnings(outcome), run.again);
       return isFirstUnknown ? "print" : "discard";
     }
     const name = nameFailure(cause, outcome);

@@ -8,7 +8,6 @@ import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
 import { sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
-import { addPowerLossWarning } from "../run/real-modules.ts";
 import { screenGuests } from "../run/run-guests.ts";
 import {
   type CompletedRun,
@@ -106,8 +105,7 @@ export async function runSeeds(
     const result = await screenGuests(guest, { ...test, ...controls, writeLogFile });
     if (!("outcome" in result)) {
       longLogs.discard();
-      const warnings = addPowerLossWarning(result.warnings, test);
-      return { options, seed, ...result, warnings, again };
+      return { options, seed, ...result, again };
     }
     const fallback = await loadFallbackIfNeeded(guest, result.outcome);
     if (fallback !== null) {

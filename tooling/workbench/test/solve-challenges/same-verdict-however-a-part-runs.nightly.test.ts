@@ -158,7 +158,7 @@ describe.concurrent("in real time", () => {
       }`;
       const env = { MARKER: join(createDirectory().path, "seen") };
       const path = createProject({ ...files, "node.mjs": node });
-      expect((await glomersInChild(env, path, "challenges", "1", "--bin", "node node.mjs")).code).toBe(
+      expect((await glomersInChild(env, path, "challenges", "1", "--bin", "env node node.mjs")).code).toBe(
         FAILED,
       );
     },

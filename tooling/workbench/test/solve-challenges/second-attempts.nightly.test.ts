@@ -32,7 +32,8 @@ createInterface({ input: process.stdin }).on("line", (line) => {
 }
 
 async function runParts(node: string, ...options: string[]) {
-  const args = ["challenges", ...options, "--bin", "node node.mjs", "--seed", "1", "--json"];
+  // With `env`, the nodes run in the project itself, where they can leave files for later runs.
+  const args = ["challenges", ...options, "--bin", "env node node.mjs", "--seed", "1", "--json"];
   const { code, out } = await repeatWhileBusy(
     () => glomersInChild({}, createProject({ "node.mjs": node }), ...args),
     (result) => result.code === 2,

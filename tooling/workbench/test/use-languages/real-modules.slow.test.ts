@@ -1,6 +1,7 @@
 /** A server that needs Node's real modules gets a true verdict, or none. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { simulate } from "../../src/simulate/simulate.ts";
@@ -136,6 +137,38 @@ test("each node of each run gets an empty data directory, which is deleted after
   expect(directories.filter(existsSync)).toEqual([]);
 });
 
+test("a package keeps the data directory and the folders that it found as it loaded", async () => {
+  const folder = createLibraryProject({
+    "node_modules/storage/package.json": '{ "type": "module", "main": "index.js" }',
+    "node_modules/storage/index.js": `import fs from "node:fs";
+      const root = process.env.GLOMERS_DATA_DIR;
+      fs.mkdirSync("logs");
+      export function store(text) {
+        fs.appendFileSync(root + "/log", text);
+        fs.appendFileSync("logs/log", text);
+      }`,
+    "server.mjs": writeEchoServer("store(request.echo);", `${USES_VM} import { store } from "storage";`),
+  });
+  await simulate(join(folder, "server.mjs"), { ...ECHO, nodes: 2, seeds: 2 });
+});
+
+test("a run does not see the files that an earlier run left in its working directory", async () => {
+  const statements = 'if (!hasLock) fs.writeFileSync("lock", "", { flag: "wx" }); hasLock = true;';
+  const source = writeEchoServer(statements, `${USES_VM} import fs from "node:fs"; let hasLock = false;`);
+  const { code, out } = await runCommand(source, "sweep -w echo --seeds 4 --node-counts 1 --time-limit 1");
+  expect(out).not.toContain("EEXIST");
+  expect(code).toBe(exitCode.valid);
+});
+
+test("I/O that outlasts the run does not reach the test's folder", async () => {
+  const preamble = `${USES_VM}
+    import fs from "node:fs/promises";
+    const flood = () => fs.writeFile("late-write", "").then(flood, flood);`;
+  await simulate(createServer(writeEchoServer("void flood();", preamble)), ECHO);
+  await sleep(100);
+  expect(existsSync("late-write")).toBe(false);
+});
+
 test("background I/O that finds its data directory deleted does not end a later run", async () => {
   const preamble = `${USES_VM}
     import fs from "node:fs";
@@ -197,22 +230,22 @@ test("a wrong node is invalid despite synchronous calls and a top-level await, a
   expect(code).toBe(exitCode.invalid);
 });
 
-describe("a pass with real files", () => {
-  test("warns of a power loss, but not of a kill", async () => {
+describe("a power loss with real files", () => {
+  test("makes simulate reject, even if other seeds pass, but a kill does not", async () => {
     const server = createServer(writeUnsyncedLog(USES_VM));
-    expect(await listWarnings(server, POWER_LOSS)).toEqual([expect.stringContaining("power loss")]);
+    const seeds = { workload: "broadcast", nodes: 1, seeds: 6, faults: ["power-loss"] } as const;
+    await expect(simulate(server, POWER_LOSS)).rejects.toThrow(/^The power loss could not be simulated/);
+    await expect(simulate(server, seeds)).rejects.toThrow(/^The power loss could not be simulated/);
     expect(await listWarnings(server, { ...POWER_LOSS, script: "3-4s kill n0" })).toEqual([]);
   });
 
   test.each(["test --seed 1 --node-count 1", "sweep --seeds 6 --node-counts 1"])(
-    "has that warning in the result of %s",
+    "gets no verdict from %s, nor from a later check",
     async (command) => {
-      const options = "-w broadcast --faults power-loss --json";
-      const { code, out } = await runCommand(writeUnsyncedLog(USES_VM), `${command} ${options}`);
-      expect(JSON.parse(out).tests[0].findings).toContainEqual(
-        expect.objectContaining({ kind: "real-modules" }),
-      );
-      expect(code).toBe(exitCode.valid);
+      const folder = createLibraryProject({ "server.mjs": writeUnsyncedLog(USES_VM) });
+      const args = `${command} -w broadcast --faults power-loss --module server.mjs --time-limit 20`;
+      expect((await glomersInChild({}, folder, ...args.split(" "))).code).toBe(exitCode.unknown);
+      expect((await glomersInChild({}, folder, "check", "store/latest")).code).toBe(exitCode.unknown);
     },
   );
 });

@@ -1,6 +1,6 @@
 /** A process may get the realm of an earlier process, and must not be able to tell. */
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
 import { beforeEach, expect, test, vi } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
@@ -8,13 +8,20 @@ import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { createLibraryProject, writeEchoServer } from "../utils/simulate-projects.ts";
 
 /** The first run's realms are never reused, so reuse begins with the third seed. */
-const ECHO = { workload: "echo", nodes: 2, latency: 10, seeds: 5, timeLimit: 1 } as const;
+const ECHO = {
+  workload: "echo",
+  nodes: 2,
+  latency: 10,
+  seeds: 5,
+  timeLimit: 1,
+  options: "--log-stderr",
+} as const;
 
-/** Logs to a real file whether the realm is new. `Buffer` belongs to the thread, so it outlives the realms. */
-const LOG_REALM = `import { appendFileSync } from "node:fs";
+/** Logs whether the realm is new. `Buffer` belongs to the thread, so it outlives the realms. */
+const LOG_REALM = `import "node:fs";
 const isReused = (Buffer.realms ??= new WeakSet()).has(globalThis);
 Buffer.realms.add(globalThis);
-appendFileSync(import.meta.dirname + "/realms.log", isReused ? "reused " : "new ");`;
+console.error(isReused ? "realm=reused" : "realm=new");`;
 
 const PREAMBLE = `${LOG_REALM}
 import { RpcError } from "@gossip-glomers/protocol";
@@ -25,6 +32,7 @@ const own = {};`;
 // if the environment has changed.
 beforeEach(({ task }) => {
   vi.stubEnv("TEST_ID", task.id);
+  vi.spyOn(process.stderr, "write").mockReturnValue(true);
   return () => vi.unstubAllEnvs();
 });
 
@@ -38,13 +46,13 @@ function createServer(statements: string): string {
 }
 
 /** Returns "new" or "reused" for each process, in the order of their start. */
-function listRealms(path: string): string[] {
-  const log = readFileSync(join(dirname(path), "realms.log"), "utf8");
-  return log.trim().split(" ");
+function listRealms(): string[] {
+  const log = vi.mocked(process.stderr.write).mock.calls.join("\n");
+  return log.match(/(?<=realm=)\w+/g) ?? [];
 }
 
-function expectReuseBeforeLastSeed(path: string): void {
-  expect(listRealms(path).slice(0, -ECHO.nodes)).toContain("reused");
+function expectReuseBeforeLastSeed(): void {
+  expect(listRealms().slice(0, -ECHO.nodes)).toContain("reused");
 }
 
 test.each([
@@ -66,22 +74,22 @@ test.each([
   const path = createServer(`if ((${holder}.owner ?? node) !== node) request.echo = "leaked";
     if (isReused) ${holder}.owner = node;`);
   await simulate(path, ECHO);
-  expectReuseBeforeLastSeed(path);
+  expectReuseBeforeLastSeed();
 });
 
 test("a seed gives the same history in new and reused realms", async () => {
   const path = createServer(`console.log("a log line");
     const isCloned = structuredClone([]) instanceof Array;
     await node.sleep(Math.random() * 50 + (Date.now() % 7) + performance.now() / 100 + Number(isCloned));`);
-  const options = { ...ECHO, timeLimit: 10, options: "--faults kill --nemesis-interval 1" };
+  const options = { ...ECHO, timeLimit: 10, options: "--log-stderr --faults kill --nemesis-interval 1" };
   const runs: unknown[] = [];
   await simulate(path, { ...options, seeds: [5, 6, 7, 5] }, ({ seed, messages }) => {
     if (seed === 5) runs.push(messages);
   });
   expect(runs).toHaveLength(2);
   expect(runs[1]).toEqual(runs[0]);
-  expect(listRealms(path).at(0)).toBe("new");
-  expect(listRealms(path).at(-1)).toBe("reused");
+  expect(listRealms().at(0)).toBe("new");
+  expect(listRealms().at(-1)).toBe("reused");
 });
 
 test("later runs load no further copies of the launcher", async () => {
@@ -89,7 +97,7 @@ test("later runs load no further copies of the launcher", async () => {
   const path = createServer(`Buffer.classes ??= new Set();
     if (Buffer.classes.add(node.constructor).size > 4) request.echo = "another copy";`);
   await simulate(path, ECHO);
-  expectReuseBeforeLastSeed(path);
+  expectReuseBeforeLastSeed();
 });
 
 test("a variable in the installed library does not outlive its process, whatever the manifest claims", async () => {
@@ -109,7 +117,7 @@ test("a variable in the installed library does not outlive its process, whatever
   const path = join(folder, "counts.js");
   writeFileSync(path, writeEchoServer('if (starts > 1) request.echo = "leaked";', preamble));
   await simulate(path, ECHO);
-  expectReuseBeforeLastSeed(path);
+  expectReuseBeforeLastSeed();
 });
 
 test("the data of killed processes does not use up the memory limit", async () => {

@@ -1,5 +1,6 @@
 /** Runs a command line in this process, which saves loading and warming up its code for each test. */
 import { dirname, join, resolve } from "node:path";
+import { returnToUserDirectory } from "@gossip-glomers/guests/node";
 import { splitAtTerminator } from "../../src/cli/argv.ts";
 import type { Context, Output } from "../../src/cli/context.ts";
 import { Interruption } from "../../src/cli/interruption.ts";
@@ -51,6 +52,6 @@ export async function runInProcess(
     readFile: (path) => readInputFile(resolve(directory, path)),
     ...overrides,
   };
-  const code = await runAndReport(args, context);
+  const code = await runAndReport(args, context).finally(returnToUserDirectory);
   return { code, out: out.join(""), err: err.join("") };
 }

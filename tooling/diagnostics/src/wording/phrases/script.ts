@@ -15,6 +15,9 @@ export const SCRIPT_WORDING = {
     `The random ${kinds.length === 1 ? "fault" : "faults"} ${joinWithAnd(kinds)} never fired.`,
   "advice-more-random-faults":
     "Raise --time-limit, or lower --nemesis-interval. A kill is also skipped if it would exceed --max-down.",
+  "power-loss-unsimulated": "The power loss could not be simulated, because the nodes had real files.",
+  "advice-power-loss-needs-disk":
+    "It acted like a kill, so a missing fsync would go unnoticed. To get a simulated disk, test a module that uses no native addon, socket or child process.",
   "type-never-sent": ({ nodes, type }: { nodes: readonly string[]; type: string }): string =>
     `${listNodes(nodes)} sent no message of type ${truncateLine(type)}.`,
   "advice-script-may-miss-bug":

@@ -6,8 +6,8 @@
 import type { Random } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "./process.ts";
 
-export function isServer({ machineFiles }: ProcessParts): boolean {
-  return machineFiles !== undefined;
+export function isServer({ serverPaths }: ProcessParts): boolean {
+  return serverPaths !== undefined;
 }
 
 /** Returns a separate stream per purpose for a plain program, and the node's single stream for a server. */

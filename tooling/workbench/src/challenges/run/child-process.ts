@@ -35,7 +35,7 @@ export async function runPartInChild(
   onProgress: ProgressListener,
 ): Promise<PartResult> {
   const childTask: ChildTask = { ...task, mark: randomUUID() };
-  const child = fork(entryPoint, ["part"], { stdio: ["ignore", "ignore", "pipe", "ipc"] });
+  const child = fork(entryPoint, ["part"], { cwd: directory, stdio: ["ignore", "ignore", "pipe", "ipc"] });
   const stderrTail = new TailBuffer();
   child.stderr?.setEncoding("utf8").on("data", (text: string) => stderrTail.add(text));
   function onNote(note: Note): void {

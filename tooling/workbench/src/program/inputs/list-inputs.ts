@@ -49,6 +49,8 @@ export interface Inputs {
   readonly compilerFiles: readonly string[];
   /** The results of `findMentions` for the command and each code file. */
   readonly mentions: readonly Mentions[];
+  /** The same for the command and the code in the project, without other packages that it links to. */
+  readonly ownMentions: readonly Mentions[];
   /** The folders whose entire contents are inputs. */
   readonly folders: readonly string[];
   /**
@@ -132,10 +134,13 @@ class InputSearch {
     }
 
     const mentions = [command];
+    const ownMentions = [command];
     // The iterator also visits the files that the loop adds.
     for (const text of this.#texts) {
       if (mentions.length > MAX_SOURCES) break;
-      mentions.push(this.#followMentions(text));
+      const found = this.#followMentions(text);
+      mentions.push(found);
+      if (text === path || isInProject(text, this.#scope)) ownMentions.push(found);
       this.#followImports(text);
     }
     const files = [...this.#files].sort();
@@ -144,6 +149,7 @@ class InputSearch {
       namedFiles: files.filter((file) => this.#namedPaths.has(file) && !NOTES.test(file)),
       compilerFiles: [...this.#compilerFiles],
       mentions,
+      ownMentions,
       folders: [...this.#folders],
       otherEntries,
       isComplete: this.#isComplete && this.#texts.size <= MAX_SOURCES,

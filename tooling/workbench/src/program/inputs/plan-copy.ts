@@ -1,9 +1,10 @@
 /**
- * Chooses which of the user's files to copy when the program is rechecked as a real process. Copying
+ * Chooses which of the user's files to copy into a run's scratch folder. Copying
  * everything would be too slow, so we take the files that the code names, and then as much of the project as
  * fits the limits. Installed packages are skipped, because the runtime loads them in place.
  */
-import { dirname, isAbsolute, join } from "node:path";
+import { dirname, isAbsolute, join, normalize } from "node:path";
+import { getOrAdd } from "@gossip-glomers/history";
 import { listAncestors } from "../../files.ts";
 import type { FileCopy } from "../executable.ts";
 import { listProjectFiles } from "../files/project-files.ts";
@@ -11,8 +12,9 @@ import { isSource } from "../files/source-tree.ts";
 import { statIfPresent } from "../files/stat.ts";
 import { DiskCache } from "./disk-cache.ts";
 import { KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
-import { type Inputs, listInputs } from "./list-inputs.ts";
-import type { InputScope } from "./scope.ts";
+import { listInputs } from "./list-inputs.ts";
+import type { Mentions } from "./mentions.ts";
+import { type InputScope, isInProject } from "./scope.ts";
 
 export interface CopyLimits {
   readonly maxEntries: number;
@@ -31,6 +33,11 @@ export const QUICK_COPY: CopyLimits = { maxEntries: 200, maxBytes: 10 * 2 ** 20 
  */
 export const FULL_COPY: CopyLimits = { maxEntries: 5_000, maxBytes: 500 * 2 ** 20 };
 
+/** For a run that gets no second attempt with a larger copy. Each run of a sweep pays for it. */
+export const PROJECT_COPY: CopyLimits = { maxEntries: 2_000, maxBytes: 100 * 2 ** 20 };
+
+const JAVASCRIPT = /\.[cm]?[jt]s$/;
+
 /** All paths are absolute. */
 export interface CopyRequest {
   /** The code that the process loads from the copy. */
@@ -39,6 +46,8 @@ export interface CopyRequest {
    * Whether the process can reach the project through relative paths. If false, it can reach only `homes`.
    */
   readonly seesProject: boolean;
+  /** Whether the code runs from its original location, so that the packages around it need no copy. */
+  readonly loadsInPlace?: boolean;
   /** The user's home directory and similar per-user folders. */
   readonly homes: readonly string[];
   readonly limits: CopyLimits;
@@ -47,18 +56,21 @@ export interface CopyRequest {
 /** Returns null if the files that the program names are too many or too large. */
 export function planCopy(
   scope: InputScope,
-  { sources, seesProject, homes, limits }: CopyRequest,
+  { sources, seesProject, loadsInPlace = false, homes, limits }: CopyRequest,
 ): FileCopy | null {
   const disk = new DiskCache();
   const inputs = listInputs(scope, disk);
   const copy = new BoundedCopy(limits);
-  const needed = seesProject ? [...sources, ...inputs.namedFiles.filter(isOwnFile)] : [];
+  const isWanted = (path: string): boolean => isOwnFile(path) && (!loadsInPlace || isInProject(path, scope));
+  const named = inputs.namedFiles.filter(isWanted);
+  // JavaScript can fall back to loading in place, so its modules never rule out a copy.
+  const needed = seesProject ? [...sources, ...named.filter((path) => !JAVASCRIPT.test(path))] : [];
   if (!needed.every((path) => copy.add(path))) return null;
 
   const nearby = seesProject
     ? [...listAncestors(scope.directory), ...sources.map((file) => dirname(file))]
     : [];
-  addSpelledPaths(copy, [...nearby, ...homes], inputs, disk);
+  addSpelledPaths(copy, [...nearby, ...homes], loadsInPlace ? inputs.ownMentions : inputs.mentions, disk);
   if (seesProject) {
     const folders: string[] = [];
     const names = listProjectFiles(scope.directory, {
@@ -68,7 +80,8 @@ export function planCopy(
     const files = names.map((name) => join(scope.directory, name));
     // Copy all code first, because a program may load modules without naming them, such as a whole folder.
     const code = files.filter((path) => isSource(path));
-    for (const path of [...code, ...inputs.files.filter(isOwnFile), ...files, ...folders]) copy.add(path);
+    for (const path of [...code, ...named, ...inputs.files.filter(isWanted), ...files, ...folders])
+      copy.add(path);
   }
   return {
     files: [...copy.files],
@@ -93,17 +106,27 @@ function isOwnFile(path: string): boolean {
 function addSpelledPaths(
   copy: BoundedCopy,
   starts: readonly string[],
-  { mentions }: Inputs,
+  mentions: readonly Mentions[],
   disk: DiskCache,
 ): void {
   const pieces = new Set(mentions.flatMap(({ paths }) => [...paths]).filter((path) => !isAbsolute(path)));
+  // Index the paths by how far they climb and by their first name, because nearly all of them exist nowhere.
+  const index = new Map<string, Map<string, string[]>>();
+  for (const piece of pieces) {
+    const [, climb = "", name = ""] = /^((?:\.\.(?:\/|$))*)([^/]*)/.exec(normalize(piece)) ?? [];
+    const piecesByName = getOrAdd(index, climb, () => new Map());
+    getOrAdd(piecesByName, name || ".", () => []).push(piece);
+  }
+
   const folders = new Set(starts);
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
-    for (const piece of pieces) {
-      const path = disk.resolveMention(folder, piece);
-      if (path === null || KERNEL_FOLDERS.test(path)) continue;
-      if (copy.add(path) && copy.folders.has(path)) folders.add(path);
+    for (const [climb, piecesByName] of index) {
+      const names = [".", ...disk.listNames(join(folder, climb, "."))];
+      for (const piece of names.flatMap((name) => piecesByName.get(name) ?? [])) {
+        const path = join(folder, piece, ".");
+        if (!KERNEL_FOLDERS.test(path) && copy.add(path) && copy.folders.has(path)) folders.add(path);
+      }
     }
   }
 }

@@ -14,7 +14,7 @@ export interface Trial {
 
 export async function startTrial(pool: GuestPool): Promise<Trial> {
   const options = parseTestArguments(ARGUMENTS, []);
-  const job = { kind: "run", options, seed: 1, omitsSourceLines: true, isDryRun: true };
+  const job = { kind: "run", options, seed: 1, omitsSourceLines: true };
   const faults: NodeFault[] = [];
   function onEvent(event: TraceEvent): void {
     if (event.kind === "fault") faults.push(event.fault);

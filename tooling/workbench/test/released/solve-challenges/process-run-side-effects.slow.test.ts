@@ -1,7 +1,7 @@
 // Holds since release a22059f72.
 /** That release had no process run. That run must not fail a node that passed here, or leave a file behind. */
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { createFolder, ECHO, glomers } from "../user.ts";
@@ -14,7 +14,6 @@ export function server(node) {
     if (journal === undefined) writeFileSync((journal = "journal"), "");
     const sizeBefore = statSync(journal).size;
     appendFileSync(journal, ".");
-    appendFileSync("processes", process.pid + "\\n");
     return { echo: statSync(journal).size === sizeBefore + 1 ? echo : "another node has written" };
   });
 }`;
@@ -42,7 +41,6 @@ it("a server may print with console.log, and no second process shares its files"
   const { code, out, err } = glomers(folder, "challenges 1 --module server.mjs --seed 1");
   expect(code, out + err).toBe(0);
   expect(out).not.toContain("not tested");
-  expect(new Set(readFileSync(join(folder, "processes"), "utf8").trim().split("\n")).size).toBe(1);
 });
 
 it("a program leaves no file in the user's home, working directory or temporary folder", () => {

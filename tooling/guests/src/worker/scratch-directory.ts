@@ -1,0 +1,105 @@
+/**
+ * Keeps a server with Node's real modules out of the user's folder.
+ *
+ * A native addon or a child process resolves a relative path against the working directory, which all threads
+ * of a process share. So the whole process moves to a scratch folder, and such servers take turns. Their I/O
+ * can outlast a run, so the process moves back only after their workers have ended.
+ */
+import { constants, cpSync, mkdtempSync } from "node:fs";
+import { join, relative } from "node:path";
+import { RunFolders } from "@gossip-glomers/simulator/node";
+import type { GuestWorker } from "./guest-worker.ts";
+
+/** Copies the user's files to a place below the empty folder `root`, and returns that place. */
+export type CopyProject = (root: string) => Promise<string>;
+
+/** The right to change the working directory. */
+export interface Turn {
+  /** Registers a worker that will run the server's code. */
+  adopt(worker: GuestWorker): void;
+  /**
+   * Moves to the folder in which the server loads, and returns a new data directory. Packages load only once,
+   * and may remember both folders, so both outlive the runs.
+   */
+  enterForLoad(): string;
+  /** Moves to a new copy of that folder, so that a run sees what the packages wrote, but no earlier run. */
+  enterForRun(): void;
+}
+
+interface Project {
+  readonly folders: RunFolders;
+  readonly root: string;
+  readonly workingDirectory: string;
+}
+
+/** What the process has set up since it left the user's folder. */
+interface Absence {
+  readonly userDirectory: string;
+  readonly workers: Set<GuestWorker>;
+  readonly projects: Map<CopyProject, Project>;
+  latestRun?: RunFolders;
+}
+
+let absence: Absence | null = null;
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+/** Use this instead of `process.cwd()` in code that may run while a server has its turn. */
+export function getUserDirectory(): string {
+  return absence?.userDirectory ?? process.cwd();
+}
+
+export function withScratchDirectory<Result>(
+  copyProject: CopyProject,
+  work: (turn: Turn) => Promise<Result>,
+): Promise<Result> {
+  return enqueue(async () => {
+    absence ??= { userDirectory: process.cwd(), workers: new Set(), projects: new Map() };
+    const project = absence.projects.get(copyProject) ?? (await createProject(copyProject));
+    absence.projects.set(copyProject, project);
+    return work(createTurn(absence, project));
+  });
+}
+
+/** Call this before code of the user's runs in this thread. A process that is about to exit need not. */
+export async function returnToUserDirectory(): Promise<void> {
+  if (absence === null) return;
+  await enqueue(async () => {
+    if (absence === null) return;
+    const { userDirectory, workers, projects, latestRun } = absence;
+    await Promise.all([...workers].map((worker) => worker.endAndWait()));
+    process.chdir(userDirectory);
+    absence = null;
+    latestRun?.remove();
+    for (const { folders } of projects.values()) folders.remove();
+  });
+}
+
+function enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
+  const result = lastTurn.then(work);
+  lastTurn = Promise.allSettled([result]);
+  return result;
+}
+
+async function createProject(copyProject: CopyProject): Promise<Project> {
+  const folders = new RunFolders();
+  const root = folders.prepareScratchFolder("root");
+  return { folders, root, workingDirectory: await copyProject(root) };
+}
+
+function createTurn(current: Absence, { folders, root, workingDirectory }: Project): Turn {
+  return {
+    adopt: (worker) => void current.workers.add(worker),
+    enterForLoad() {
+      process.chdir(workingDirectory);
+      return mkdtempSync(join(folders.prepareScratchFolder("data"), "packages-"));
+    },
+    enterForRun() {
+      const run = new RunFolders();
+      const copy = run.prepareScratchFolder("root");
+      cpSync(root, copy, { recursive: true, verbatimSymlinks: true, mode: constants.COPYFILE_FICLONE });
+      process.chdir(run.prepareScratchFolder(join("root", relative(root, workingDirectory))));
+      current.latestRun?.remove();
+      current.latestRun = run;
+    },
+  };
+}

@@ -1,0 +1,81 @@
+/** No command lets a real process that we start change the user's project. */
+import { chmodSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { createProject } from "@gossip-glomers/test-utils/create-project";
+import { describe, expect, test } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { createUserProject, GUESTS, listSuccesses, RUBY_NODE } from "../utils/destructive-nodes.ts";
+import { glomersInChild, readStoredText, scriptOperations } from "../utils/glomers.ts";
+
+const TEST = "test -w echo --node-count 1 --seed 1";
+const ONE_REQUEST = scriptOperations('n0 echo "hello"');
+
+describe.each([...GUESTS, RUBY_NODE])("$name", (node) => {
+  // A wrong node keeps the official test short. It moves to real time if virtual time refused a call.
+  test.runIf(node.isTestable)("leaves the project unchanged under challenges", async () => {
+    const project = createUserProject(node);
+    const { code, out, err } = await project.run("challenges 1 --seed 1 --env WRONG=1");
+    expect(code, out + err).toBe(exitCode.invalid);
+    project.expectUnharmed();
+  });
+
+  test.runIf(node.isTestable)("leaves the project unchanged when a process confirms its pass", async () => {
+    const project = createUserProject(node);
+    const { code, out, err } = await project.run("challenges 1 --seed 1");
+    expect(code, out + err).toBe(exitCode.valid);
+    project.expectUnharmed();
+  });
+});
+
+const [, JAVASCRIPT, , , , PYTHON] = GUESTS;
+
+describe.each([
+  { node: PYTHON, flags: [] },
+  { node: RUBY_NODE, flags: [] },
+  { node: JAVASCRIPT, flags: ["--bin", "node echo.mjs"] },
+])("a script in real time: $node.name", ({ node, flags }) => {
+  test.runIf(node.isTestable)("changes only a copy of the project, in every command", async () => {
+    const project = createUserProject(node);
+    const wrong = [...flags, "--env", "WRONG=1"];
+    const { code, out, err } = await project.run(TEST, ...wrong, ...ONE_REQUEST);
+    expect(code, out + err).toBe(exitCode.invalid);
+    const run = join(project.folder, "store/latest");
+    const successes = listSuccesses(readStoredText(join(run, "node-logs/n0.log")));
+    expect([...successes]).toEqual(["variable", "read", "write", "delete", "rename"]);
+    expect(readFileSync(join(run, "working-directory/notes.txt"), "utf8")).toBe("lost");
+
+    expect((await project.run("debug store/latest n0 --dry-run")).code).toBe(exitCode.valid);
+    await project.run("shrink store/latest");
+    await project.run("sweep -w echo --seeds 1 --time-limit 1", ...wrong);
+    project.expectUnharmed();
+  });
+});
+
+describe.runIf(PYTHON.isTestable)("a Python script in a copy of the project", () => {
+  test.each([0o644, 0o755])(
+    "cannot delete the files beside it when it moves to real time: mode %o",
+    async (mode) => {
+      const deletion = 'shutil.rmtree(os.path.join(os.path.dirname(os.path.abspath(__file__)), "data"))';
+      const source = PYTHON.files["echo.py"].replace('shutil.rmtree("data")', deletion);
+      const project = createUserProject({
+        ...PYTHON,
+        files: { "echo.py": `#!/usr/bin/env python3\n${source}` },
+      });
+      chmodSync(join(project.folder, "echo.py"), mode);
+      const { code, out } = await project.run("challenges 1 --module echo.py --env WRONG=1 --json");
+      expect(JSON.parse(out).tests[0].movedRuns).toBeDefined();
+      expect(code).toBe(exitCode.invalid);
+      project.expectUnharmed();
+    },
+  );
+
+  test("imports a module from a parent folder, and logs the paths of the user's files", async () => {
+    const preamble = 'import sys\nsys.path.append("..")\nimport shared\nprint(__file__, file=sys.stderr)\n';
+    const root = createProject({ "shared.py": "", "echo/echo.py": preamble + PYTHON.files["echo.py"] });
+    const folder = join(root, "echo");
+    const { code, out } = await glomersInChild({}, folder, ...TEST.split(" "), ...ONE_REQUEST);
+    expect(code, out).toBe(exitCode.valid);
+    const log = readStoredText(join(folder, "store/latest/node-logs/n0.log"));
+    expect(log.split("\n")[0]).toBe(join(folder, "echo.py"));
+  });
+});
