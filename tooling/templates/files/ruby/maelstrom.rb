@@ -179,7 +179,7 @@ module Maelstrom
     send_reply(message, to_error_reply(e)) if body['msg_id']
   end
 
-  # A code such as 22 says that nothing changed. That is true of the failed call, but maybe not of its handler.
+  # A code such as 22 says that nothing changed. That is true of the call, but maybe not of its handler.
   def self.to_error_reply(error)
     return { type: 'error', code: error.code, text: error.message } unless error.received?
 
