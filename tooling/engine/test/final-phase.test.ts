@@ -1080,8 +1080,9 @@ describe("a type of request that fails throughout the main phase", () => {
     ({ runtime }, type) => type === "cas" && runtime.now() < 4500,
   );
 
-  test("passes if it succeeds in the final phase", async () => {
-    expect((await run("-w lin-kv --node-count 1", server)).valid).toBe(true);
+  test("passes with a warning if it succeeds in the final phase", async () => {
+    const result = await run("-w lin-kv --node-count 1", server);
+    expect(summarize(result)).toEqual([true, "warning never-ok", "warning verdicts-differ"]);
   });
 
   test("passes if it timed out, and succeeds in the final phase", async () => {

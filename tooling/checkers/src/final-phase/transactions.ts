@@ -4,7 +4,7 @@
  * consistency models do not specify how to resolve concurrent writes. But whichever write wins, a key with an
  * acknowledged write cannot end up empty.
  */
-import { type Datum, itemsOf, Keyword, lazily, type Operation, pairCalls } from "@gossip-glomers/history";
+import { type Datum, followCalls, itemsOf, Keyword, lazily, type Operation, pairCalls } from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
 import type { CompletedCall } from "../echo/echo.ts";
 import { elementsOf } from "../transactions/transaction.ts";
@@ -49,11 +49,14 @@ export function inspectFinalReads(
 /** Returns each key's last acknowledged write of the main phase. */
 function indexMainWrites(history: readonly Operation[]): ReadonlyMap<Identity, CompletedCall> {
   const writes = new Map<Identity, CompletedCall>();
-  for (const { invocation, completion } of pairCalls(history)) {
-    if (completion?.type !== "ok" || invocation.final === true) continue;
-    for (const { key } of listSteps(invocation, "write"))
-      writes.set(identityOf(key), { invocation, completion });
-  }
+  followCalls(
+    history,
+    (invocation) => invocation,
+    (completion, invocation) => {
+      if (completion.type !== "ok" || invocation === undefined || invocation.final === true) return;
+      for (const { key } of listSteps(invocation, "write")) writes.set(identityOf(key), { invocation, completion });
+    },
+  );
   return writes;
 }
 

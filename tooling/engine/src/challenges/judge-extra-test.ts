@@ -15,7 +15,7 @@ import {
 import type { TestOptions } from "../options/resolved-options.ts";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
 import { isWrongAnswer } from "../run/proof.ts";
-import { hasFailed } from "../run/status.ts";
+import { hasFailed, isServedOnlyAtEnd } from "../run/status.ts";
 import { isNodesFault } from "../run/unsupported-calls.ts";
 import { isOnlyLateAcrossPartitions } from "./consecutive-partitions.ts";
 import { lookup } from "./metrics.ts";
@@ -48,7 +48,7 @@ export function judgeExtraTest(outcome: RunOutcome, options: Conditions): ExtraT
   // If the run ended early, assume that a message storm stopped it. The only other possible cause is a user
   // interrupt.
   const hasStorm = judged.interrupted !== null;
-  if (judged.valid !== false && !hasStorm) return "passed";
+  if (judged.valid !== false && !hasStorm) return isServedOnlyAtEnd(judged) ? "too short" : "passed";
   if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
   if (
     isStale &&

@@ -1,6 +1,7 @@
 /** Decides how a run has ended. Exit codes, JSON, JUnit and the text of reports all derive from its status. */
+
 import type { Validity } from "@gossip-glomers/checkers";
-import type { DatumRecord, Run } from "@gossip-glomers/history";
+import { type DatumRecord, isRecord, type Run } from "@gossip-glomers/history";
 import { hasNodeExited } from "./suspension.ts";
 
 /**
@@ -33,4 +34,9 @@ export function hasUnfiredFault({ results }: { readonly results: DatumRecord }):
 /** A run whose status is `unknown` has neither failed nor passed. */
 export function hasFailed(status: Status): boolean {
   return status === "invalid" || status === "crashed";
+}
+
+/** Whether a kind of operation succeeded only in the final phase, so that the main phase did not test it. */
+export function isServedOnlyAtEnd({ results: { stats } }: { readonly results: DatumRecord }): boolean {
+  return isRecord(stats) && stats["served-only-at-end?"] === true;
 }

@@ -1,5 +1,5 @@
 /** Advice for nodes that cannot serve requests at once, such as a Raft before its first election. */
-import { formatScript, shellQuote, type TestOptions } from "@gossip-glomers/engine";
+import { formatScript, isServedOnlyAtEnd, shellQuote, type TestOptions } from "@gossip-glomers/engine";
 import { seconds } from "@gossip-glomers/simulator";
 import { isNoSuccess } from "../run/cause.ts";
 import type { CompletedRun } from "../run/run-test.ts";
@@ -9,12 +9,13 @@ import { getScript } from "../shrink/changes.ts";
 const START_DELAY_SECONDS = 2;
 
 /**
- * Suggests starting the operations later, if they start early and the run failed because one of them never
- * succeeded. Otherwise returns null.
+ * Suggests starting the operations later, if they start early and one of them never succeeded before the final
+ * phase. Otherwise returns null.
  */
 export function adviseLateStart({ outcome, options }: CompletedRun): string | null {
   const startsEarly = getScript(options).operations.some(({ at }) => at < seconds(START_DELAY_SECONDS));
-  if (!startsEarly || !isNoSuccess(outcome)) return null;
+  const isUnserved = isNoSuccess(outcome) || (outcome.kind === "judged" && isServedOnlyAtEnd(outcome.judged));
+  if (!startsEarly || !isUnserved) return null;
   return (
     "An operation never succeeds even in the usual order. If the nodes first need time, for example to elect\n" +
     "a leader, start the operations later. These are the same ones, " +

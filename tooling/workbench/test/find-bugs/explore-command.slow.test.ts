@@ -67,7 +67,7 @@ describe("explore", () => {
   it("suggests later operations if the nodes are not ready at the start", async () => {
     const words = ["explore", "-w", "echo", "--module", fixture("slow-start-echo.mjs"), "--steps", "1"];
     const { code, out } = await glomers(createDirectory().path, ...words);
-    expect(code).toBe(exitCode.invalid);
+    expect(code).toBe(exitCode.unknown);
     const suggested = [...out.matchAll(/^ {2}(--at '.*')/gm)].flatMap(([, line = ""]) =>
       splitShellWords(line),
     );

@@ -66,7 +66,7 @@ test("a wrong answer leads the report and is the cause, although no cas succeeds
 
 test("a type of operation that misses out in a run with few successes does not fail a sweep", async () => {
   const path = writeStore(`performance.now() < 1000 ? 11 : ${CORRECT_CAS}`);
-  const range = "--node-counts 1 --rate 4 --time-limit 2 --faults slow --seeds 12";
+  const range = "--node-counts 1 --rate 4 --time-limit 2 --faults slow --seeds 12 --no-final-phase";
   const { code, out } = await run(path, `sweep ${STORE} ${range}`);
   expect(code).toBe(exitCode.valid);
   expect(out).toMatch(/\d+ unavailable/);

@@ -49,7 +49,15 @@ function countLateLinks(run: Run): number {
 }
 
 test("one pass removes several operations, also from a program in a worker", async () => {
-  const args = ["-w", "lin-kv", "--module", fixture("wal-store.mjs"), "--node-count", "1"];
+  const args = [
+    "-w",
+    "lin-kv",
+    "--module",
+    fixture("wal-store.mjs"),
+    "--node-count",
+    "1",
+    "--no-final-phase",
+  ];
   const lines = [1, 2, 3, 4].map((value) => `${value}s n0 write [0 ${value}]`);
   const { found, trials } = await prepare(args, lines, (run) => run.history.length > 0);
   const search = new Search(found, trials);
@@ -80,7 +88,7 @@ const TWO_STORES = ["-w", "lin-kv", "--module", fixture("wal-store.mjs"), "--nod
 test("the boldest edit keeps the updates that a cited cas depends on", async () => {
   const unneeded = ["1s n0 write [0 9]", "2s n0 write [7 1]"];
   const needed = ["3s n0 write [0 1]", "4s n0 cas [0 [1 2]]", "5s n0 cas [0 [2 3]]", "6s n1 read [0 nil]"];
-  const { found } = await prepare(TWO_STORES, [...unneeded, ...needed], () => true);
+  const { found } = await prepare([...TWO_STORES, "--no-final-phase"], [...unneeded, ...needed], () => true);
   const [boldest] = listWitnessEdits(found).map((edit) =>
     formatScript(getScript(edit(found.options)), ["n0", "n1"]),
   );
@@ -89,7 +97,7 @@ test("the boldest edit keeps the updates that a cited cas depends on", async () 
 
 test("the final read that shows a failure replaces the final phase", async () => {
   const lines = [1, 2, 3].map((key) => `${key}s n0 write [${key} 1]`);
-  const { found } = await prepare([...TWO_STORES, "--final-phase"], lines, () => true);
+  const { found } = await prepare(TWO_STORES, lines, () => true);
   const budget = { ms: Number.POSITIVE_INFINITY };
   const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, budget);
   const { options } = await simplify(found, trials);
@@ -98,11 +106,7 @@ test("the final read that shows a failure replaces the final phase", async () =>
 });
 
 test("final reads that test convergence do not move into the script", async () => {
-  const { found } = await prepare(
-    [...SEND_ONCE, "--final-phase"],
-    [...BROADCASTS, "4.5-5.5s lose n0->n1"],
-    () => true,
-  );
+  const { found } = await prepare(SEND_ONCE, [...BROADCASTS, "4.5-5.5s lose n0->n1"], () => true);
   expect(listFinalPhaseEdits(found)).toEqual([]);
 });
 

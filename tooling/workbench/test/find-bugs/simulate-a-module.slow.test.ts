@@ -173,7 +173,7 @@ test.each([
       "test.js": `import { server } from "./server.js";
       import { simulate } from "@gossip-glomers/workbench/simulate";
       const script = ["0-2s cut n0", "1s n0 read [0 nil]"];
-      await simulate(server, { workload: "lin-kv", nodes: 2, seeds: 1, script });`,
+      await simulate(server, { workload: "lin-kv", nodes: 2, seeds: 1, script, options: "--no-final-phase" });`,
     });
     const result = spawnSync(process.execPath, ["test.js"], { cwd: folder, encoding: "utf8" });
     expect(result).toMatchObject({ status, stderr: expect.stringMatching(error) });

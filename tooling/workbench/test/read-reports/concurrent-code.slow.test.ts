@@ -238,7 +238,13 @@ test("an error that misstates a key's value is traced like a wrong value", async
   const writes = ["0.1s n0 write [0 1]", "0.5s n0 write [0 2]"];
   const faults = ["0.115-0.13s lose n0->n1", "0.15-0.2s delay n0->n1 500ms", "0.515-1s lose n0->n1"];
   const args = script("lin-kv", 2, ...writes, ...faults, "0.8s n1 read [0 nil]");
-  const { listing } = await report("late-resume.mjs", ["test", ...args, "--latency", "10"]);
+  const { listing } = await report("late-resume.mjs", [
+    "test",
+    ...args,
+    "--latency",
+    "10",
+    "--no-final-phase",
+  ]);
   expect(listing).toContain("isCurrent = true;");
 });
 

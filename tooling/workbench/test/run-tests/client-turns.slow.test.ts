@@ -46,7 +46,7 @@ describe("a run of a release whose clients took even turns", () => {
 
     const page = new URL((await glomers(path, "open", "run")).out.trim());
     expect(readFileSync(page, "utf8")).toMatch(
-      /glomers test (--latency \d+ )?--even-turns --start-date \S+ -w broadcast/,
+      /glomers test (--latency \d+ )?--even-turns --no-final-phase --start-date \S+ -w broadcast/,
     );
   });
 });

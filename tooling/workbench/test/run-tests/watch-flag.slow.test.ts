@@ -38,5 +38,5 @@ it("tests a module again after it is saved, and exits on Ctrl-C", async () => {
   const { code, out } = await watch.finished;
   expect(code).toBe(130);
   expect(readdirSync(join(directory.path, "store/echo")).filter((name) => name !== "latest")).toHaveLength(1);
-  expect(out).toContain("--rate 50 --time-limit 3 --seed 7");
+  expect(out).toContain("--rate 50 --time-limit 3 --recovery 2 --seed 7");
 });
