@@ -979,6 +979,13 @@ describe("the recovery", () => {
     (result.run.history.find(({ final }) => final)?.time ?? 0) / 1e9;
   const PROBED = ["echo", "unique-ids", "lin-kv", "txn-list-append", "txn-rw-register"] as const;
 
+  async function runWithDefaultRecovery(args: string, server: Server): Promise<RunResult> {
+    const options = parseTestArguments(`--module any --rate 50 --time-limit 4 ${args}`.split(" "));
+    const outcome = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
+    if (outcome.kind === "crashed") throw new Error(outcome.reason);
+    return outcome.judged;
+  }
+
   function withHeartbeats(server: Server): Server {
     return (node) => {
       server(node);
@@ -1001,19 +1008,24 @@ describe("the recovery", () => {
 
   test.each(workloadNames)("of a busy node of %s ends early only if Maelstrom has none", async (workload) => {
     const server = withHeartbeats(unreplicatedNodes[workload]);
-    const result = await run(`-w ${workload} --node-count 1 --recovery 10`, server);
+    const result = await runWithDefaultRecovery(`-w ${workload} --node-count 1`, server);
     expect(result.valid).toBe(true);
     expect(findRecoveryEnd(result) < 5).toBe(PROBED.some((name) => name === workload));
   });
 
   test("of a quiet node takes its full time in virtual time, which exposes slow timers", async () => {
-    const result = await run("-w lin-kv --node-count 1 --recovery 10", unreplicatedNodes["lin-kv"]);
+    const result = await runWithDefaultRecovery("-w lin-kv --node-count 1", unreplicatedNodes["lin-kv"]);
+    expect(findRecoveryEnd(result)).toBeCloseTo(14, 0);
+  });
+
+  test("takes its full time in virtual time if --recovery is given", async () => {
+    const result = await run("-w echo --node-count 1 --recovery 10", withHeartbeats(unreplicatedNodes.echo));
     expect(findRecoveryEnd(result)).toBeCloseTo(14, 0);
   });
 
   test("takes its full time, and no more, if the nodes never agree", async () => {
     const server = withHeartbeats(unreplicatedNodes["txn-rw-register"]);
-    const result = await run(`${WEAK_TRANSACTIONS} --node-count 2 --recovery 10`, server);
+    const result = await runWithDefaultRecovery(`${WEAK_TRANSACTIONS} --node-count 2`, server);
     expect(result.valid).toBe(false);
     expect(findRecoveryEnd(result)).toBeCloseTo(14, 0);
   });
@@ -1022,9 +1034,9 @@ describe("the recovery", () => {
     const server = wrap(withHeartbeats(unreplicatedNodes.echo), (node, _, next) =>
       node.runtime.now() > 4200 ? new Promise(() => {}) : next(),
     );
-    const result = await run("-w echo --node-count 1 --recovery 2", server);
+    const result = await runWithDefaultRecovery("-w echo --node-count 1", server);
     expect(result.valid).toBe(false);
-    expect(findRecoveryEnd(result)).toBeCloseTo(6, 0);
+    expect(findRecoveryEnd(result)).toBeCloseTo(14, 0);
   });
 });
 

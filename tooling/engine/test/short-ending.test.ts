@@ -4,7 +4,8 @@ import { type Json, linKvWorkload, message, type Node, RpcError } from "@gossip-
 import { expect, test } from "vitest";
 import { inVirtualTime, parseTestArguments, runAndJudge } from "../src/index.ts";
 
-const OPTIONS = "-w lin-kv --module any --node-count 3 --concurrency 10n --own-keys --rate 50 --time-limit 2";
+const OPTIONS =
+  "-w lin-kv --module any --node-count 3 --concurrency 10n --own-keys --rate 50 --time-limit 2 --recovery 10";
 
 const heartbeat = message<Record<string, never>>("heartbeat");
 
@@ -42,12 +43,8 @@ test("the main phase is unchanged, and the ending is shorter", async () => {
   const full = await run(false, ALL_NODES, "--faults", "straggle", "--brief-faults");
   const short = await run(true, ALL_NODES, "--faults", "straggle", "--brief-faults");
   expect(listMainPhase(short)).toEqual(listMainPhase(full));
+  expect(findFinalStartSeconds(short)).toBeLessThan(findFinalStartSeconds(full) - 5);
   expect(listFinalReads(short).length).toBeLessThan(listFinalReads(full).length / 2);
-});
-
-test("the recovery is short even if the nodes have not recovered", async () => {
-  const full = await run(false, []);
-  expect(findFinalStartSeconds(await run(true, []))).toBeLessThan(findFinalStartSeconds(full) - 5);
 });
 
 test.each([[ALL_NODES], [["n1"]]])("every key is read if the nodes %j serve requests", async (serving) => {

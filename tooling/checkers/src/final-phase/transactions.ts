@@ -4,7 +4,15 @@
  * consistency models do not specify how to resolve concurrent writes. But whichever write wins, a key with an
  * acknowledged write cannot end up empty.
  */
-import { type Datum, followCalls, itemsOf, Keyword, lazily, type Operation, pairCalls } from "@gossip-glomers/history";
+import {
+  type Datum,
+  followCalls,
+  itemsOf,
+  Keyword,
+  lazily,
+  type Operation,
+  pairCalls,
+} from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
 import type { CompletedCall } from "../echo/echo.ts";
 import { elementsOf } from "../transactions/transaction.ts";
@@ -54,7 +62,8 @@ function indexMainWrites(history: readonly Operation[]): ReadonlyMap<Identity, C
     (invocation) => invocation,
     (completion, invocation) => {
       if (completion.type !== "ok" || invocation === undefined || invocation.final === true) return;
-      for (const { key } of listSteps(invocation, "write")) writes.set(identityOf(key), { invocation, completion });
+      for (const { key } of listSteps(invocation, "write"))
+        writes.set(identityOf(key), { invocation, completion });
     },
   );
   return writes;

@@ -62,6 +62,7 @@ export function readTestOptions(
     slowMs: run.slowMs ?? new Map(),
     script,
     finalPhase: run.finalPhase ?? !run.maelstromCompat,
+    isRecoveryGiven: reader.spelling("--recovery") !== null,
     isLatencyFixed: reader.spelling("--latency") !== null || scriptFile !== null || hasOperations(script),
   };
   if (options.subject.kind === "bin") assertPossibleInRealTime(options);
@@ -175,6 +176,11 @@ export function getDefaultClientsPerNode(workload: string): 1 | 2 {
 
 function needsDefaultOfTwoClients(reader: OptionReader, workload: string): boolean {
   return getDefaultClientsPerNode(workload) === 2 && reader.spelling("--concurrency") === null;
+}
+
+/** Whether the run's command names `--recovery`. Virtual time then waits for all of it, without probes. */
+export function hasFixedRecovery({ isRecoveryGiven, recoverySeconds }: TestOptions): boolean {
+  return isRecoveryGiven || String(recoverySeconds) !== runOptions.recoverySeconds.fallback;
 }
 
 /** Counts the client threads, including those that the final phase adds so that every node has one. */

@@ -48,6 +48,8 @@ export interface TestOptions
   readonly hasDrawnFaults?: boolean;
   /** False if the latency is only a default, which `withDefaultLatency` may replace. */
   readonly isLatencyFixed: boolean;
+  /** Whether `--recovery` was given. Read it through `hasFixedRecovery`. */
+  readonly isRecoveryGiven: boolean;
   /** Warnings for the user, about options that are ignored or probably not what they meant. */
   readonly notes: readonly string[];
 }

@@ -327,7 +327,8 @@ export const runOptions = {
     flags: "--recovery <s>",
     fallback: "10",
     parse: nonNegativeNumber,
-    description: "most seconds that the nodes get between the end of all faults and the final phase",
+    description:
+      "seconds between the end of all faults and the final phase; if omitted or in real time, the wait may end once the nodes answer correctly",
   }),
   finalPhase: toggle({
     ...OWN_GROUP,

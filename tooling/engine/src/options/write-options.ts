@@ -62,10 +62,11 @@ export function toSubjectArguments({
  */
 function isFallbackCertain(
   name: string,
-  { workload, subject, script, isLatencyFixed }: TestOptions,
+  { workload, subject, script, isLatencyFixed, isRecoveryGiven }: TestOptions,
 ): boolean {
   // The fallback concurrency comes from Maelstrom, and applies only to Maelstrom's workloads.
   if (name === "concurrency") return isMaelstromWorkload(workload);
+  if (name === "recoverySeconds") return !isRecoveryGiven;
   if (name === "latencyMs") return !isLatencyFixed || subject.kind === "bin" || hasOperations(script);
   return true;
 }

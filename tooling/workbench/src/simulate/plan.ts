@@ -139,7 +139,6 @@ function toSweepRange(file: string | null, options: Options): SweepRange {
     distributions: typeof latency === "number" ? ["constant"] : LATENCY_DISTRIBUTIONS,
     rates: [rate],
     timeLimitSeconds: timeLimit,
-    recoverySeconds: 10,
     maxLoss: 0.2,
     testArguments: [
       // A script should run as written, without randomly drawn extra clients.

@@ -43,6 +43,7 @@ export interface Shard {
 }
 
 export interface SweepOptions extends SweepRange {
+  readonly recoverySeconds: number;
   readonly invariantsFile: string | null;
   /** The number of seeds, in all shards together. */
   readonly seeds: number;

@@ -226,12 +226,21 @@ describe("failures", () => {
     expect(out.includes("--at ")).toBe(budget !== "0");
   });
 
+  it("warns of a type of operation that succeeds only in the final phase", async () => {
+    const args = "-w lin-kv --node-counts 1 --seeds 3 --faults pause --json".split(" ");
+    const { code, out } = await sweep(createDirectory().path, "refuses-cas.mjs", ...args);
+    expect(code).toBe(exitCode.valid);
+    expect(JSON.parse(out).tests[0].findings).toContainEqual(
+      expect.objectContaining({ kind: "never-ok", severity: "warning" }),
+    );
+  });
+
   it("lists the seeds of a server for which one type of operation never succeeds, although only one run is stored", async () => {
     const { path } = createDirectory();
     const swept = await sweep(
       path,
       "refuses-cas.mjs",
-      ..."-w lin-kv --node-counts 1 --seeds 3 --faults pause".split(" "),
+      ..."-w lin-kv --node-counts 1 --seeds 3 --faults pause --no-final-phase".split(" "),
     );
     expect(swept.out).toContain("0 valid, 3 invalid");
 
@@ -282,7 +291,7 @@ createInterface({ input: process.stdin }).on("line", (line) => {
     const { code, out } = await glomers(path, "sweep", ...args.split(" "), "--budget", "3600");
     expect(code).toBe(exitCode.invalid);
     const commands = out.match(/^Again .*$/gm) ?? [];
-    expect(commands.map((command) => command.includes(" --final-phase "))).toEqual([true, true]);
+    expect(commands.map((command) => command.includes(" --no-final-phase "))).toEqual([false, false]);
     const stores = [...out.matchAll(/^(?:Store|More +glomers check) +(.*)$/gm)];
     expect(stores).toHaveLength(2);
     for (const [, store = ""] of stores) {
