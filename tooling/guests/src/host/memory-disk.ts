@@ -180,6 +180,9 @@ export class MemoryDisk {
 
   /** Reads until `target` is full or the file ends. Returns the number of bytes read. */
   read(file: FileInode, target: Uint8Array, position: number): number {
+    // A device or a file in /proc has the size 0, whatever it contains.
+    const isAtEnd = file.size > 0 && position >= file.size;
+    if (isAtEnd) return 0;
     if (file.original !== undefined) return this.#machine.read(file.original, target, position);
     const bytes = file.buffer.subarray(position, Math.min(file.size, position + target.length));
     target.set(bytes);

@@ -3,7 +3,7 @@
  * everything would be too slow, so we take the files that the code names, and then as much of the project as
  * fits the limits. Installed packages are skipped, because the runtime loads them in place.
  */
-import { dirname, isAbsolute, join, normalize } from "node:path";
+import { dirname, isAbsolute, join, normalize, relative } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import { listAncestors } from "../../files.ts";
 import type { FileCopy } from "../executable.ts";
@@ -11,7 +11,7 @@ import { listProjectFiles } from "../files/project-files.ts";
 import { isSource } from "../files/source-tree.ts";
 import { statIfPresent } from "../files/stat.ts";
 import { DiskCache } from "./disk-cache.ts";
-import { KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
+import { KERNEL_FOLDERS, TOOL_FOLDERS, VENDORED } from "./file-kinds.ts";
 import { listInputs } from "./list-inputs.ts";
 import type { Mentions } from "./mentions.ts";
 import { type InputScope, isInProject } from "./scope.ts";
@@ -80,8 +80,10 @@ export function planCopy(
     const files = names.map((name) => join(scope.directory, name));
     // Copy all code first, because a program may load modules without naming them, such as a whole folder.
     const code = files.filter((path) => isSource(path));
-    for (const path of [...code, ...named, ...inputs.files.filter(isWanted), ...files, ...folders])
-      copy.add(path);
+    const optional = [...code, ...named, ...inputs.files.filter(isWanted), ...files, ...folders];
+    const isUnused = (path: string): boolean =>
+      loadsInPlace && VENDORED.test(relative(scope.directory, path));
+    for (const path of optional) if (!isUnused(path)) copy.add(path);
   }
   return {
     files: [...copy.files],
