@@ -5,8 +5,9 @@
 import { closeSync, openSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/test-utils/create-project";
-import { expect, onTestFinished, test } from "vitest";
-import { listWrittenFiles } from "./folder-view.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { TestSubject } from "../program/resolved-subject.ts";
+import { listWrittenFiles, withHiddenFiles } from "./folder-view.ts";
 
 function createSubject() {
   const cwd = createProject({ file: "" });
@@ -26,6 +27,17 @@ test("code that an editor or a build saves does not count as written", () => {
   writeFileSync(join(subject.cwd, "node.py"), "");
   writeFileSync(join(subject.cwd, "node"), "", { mode: 0o755 });
   expect(listWrittenFiles(subject, 0, store)).toEqual([file]);
+});
+
+test.each([true, false])("a run with hidden files reports whether it wrote any: %s", async (writes) => {
+  const { file, subject } = createSubject();
+  writeFileSync(join(subject.cwd, "settings"), "");
+  const onWritten = vi.fn();
+  async function run(view: TestSubject): Promise<void> {
+    if (writes && view.kind === "bin") writeFileSync(join(view.cwd ?? "", "file"), "", { flag: "wx" });
+  }
+  await withHiddenFiles(subject, [file], run, onWritten);
+  expect(onWritten).toHaveBeenCalledTimes(writes ? 1 : 0);
 });
 
 test("the file that takes our own output does not count as written", () => {
