@@ -320,6 +320,32 @@ test.each([1, 3])("a conflicting entry of term %i replaces all later entries of 
   expect(await append({ prevLogIndex: 3, prevLogTerm: 2 })).toMatchObject({ success: false });
 });
 
+test("a cas ignores the order of a value's fields, also when it is replayed", async () => {
+  const disk: Change[] = [];
+  const node = await startAlone(disk);
+  await node.request("c1", write, { key: 1, value: { a: 1, b: 2 } });
+  await node.request("c1", cas, { key: 1, from: { b: 2, a: 1 }, to: "swapped" });
+  const restarted = await startAlone(disk);
+  expect(await restarted.request("c2", read, { key: 1 })).toEqual({ value: "swapped" });
+});
+
+test("a cas that glomers 0.5.0 refused for the order of its fields stays refused in a replay", async () => {
+  const operations = [
+    { key: 1, to: { a: 1, b: 2 }, kind: "write" },
+    { key: 1, from: { b: 2, a: 1 }, to: "refused", kind: "cas" },
+    { key: 1, from: { a: 1, b: 2 }, to: "acknowledged", kind: "cas" },
+  ];
+  const entries = operations.map((operation, serial) => ({
+    term: 1,
+    command: JSON.stringify({ client: "c1", serial, operation }),
+  }));
+  const node = await startAlone([
+    { kind: "term", term: 1, votedFor: "n0" },
+    { kind: "entries", index: 1, entries },
+  ]);
+  expect(await node.request("c2", read, { key: 1 })).toEqual({ value: "acknowledged" });
+});
+
 test("a consumer reads a long log in several polls, without gaps", async () => {
   const node = await startAlone();
   const entries = Array.from({ length: 1100 }, (_, offset) => [offset, offset]);
