@@ -27,6 +27,7 @@ export class PackageFiles {
    * If `path` is in a package, copies it and its parent folders. Folders are copied without their contents.
    */
   copy(path: string): void {
+    if (this.#folders.size === 0) return;
     // Also copy the folder before each `..`. For example, `__dirname + "/../x"` resolves only if `__dirname`
     // exists.
     for (const { index } of path.matchAll(/(?<=.)\/\.\.(?=\/|$)/g)) {

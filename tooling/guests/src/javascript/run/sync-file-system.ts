@@ -33,7 +33,8 @@ interface FileSystemParts {
   readonly unsupported: Unsupported;
 }
 
-const READ_CHUNK_BYTES = 65_536;
+/** Shared by all calls of `readFile`, because allocating it costs more than reading a small file. */
+const READ_CHUNK = Buffer.alloc(65_536);
 
 const FIXED_STATS = { dev: 1, uid: 0, gid: 0, rdev: 0, blksize: 4_096 };
 
@@ -88,10 +89,9 @@ export class SyncFileSystem {
     const chunks: Buffer[] = [];
     this.#withDescriptor(file, flag, (descriptor) => {
       for (;;) {
-        const chunk = Buffer.alloc(READ_CHUNK_BYTES);
-        const count = this.read(descriptor, chunk);
+        const count = this.read(descriptor, READ_CHUNK);
         if (count === 0) return;
-        chunks.push(chunk.subarray(0, count));
+        chunks.push(Buffer.from(READ_CHUNK.subarray(0, count)));
       }
     });
     const content = Buffer.concat(chunks);
