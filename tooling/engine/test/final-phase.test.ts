@@ -481,6 +481,74 @@ describe("transactions under a weak model", () => {
     expect(result.findings[0]?.story.phrases.headline.id).toBe("final-key-empty");
   });
 
+  test("fail if a node resends a lost write only with its next write", async () => {
+    const server: Server = (node) => {
+      const values = new Map<Json, Write>();
+      node.on(batch, ({ writes }) => {
+        for (const write of writes) {
+          if (write.writtenAt > (values.get(write.key)?.writtenAt ?? -1)) values.set(write.key, write);
+        }
+        return {};
+      });
+      node.serve(txnRwRegister, {
+        txn({ txn }) {
+          const steps = txn.map((step): TxnReadRegister | TxnWrite => {
+            const [f, key, value] = step;
+            if (f === "r") return [f, key, values.get(key)?.value ?? null];
+            values.set(key, { key, value, writtenAt: node.runtime.now() });
+            return step;
+          });
+          if (txn.some(([f]) => f === "w")) {
+            for (const peer of node.peers)
+              node.rpc(peer, batch, { writes: [...values.values()] }).catch(() => {});
+          }
+          return { txn: steps };
+        },
+      });
+    };
+    const script = ["1-3s cut n0", "2s n0 txn [[:w 1 1]]", "2s n1 txn [[:w 2 1]]"];
+    expectError(await run(args, server, ...script), "unread-write");
+  });
+
+  /** Keeps the database in lin-kv, but answers read-only transactions from the last snapshot that it saw. */
+  const snapshotReader: Server = (node) => {
+    let snapshot: Body = {};
+    const key = "root";
+    node.serve(txnRwRegister, {
+      async txn({ txn }) {
+        for (;;) {
+          const from = snapshot;
+          const to = { ...from };
+          const steps = txn.map((step): TxnReadRegister | TxnWrite => {
+            const [f, register, value] = step;
+            if (f === "r") return [f, register, to[String(register)] ?? null];
+            to[String(register)] = value;
+            return step;
+          });
+          if (txn.every(([f]) => f === "r")) return { txn: steps };
+          try {
+            await node.rpc("lin-kv", message<Body, Body>("cas"), {
+              key,
+              from,
+              to,
+              create_if_not_exists: true,
+            });
+            snapshot = to;
+            return { txn: steps };
+          } catch {
+            snapshot = Object((await node.rpc("lin-kv", linKvWorkload.read, { key })).value);
+          }
+        }
+      },
+    });
+  };
+
+  test.each([2, 5])("pass on %i nodes that refresh their snapshots only when they write", async (count) => {
+    const serializable = `-w txn-rw-register --consistency-models serializable --node-count ${count}`;
+    const result = await run(serializable, snapshotReader, "1s n0 txn [[:w 1 1]]", "2s n1 txn [[:w 2 1]]");
+    expect(summarize(result)).toEqual([true]);
+  });
+
   test("pass if a write arrives only during the final phase", async () => {
     const script = ["0.1s n0 txn [[:w 1 1]]", "0s delay n0->n1 8s"];
     expect(

@@ -69,7 +69,7 @@ function indexMainWrites(history: readonly Operation[]): ReadonlyMap<Identity, C
   return writes;
 }
 
-/** Compares the reads that precede the first final write. Returns at most one divergence for each key. */
+/** Compares the reads that precede the rounds of writes. Returns at most one divergence for each key. */
 export function findDivergedKeys(history: readonly Operation[]): readonly Divergence[] {
   const firstReads = new Map<Identity, CompletedCall & Step>();
   const divergences = new Map<Identity, Divergence>();
@@ -97,8 +97,10 @@ function listFirstReads(history: readonly Operation[]): Iterable<CompletedCall> 
   const reads = new Map<string, CompletedCall>();
   for (const call of listFinalCalls(history)) {
     const { invocation, completion } = call;
-    if (listSteps(invocation, "write").length > 0) break;
-    if (completion.type === "ok") reads.set(`${invocation.process} ${identityOf(invocation.value)}`, call);
+    // A repeated read may include a write, so only a transaction without reads starts the rounds.
+    const keys = listSteps(invocation, "read").map(({ key }) => key);
+    if (keys.length === 0) break;
+    if (completion.type === "ok") reads.set(`${invocation.process} ${identityOf(keys)}`, call);
   }
   return reads.values();
 }
