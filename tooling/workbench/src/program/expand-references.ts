@@ -1,6 +1,6 @@
 /** Turns each `${env:NAME}` in a program's command back into the variable's value, just before it is used. */
 import { OptionError } from "@gossip-glomers/engine/data";
-import { mapPieces, type Variables } from "@gossip-glomers/history";
+import { mapPieces, toReference, type Variables } from "@gossip-glomers/history";
 
 interface Settings {
   readonly args: readonly string[];
@@ -21,6 +21,15 @@ export function expandSettings<Program extends Settings>(program: Program): Prog
     value && expandReferences(value),
   ]);
   return { ...program, args, env: Object.fromEntries(variables) };
+}
+
+/** For code that only inspects a command, and must not fail. A variable that is not set stays a reference. */
+export function expandIfSet(text: string): string {
+  return mapPieces(
+    text,
+    (literal) => literal,
+    (name) => process.env[name] ?? toReference(name),
+  );
 }
 
 function readVariable(name: string): string {

@@ -13,6 +13,7 @@ import { homedir } from "node:os";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { listAncestors } from "../../files.ts";
+import { expandIfSet } from "../expand-references.ts";
 import { isWithin } from "../files/project-files.ts";
 import { isSource } from "../files/source-tree.ts";
 import { statIfPresent } from "../files/stat.ts";
@@ -123,9 +124,9 @@ class InputSearch {
     }
 
     const words = [
-      ...splitShellWords(`${subject.file} ${subject.build ?? ""}`),
-      ...subject.args,
-      ...Object.values(subject.env ?? {}),
+      ...splitShellWords(expandIfSet(`${subject.file} ${subject.build ?? ""}`)),
+      ...subject.args.map(expandIfSet),
+      ...Object.values(subject.env ?? {}).map(expandIfSet),
     ];
     const command = findMentions(words.join(" "), true);
     for (const word of [...words, ...command.paths]) {

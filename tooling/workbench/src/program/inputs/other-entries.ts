@@ -4,6 +4,7 @@
  */
 import { basename, dirname, join, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { expandIfSet } from "../expand-references.ts";
 import { isWithin } from "../files/project-files.ts";
 import { detectLanguage } from "../runtimes/detect.ts";
 import type { DiskCache } from "./disk-cache.ts";
@@ -27,7 +28,7 @@ export function listOtherEntries({ subject, root, path }: InputScope, disk: Disk
   const entries = nodes.filter((node) => node !== own).map(({ entry }) => join(root, entry));
   // If an argument or environment variable mentions another node, omit that node from the list. The program
   // may import it dynamically.
-  const settings = [...subject.args, ...Object.values(subject.env ?? {})];
+  const settings = [...subject.args, ...Object.values(subject.env ?? {})].map(expandIfSet);
   const words = new Set(
     [...splitShellWords(subject.file).slice(1), ...settings].flatMap((word) => word.split(/[=.:]/)),
   );

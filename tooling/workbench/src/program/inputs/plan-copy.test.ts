@@ -62,3 +62,11 @@ it("has the project's code before its other files", async () => {
   );
   expect(await listCopy("", { ...data, "mine/plugins/a.mjs": "" })).toContain("mine/plugins/a.mjs");
 });
+
+it("has the project's settings before the files of a large folder", async () => {
+  const data = Object.fromEntries(
+    Array.from({ length: QUICK_COPY.maxEntries }, (_, index) => [`mine/data/${index}.txt`, ""]),
+  );
+  const settings = { "mine/settings.toml": "", "mine/topologies/tree.json": "" };
+  expect(await listCopy("", { ...data, ...settings })).toEqual(expect.arrayContaining(Object.keys(settings)));
+});

@@ -3,7 +3,7 @@
  * everything would be too slow, so we take the files that the code names, and then as much of the project as
  * fits the limits. Installed packages are skipped, because the runtime loads them in place.
  */
-import { dirname, isAbsolute, join, normalize, relative } from "node:path";
+import { dirname, isAbsolute, join, normalize, relative, sep } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import { listAncestors } from "../../files.ts";
 import type { FileCopy } from "../executable.ts";
@@ -80,7 +80,8 @@ export function planCopy(
     const files = names.map((name) => join(scope.directory, name));
     // Copy all code first, because a program may load modules without naming them, such as a whole folder.
     const code = files.filter((path) => isSource(path));
-    const optional = [...code, ...named, ...inputs.files.filter(isWanted), ...files, ...folders];
+    const others = sortSmallFoldersFirst([...inputs.files.filter(isWanted), ...files], scope.directory);
+    const optional = [...code, ...named, ...others, ...folders];
     const isUnused = (path: string): boolean =>
       loadsInPlace && VENDORED.test(relative(scope.directory, path));
     for (const path of optional) if (!isUnused(path)) copy.add(path);
@@ -95,6 +96,16 @@ export function planCopy(
 
 export function isPartial({ largeFiles, omitted }: FileCopy): boolean {
   return largeFiles.size > 0 || omitted.length > 0;
+}
+
+/** Orders files by the size of their top-level folder, so that a data set cannot crowd out a file of settings. */
+function sortSmallFoldersFirst(files: readonly string[], directory: string): readonly string[] {
+  const filesByFolder = new Map<string, string[]>();
+  for (const file of new Set(files)) {
+    const [folder = ""] = relative(directory, file).split(sep);
+    getOrAdd(filesByFolder, folder, () => []).push(file);
+  }
+  return [...filesByFolder.values()].sort((a, b) => a.length - b.length).flat();
 }
 
 function isOwnFile(path: string): boolean {

@@ -1,8 +1,9 @@
 import { appendFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
+import { toReference } from "@gossip-glomers/history";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { snapshotInputs } from "./snapshot.ts";
 
 const PROTOCOL = '"init_ok echo_ok in_reply_to"';
@@ -155,4 +156,17 @@ it("a library outside the folder is an input, but the folders that its code name
   });
   expect(snapshot?.hashes.has(join(parent, "shared/shared.go"))).toBe(true);
   expect(snapshot?.hashes.has(join(parent, "js/node.mjs"))).toBe(false);
+});
+
+it.each([
+  { place: "an argument", settings: { args: [toReference("NODE_SETTINGS")] } },
+  { place: "--env", settings: { env: { SETTINGS: toReference("NODE_SETTINGS") } } },
+])("the digest covers a file that $place names through a variable", async ({ settings }) => {
+  const root = createProject({ "mine/second.py": PYTHON_MAIN, "shared/settings.json": "" });
+  vi.stubEnv("NODE_SETTINGS", "../shared/settings.json");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const subject = { ...SUBJECTS.Python, ...settings };
+  const before = await digest(subject, join(root, "mine"));
+  appendFileSync(join(root, "shared/settings.json"), "\n");
+  expect(await digest(subject, join(root, "mine"))).not.toBe(before);
 });

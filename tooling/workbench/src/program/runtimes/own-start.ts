@@ -2,10 +2,12 @@
  * Checks whether a TypeScript program would start with the user's own tools. We use our compiler both in
  * virtual time and for processes, and it may accept code that the user's tools reject.
  */
+
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import { findAliasedImport, findCompilerOutput, type JavaScriptProgram } from "@gossip-glomers/guests/node";
 import { displayPath, readHead } from "../../files.ts";
 import { stripsTypes } from "../../new/node-version.ts";
+import { expandIfSet } from "../expand-references.ts";
 import { hasExecuteBit } from "../files/source-tree.ts";
 import { isBuiltOnlyByTsc, namesToolBesideTsc } from "./build-tools.ts";
 import { findIntendedRuntime, SHEBANG_BYTES } from "./deno-and-bun.ts";
@@ -51,7 +53,7 @@ export function hasTypeScript({ modules }: Pick<JavaScriptProgram, "modules">): 
 }
 
 export function hasLoader({ subject }: LocatedGuest): boolean {
-  return LOADER_FLAG.test(subject.env?.NODE_OPTIONS ?? process.env.NODE_OPTIONS ?? "");
+  return LOADER_FLAG.test(expandIfSet(subject.env?.NODE_OPTIONS ?? process.env.NODE_OPTIONS ?? ""));
 }
 
 function startsItselfWithNode(path: string): boolean {
