@@ -9,6 +9,8 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
+import { hideSecrets, type Secret } from "@gossip-glomers/history";
+import { listSecrets } from "@gossip-glomers/history/store";
 import type { Context } from "../../cli/context.ts";
 import { isInOurSolution } from "./our-solutions.ts";
 
@@ -22,10 +24,38 @@ export interface RememberedProgram {
 }
 
 /**
- * Returns the programs newest first, or none if the file is missing or corrupt. Skips our own solutions, which
- * a file from an older release may list.
+ * Returns the programs newest first. A file from an older release may contain the values of variables, which
+ * must not reach a report, so they are replaced as they would be on the command line.
  */
 export function listRememberedPrograms(place: Place): readonly RememberedProgram[] {
+  const secrets = listSecrets(place.env);
+  return readRecord(place).map((entry) => ({
+    ...entry,
+    subject: hideSubjectSecrets(entry.subject, secrets),
+  }));
+}
+
+function hideSubjectSecrets(subject: Subject, secrets: readonly Secret[]): Subject {
+  const hide = (flag: string, value: string): string => hideSecrets([flag, value], secrets)[1] ?? value;
+  const { kind, file, args, build, env } = subject;
+  const variables = Object.entries(env ?? {}).map(([name, value]) => [
+    name,
+    hide("--env", `${name}=${value}`).slice(`${name}=`.length),
+  ]);
+  return {
+    ...subject,
+    file: hide(`--${kind}`, file),
+    args: args.map((word) => hide("--", word)),
+    ...(build !== undefined && { build: hide("--build", build) }),
+    ...(env !== undefined && { env: Object.fromEntries(variables) }),
+  };
+}
+
+/**
+ * Returns no programs if the file is missing or corrupt. Skips our own solutions, which a file from an older
+ * release may list.
+ */
+function readRecord(place: Place): readonly RememberedProgram[] {
   try {
     const programs: unknown = JSON.parse(readFileSync(locateRecord(place), "utf8")).programs;
     if (!Array.isArray(programs)) return [];
@@ -48,7 +78,7 @@ export function addToRecord(
 
 /** @throws {Error} if the state directory is not writable */
 export function rememberPrograms(added: readonly RememberedProgram[], place: Place): void {
-  const programs = addToRecord(added, listRememberedPrograms(place));
+  const programs = addToRecord(added, readRecord(place));
   const path = locateRecord(place);
   const temporary = `${path}.${process.pid}.new`;
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
