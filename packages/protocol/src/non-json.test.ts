@@ -43,6 +43,7 @@ test.each<[string, unknown]>([
   ["a promise", Promise.resolve()],
   ["an iterator", new Map().keys()],
   ["a RegExp", /a/],
+  ["a URLSearchParams", new URLSearchParams("a=1")],
   ["an Error", new RangeError("lost")],
   ["a Uint8Array", Uint8Array.of(1)],
   ["a function", () => 1],

@@ -14,6 +14,9 @@ const TOO_DEEP = `circular or nested more than ${MAX_DEPTH} levels deep`;
 /** Matches the tags of the built-in classes whose contents JSON drops or rearranges. */
 const LOSSY_TAG = /^((Weak)?(Set|Map)|WeakRef|RegExp|Error|DataView|\w*ArrayBuffer|\w+Array)$/;
 
+/** Matches the tags of ordinary instances, and of the boxes that JSON unwraps. */
+const CARRIED_TAG = /^(Object|Number|String|Boolean)$/;
+
 interface NonJson {
   /** Such as `.values[0]`, or "" for the value itself. */
   readonly path: string;
@@ -72,7 +75,7 @@ function findInArray(items: readonly unknown[], depth: number): NonJson | null {
 
 function findInObject(object: { readonly [key: string]: unknown }, depth: number): NonJson | null {
   const isPlain = isPlainObject(object);
-  const kind = isPlain ? null : describeLossyClass(readTag(object));
+  const kind = isPlain ? null : describeLossyClass(object);
   if (kind !== null) return { path: "", kind };
   for (const key of Object.keys(object)) {
     const field = object[key];
@@ -88,10 +91,13 @@ function prefixPath(step: string, { path, kind }: NonJson): NonJson {
   return { path: kind === TOO_DEEP ? step : step + path, kind };
 }
 
-function describeLossyClass(tag: string): string | null {
+function describeLossyClass(instance: object): string | null {
+  const tag = readTag(instance);
   if (tag.endsWith("Iterator") || tag.endsWith("Generator")) return "an iterator";
   if (tag === "Promise") return "a promise";
-  if (!LOSSY_TAG.test(tag)) return null;
+  // Other built-in classes, such as URLSearchParams and Blob, keep their contents outside of any field.
+  const hasHiddenContents = !CARRIED_TAG.test(tag) && Object.keys(instance).length === 0;
+  if (!hasHiddenContents && !LOSSY_TAG.test(tag)) return null;
   return /^[AEI]/.test(tag) ? `an ${tag}` : `a ${tag}`;
 }
 
