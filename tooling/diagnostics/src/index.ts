@@ -33,6 +33,7 @@ export { listThrowingLines, toLoggedError } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
 export { describeOptionWarnings, readOptionWarning } from "./logs/option-warnings.ts";
 export { findLoggedError, type LoggedError, omitBacktraces } from "./logs/stack-trace.ts";
+export { describeUnforwardedError } from "./logs/unforwarded-errors.ts";
 export { explainMessageCost } from "./performance/message-cost.ts";
 export { diagnoseOverload, diagnoseSlowStart } from "./performance/overload.ts";
 export {

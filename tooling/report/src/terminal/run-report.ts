@@ -6,7 +6,7 @@
  * is accurate.
  */
 
-import { abridgeFindings, preferWholeRun } from "@gossip-glomers/diagnostics";
+import { abridgeFindings, describeUnforwardedError, preferWholeRun } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { wasStartCrowded } from "@gossip-glomers/engine/data";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
@@ -21,6 +21,7 @@ import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
 import {
   leadsWithError,
+  renderBeneathLead,
   renderEvidence,
   renderLead,
   renderOverload,
@@ -168,7 +169,14 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   const shown = withExecutedLines(preferWholeRun(run, findings, "full-report"), options.code ?? null, run);
   const evidence = renderEvidence(shown, style, true, code).map((paragraph) => [paragraph]);
   const cause = renderInterference(findings[0], options.code ?? null, run, style);
-  return joinParagraphs([[verdict, ...cause], ...evidence, renderConversation(judged, style), fields]);
+  const unforwarded = describeUnforwardedError(run);
+  const advice = unforwarded === null ? [] : [renderBeneathLead(unforwarded, style)];
+  return joinParagraphs([
+    [verdict, ...cause, ...advice],
+    ...evidence,
+    renderConversation(judged, style),
+    fields,
+  ]);
 }
 
 /**
