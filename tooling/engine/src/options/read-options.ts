@@ -61,7 +61,7 @@ export function readTestOptions(
     faults: [...faults].filter((kind) => kind !== "partition"),
     slowMs: run.slowMs ?? new Map(),
     script,
-    finalPhase: run.finalPhase ?? !run.maelstromCompat,
+    finalPhase: run.finalPhase ?? hasFinalPhaseByDefault({ ...run, script }),
     isRecoveryGiven: reader.spelling("--recovery") !== null,
     isLatencyFixed: reader.spelling("--latency") !== null || scriptFile !== null || hasOperations(script),
   };
@@ -176,6 +176,15 @@ export function getDefaultClientsPerNode(workload: string): 1 | 2 {
 
 function needsDefaultOfTwoClients(reader: OptionReader, workload: string): boolean {
   return getDefaultClientsPerNode(workload) === 2 && reader.spelling("--concurrency") === null;
+}
+
+/** `--rate 0` asks for a run without requests, as Maelstrom's tutorial does to watch an election. */
+export function hasFinalPhaseByDefault({
+  maelstromCompat,
+  rate,
+  script,
+}: Pick<TestOptions, "maelstromCompat" | "rate" | "script">): boolean {
+  return !maelstromCompat && (rate > 0 || hasOperations(script));
 }
 
 /** Whether the run's command names `--recovery`. Virtual time then waits for all of it, without probes. */

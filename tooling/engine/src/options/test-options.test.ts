@@ -108,6 +108,8 @@ test.each([
   ["--no-final-phase", false],
   ["--maelstrom-compat", false],
   ["--maelstrom-compat --final-phase", true],
+  ["--rate 0", false],
+  ["--rate 0 --final-phase", true],
   ["--final-phase --no-final-phase", false],
 ])("with %j, the final phase is %s, also in the repeat command", (flags, finalPhase) => {
   const options = parseTestArguments(`-w echo --bin node ${flags}`.trim().split(" "));

@@ -335,7 +335,7 @@ export const runOptions = {
     flags: "--final-phase",
     alsoIn: ["sweep", "explore"],
     description:
-      "after the faults and --recovery, require every node to reply and to return the acknowledged data; the default, except with --maelstrom-compat",
+      "after the faults and --recovery, require every node to reply and to return the acknowledged data; the default, except with --maelstrom-compat or --rate 0",
     offDescription: "end the run where Maelstrom ends it",
   }),
   invariantsFile: option({

@@ -3,7 +3,7 @@ import type { TraceHeader } from "@gossip-glomers/history";
 import { formatScript } from "../script/notation.ts";
 import { isMaelstromWorkload } from "../workloads/registry.ts";
 import { getLongFlag, negateFlag, type OptionEntry } from "./option.ts";
-import { hasOperations } from "./read-options.ts";
+import { hasFinalPhaseByDefault, hasOperations } from "./read-options.ts";
 import type { Subject, TestOptions } from "./resolved-options.ts";
 import { runOptions } from "./test-options.ts";
 
@@ -25,7 +25,7 @@ export function toRunArguments(options: TestOptions): readonly string[] {
   for (const { name, flags, fallback, value } of listRunOptions(options)) {
     if (name === "script") continue;
     if (name === "finalPhase") {
-      const isDefault = options.finalPhase === !options.maelstromCompat;
+      const isDefault = options.finalPhase === hasFinalPhaseByDefault(options);
       if (!isDefault) argv.push(options.finalPhase ? flags : negateFlag(flags));
       continue;
     }
