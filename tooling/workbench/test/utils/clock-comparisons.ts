@@ -73,6 +73,7 @@ export const FIXTURE_CASES: readonly FixtureCase[] = [
   ["process-habits.mjs probes-and-counts", inSequence("unique-ids")],
   ["process-habits.mjs probes-and-repeats", inSequence("unique-ids"), exitCode.invalid],
 
+  ["nodes-with-mistakes.mjs", inSequence("g-counter")],
   ["own-writes-first.mjs", inSequence("txn-rw-register")],
 
   ...listCases("misbehave.mjs", "never", inSequence("echo")),
