@@ -1,8 +1,10 @@
 /** Runs the build command of a chosen program, and records which version of its inputs was built. */
+
 import { resolve } from "node:path";
 import { needsRealTime } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { buildProgram, showBuild } from "./build-program.ts";
+import { expandSettings } from "./expand-references.ts";
 import type { ChosenProgram } from "./find/choose-program.ts";
 import { type InputSnapshot, isUnedited, snapshotInputs } from "./inputs/snapshot.ts";
 import { createProgram, type Program } from "./program.ts";
@@ -31,6 +33,8 @@ export async function resolveProgram(
   context: Context,
 ): Promise<BuiltProgram> {
   const { directory } = context;
+  // A variable that is not set is a mistake in the command. Report it now, before it can fail a part.
+  expandSettings(chosen.subject);
   const isSolution = chosen.origin === "solutions";
   const takeSnapshot = async () =>
     store === null || isSolution ? null : snapshotInputs(chosen.subject, store, context);

@@ -95,6 +95,8 @@ test("results and remembered programs refer to the variable", async () => {
   const remembered = await glomersInChild(env, folder, "challenges", "2", "--virtual");
   expect([named.code, remembered.code]).toEqual([exitCode.failed, exitCode.failed]);
   expect(remembered.out).toContain('API_TOKEN="$VAULT"');
+  const unset = await glomersInChild({ ...env, VAULT: undefined }, folder, "challenges", "2", "--virtual");
+  expect(unset.code).toBe(exitCode.badArguments);
   expect(named.out + remembered.out).not.toContain("7f3a91");
   expect(listLeakingFiles(folder)).toEqual([]);
 });
