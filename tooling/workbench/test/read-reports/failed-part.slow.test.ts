@@ -13,7 +13,7 @@ it("the part adds one field to check --json, and a damaged file only takes that 
   expect(ofRun.valid).toBe(true);
   expect(part).toMatchObject({
     challenge: "6b",
-    run: "smoke",
+    run: "no services",
     outcome: "failed",
     finding: { kind: "disqualified" },
   });
