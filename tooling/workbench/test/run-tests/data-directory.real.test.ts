@@ -22,9 +22,10 @@ test("a node's data directory survives a kill, and is not kept with a valid run"
 
 test("each node and run starts with an empty data directory, which a failed run keeps", async () => {
   const directory = createDirectory();
+  // The runs have no final phase, because its probes would use up IDs that the history omits.
   const script = scriptOperations("n0 generate", "n0 generate", "n1 generate");
   for (let run = 0; run < 2; run++) {
-    const { code } = await glomers(directory.path, ...TEST, ...script, "--", "same");
+    const { code } = await glomers(directory.path, ...TEST, ...script, "--no-final-phase", "--", "same");
     expect(code).toBe(exitCode.invalid);
     const history = directory.readCurrentRun("history.edn");
     expect(history.match(/:value "-1"/g)).toHaveLength(2);
