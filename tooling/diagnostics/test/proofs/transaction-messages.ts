@@ -23,7 +23,9 @@ export function pairsIn(message: Pick<SendEvent, "body">): readonly number[] {
   // A reply only repeats its request.
   if (body.in_reply_to !== undefined) return [];
 
-  const entries: Body[] = [body.writes, body.lists, body.data, body.state].flatMap(listEntries);
+  const entries: Body[] = [body.writes, body.lists, body.data, body.state, body.registers].flatMap(
+    listEntries,
+  );
   if (Array.isArray(body.txn)) entries.unshift(...body.txn.map(([, key, value]: Body) => [key, value]));
   if (body.key !== undefined) entries.push([body.key, body.value ?? body.list]);
 
