@@ -1,8 +1,10 @@
+import { checkStats as tallyOperations } from "@gossip-glomers/checkers";
 import { Script, sequentialHistory } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkAvailability, checkStats } from "../../test/checkers-with-findings.ts";
 import { RunBuilder } from "../../test/run-builder.ts";
+import { explainStats } from "./findings.ts";
 
 describe("checkStats", () => {
   test("tells of a function that never succeeded who tried it first and what came of it", () => {
@@ -83,6 +85,17 @@ describe("requests that fail from the start", () => {
     const [finding] = checkStats(runOfEvents(run.events)).findings;
     expect(finding?.story.because.includes("no node sent another a message")).toBe(!retries);
     expect(finding?.story.steps.find(({ isGuilty }) => isGuilty)?.message === lost).toBe(!retries);
+  });
+
+  test("are counted only before the final phase if one succeeds in that phase", () => {
+    const run = new RunBuilder();
+    refuse(run, "n0", "read", "starting");
+    refuse(run, "n0", "read", "starting");
+    const { analysis } = tallyOperations(runOfEvents([...run.events]));
+    run.reply(run.call("n0", { type: "read" }), { type: "error", code: 20 }, { type: "fail", final: true });
+    run.reply(run.call("n0", { type: "read" }), { type: "read_ok" }, { type: "ok", final: true });
+    const [finding] = explainStats(runOfEvents(run.events), analysis, "warning");
+    expect(finding?.story.headline).toBe("None of the 2 read requests before the final phase succeeded.");
   });
 
   test("are explained by a late refusal if only one type keeps failing", () => {

@@ -148,12 +148,21 @@ export const TRIAGE_PROOFS: Proofs = {
     const wasRequested = raw.to(node).some(({ src, body }) => src === client && `${body.type}_ok` === type);
     return replies.some(({ line }) => line.includes(`"${type}"`)) && !wasRequested;
   },
-  "never-succeeded": ({ type, attemptCount, countOfAllTypes }, raw) => {
-    const completions = listCompletions(raw);
+  "never-succeeded": ({ type, attemptCount, countOfAllTypes, isBeforeFinalPhase }, raw) => {
+    const completions = listCompletions(raw).filter(({ op }) => !(isBeforeFinalPhase && op.final));
     const hasSuccess = completions.some(({ op }) => op.type === "ok");
     if (countOfAllTypes !== undefined && (hasSuccess || completions.length < countOfAllTypes)) return false;
+    const retries = completions.filter(({ op }) => op.f === "ask-again" && Object(op.value).type === type);
+    if (retries.some(({ op }) => op.type === "ok")) return false;
     const attempts = completions.filter(({ op }) => op.f === type);
     return attempts.length === attemptCount && attempts.every(({ op }) => op.type !== "ok");
+  },
+  "final-request-refused-by-all": (_fact, raw) => {
+    const finalIds = new Set(
+      listCompletions(raw).flatMap(({ op, reply }) => (op.final ? (reply ?? []) : [])),
+    );
+    const errors = raw.messages.filter(({ id, body }) => finalIds.has(id) && body.type === "error");
+    return raw.nodes.every((node) => errors.some(({ src }) => src === node));
   },
   "type-always-refused": ({ node, type, count }, raw) => {
     const requests = listDeliveredRequests(raw, type).filter(({ dest }) => dest === node);

@@ -130,7 +130,12 @@ interface Promised {
   "models-unknown": { models: readonly string[] };
   "mutex-leaked": { mutex: string; lockLine: string; node: string; unit?: string };
   "never-replied": { node: string };
-  "never-succeeded": { type: string; attemptCount: number; countOfAllTypes?: number };
+  "never-succeeded": {
+    type: string;
+    attemptCount: number;
+    countOfAllTypes?: number;
+    isBeforeFinalPhase?: boolean;
+  };
   "newlines-interleaved": { node: string };
   "no-dependencies-to-check": None;
   "no-final-read": None;
