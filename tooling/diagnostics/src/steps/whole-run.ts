@@ -60,11 +60,27 @@ export function expandToWholeRun(run: Run, finding: Finding, view: StoryView): F
 
 /**
  * Like `expandToWholeRun`, for a shrunk run's short report. Omits messages that concern only other keys
- * (other-keys.ts).
+ * (other-keys.ts), and the final phase's vain attempts to read an earlier write.
  */
 export function expandAroundSubject(run: Run, finding: Finding): Finding | null {
   if (run.events.length > MAX_EVENTS) return null;
-  return expand(run, finding, "screen", findMessagesAboutOtherKeys(run, finding.story));
+  const omitted = [...findMessagesAboutOtherKeys(run, finding.story), ...listRetryMessages(run, finding)];
+  return expand(run, finding, "screen", new Set(omitted));
+}
+
+/**
+ * If a write from before the final phase stays unread, returns the ids of the messages between the start of
+ * that phase and the last read. They cannot explain the loss, because the first read already missed the write.
+ */
+function listRetryMessages(run: Run, { story }: Finding): readonly number[] {
+  if (story.phrases.headline.id !== "final-key-empty") return [];
+  const first = [...run.operationEvents.values()].find(
+    ({ op, request }) => op.final && request !== undefined,
+  );
+  const start = first?.request;
+  const end = story.steps.findLast(({ role }) => role === "request")?.message;
+  if (start === undefined || end === undefined) return [];
+  return [...run.messages.values()].map(({ id }) => id).filter((id) => start <= id && id < end);
 }
 
 function expand(run: Run, finding: Finding, view: StoryView, omitted: ReadonlySet<number>): Finding | null {

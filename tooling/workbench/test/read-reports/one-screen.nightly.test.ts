@@ -24,8 +24,8 @@ it("a shrunk run with endless gossip is folded to fit, and keeps the two message
   expect(out).toMatch(/^Shrunk run/m);
   expect(out.match(/Maelstrom/g)).toHaveLength(1);
   expect(out).toMatch(toPattern(phrase("maelstrom-verdict", { verdict: "accepts", isOriginalOnly: false })));
-  expect(out).toMatch(/n0 (?=.*n1).*"snapshot".* stamp \d+, data \{"0":1\}/);
-  expect(out).toMatch(/n1 (?=.*n0).*"snapshot".* stamp \d+, data \{"1":1\}/);
+  expect(out).toMatch(/n0 (?=.*n1).*"snapshot".* stamp \d+, data \{"9":3\}/);
+  expect(out).toMatch(/n1 (?=.*n0).*"snapshot".* stamp \d+, data \{\}/);
   expect(out).toMatch(/^▶ .*\(message \d+, newest-snapshot\.mjs:\d+\)$/m);
 });
 
