@@ -29,7 +29,7 @@ const UPDATE = phrase("step-service-sets", {
   ...LIN_KV,
   serviceKey: { json: `"${ANY_WORD}"` },
   from: null,
-  to: { json: '[["w",9,1],["w",7,1]]' },
+  to: { json: '[["r",6,null],["r",9,null]]' },
 });
 const STORED_VALUE = phrase("step-service-returns", {
   ...LIN_KV,
@@ -58,27 +58,32 @@ it.each([
     "messages per operation; the limit is 20.",
     /n\d+ (?=.*n\d+).*"broadcast"/,
   ],
-])("%s of the node %s fails with a story, which its valid run keeps", async (words, mode, headline, step) => {
-  const [part = "", ...flags] = words.split(" ");
-  const { directory, code, out } = await runPart(part, mode, ...flags);
-  expect(code).toBe(1);
-  expect(omitListing(out).trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_PIPED_PARTS);
-  const more = await glomers(directory, "check", "store/latest", "--page");
-  for (const text of [out, more.out]) {
-    expect(text).toMatch(toPattern(headline));
-    expect(text).toMatch(step);
-  }
-  expect(more.out).toMatch(new RegExp(`^FAILED .*^Part +Challenge ${part} failed: `, "ms"));
-  expect(more.code).toBe(0);
-  const folder = join(directory, "store/latest");
-  expect(readFileSync(join(folder, "page.html"), "utf8")).toContain(`Challenge ${part} failed`);
+])(
+  "%s of the node %s fails with a story, which its stored run keeps",
+  async (words, mode, headline, step) => {
+    const [part = "", ...flags] = words.split(" ");
+    const { directory, code, out } = await runPart(part, mode, ...flags);
+    expect(code).toBe(1);
+    expect(omitListing(out).trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_PIPED_PARTS);
+    const more = await glomers(directory, "check", "store/latest", "--page");
+    for (const text of [out, more.out]) {
+      expect(text).toMatch(toPattern(headline));
+      expect(text).toMatch(step);
+    }
+    // A malformed reply invalidates the run itself. The other nodes break only their part's requirements.
+    const label = mode === "sometimes-malformed" ? "INVALID" : "FAILED";
+    expect(more.out).toMatch(new RegExp(`^${label} .*^Part +Challenge ${part} failed: `, "ms"));
+    expect(more.code).toBe(1);
+    const folder = join(directory, "store/latest");
+    expect(readFileSync(join(folder, "page.html"), "utf8")).toContain(`Challenge ${part} failed`);
 
-  const { run, part: stored } = checkRun(folder, NO_OVERRIDES, disk);
-  const findings = stored?.finding ? [stored.finding] : [];
-  const steps = findings.flatMap(({ story }) => story.steps);
-  const raw = readRawTrace(run.events, () => []);
-  expect([...verifyFactsOf(findings, run.events), ...verifySteps(steps, raw)]).toEqual([]);
-});
+    const { run, part: stored } = checkRun(folder, NO_OVERRIDES, disk);
+    const findings = stored?.finding ? [stored.finding] : [];
+    const steps = findings.flatMap(({ story }) => story.steps);
+    const raw = readRawTrace(run.events, () => []);
+    expect([...verifyFactsOf(findings, run.events), ...verifySteps(steps, raw)]).toEqual([]);
+  },
+);
 
 it("an error in reply to the setup is no crash on the screen, although scripts are still told so", async () => {
   const { directory, out } = await runPart("3a", "refuses-topology");

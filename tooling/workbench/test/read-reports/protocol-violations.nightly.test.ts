@@ -3,7 +3,7 @@
 import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, expect, it } from "vitest";
 import { fixture, glomers, glomersInChild, scriptOperations, useTempDirectories } from "../utils/glomers.ts";
-import { ANY_TEXT, ANY_TIME, ANY_WORD, regex, toPattern } from "../utils/wording.ts";
+import { ANY_NUMBER, ANY_TEXT, ANY_TIME, regex, toPattern } from "../utils/wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -50,9 +50,9 @@ const misbehaviours: readonly Misbehaviour[] = [
   },
   {
     mode: "hang",
-    code: 0,
+    code: 1,
     verdict: [
-      regex`WARNING {2}${phrase("request-unanswered", { ...ECHO, client: ANY_WORD })}`,
+      regex`INVALID {2}${phrase("stopped-replying", { node: "n0", count: ANY_NUMBER })}`,
       rootCauseStep,
     ],
   },
@@ -81,9 +81,9 @@ const misbehaviours: readonly Misbehaviour[] = [
   },
   {
     mode: "in-reply-to-string",
-    code: 0,
+    code: 1,
     verdict: [
-      regex`WARNING {2}${phrase("in-reply-to-is-string", { ...ECHO, excerpt: '"3"' })}`,
+      regex`INVALID {2}${phrase("in-reply-to-is-string", { ...ECHO, excerpt: '"3"' })}`,
       rootCauseStep,
     ],
   },
@@ -95,7 +95,7 @@ const misbehaviours: readonly Misbehaviour[] = [
       rootCauseStep,
     ],
   },
-  { mode: "extra-key", code: 0, verdict: ["mood", "helpful"] },
+  { mode: "extra-key", code: 1, verdict: ["mood", "helpful"] },
   { mode: "wrong", code: 1, verdict: ["something else", "third"] },
 ];
 

@@ -65,7 +65,7 @@ describe("a part fails", () => {
     ],
     ["5b", "steps-over-gap", /incorrect behaviour in the extra test "slow node"/],
     ["3a", "unwritten", /incorrect behaviour\n/, /smoke/],
-    ["1", "sometimes-malformed", /✗ 1 .* malformed reply$/m],
+    ["1", "sometimes-malformed", /✗ 1 .* incorrect behaviour\n.*n0 sends a malformed reply/s],
   ])("%s: %s", async (part, mode, reason, failedRun) => {
     const { code, out } = await run(directory.path, `challenges ${part} --verbose`, mode);
     expect(out).toMatch(reason);

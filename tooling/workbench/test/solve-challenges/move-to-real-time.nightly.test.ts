@@ -135,15 +135,14 @@ describe("a node that crashes in virtual time", () => {
 
   it("moves if it crashes only in its recovery, although the process begins fewer operations", async () => {
     const beSlowAsProcess = "if (process.env.PATH) await new Promise((resolve) => setTimeout(resolve, 100));";
-    const node = writeEcho(beSlowAsProcess, "setTimeout(() => process.env.PATH.length, 1_500);");
+    // Only the official test sends that many requests.
+    const crashLater = "setTimeout(() => count > 50 && process.env.PATH.length, 1_500);";
+    const node = writeEcho(beSlowAsProcess, crashLater);
     const part = {
       ...SHORT_ECHO,
-      args: "-w echo --node-count 1 --time-limit 1 --rate 100 --recovery 1 --final-phase",
+      args: "-w echo --node-count 1 --time-limit 1 --rate 100 --recovery 1",
     };
-    const result = await runEcho(createProject({ "node.mjs": node }), "node.mjs", {
-      part,
-      isOfficialOnly: true,
-    });
+    const result = await runEcho(createProject({ "node.mjs": node }), "node.mjs", { part });
     expect(result).toMatchObject({ outcome: "passed", moves: ["official: crash"] });
   });
 
