@@ -25,6 +25,8 @@ export interface EnteredProgram extends Executable {
   restorePaths?(line: string): string;
   /** Moves the files that the nodes wrote in a copy of the project to where `RunFolders` collects them. */
   collectWrittenFiles?(): void;
+  /** Lists the user's files whose copies the nodes both read and changed. Call it before collecting them. */
+  listStateFiles?(): readonly string[];
 }
 
 export async function enterScratchFolders(program: Executable, folders: RunFolders): Promise<EnteredProgram> {
@@ -54,6 +56,7 @@ export async function enterScratchFolders(program: Executable, folders: RunFolde
     cwd,
     env,
     restorePaths: (line) => line.replaceAll(`${root}/`, "/"),
+    listStateFiles: () => scratch.files.filter((file) => wasReadAndChanged(join(root, file), copiedAtMs)),
     collectWrittenFiles() {
       if (program.cwd !== undefined) moveNewerFiles(cwd, folders.prepareOwnWorkingDirectory(), copiedAtMs);
     },
@@ -103,6 +106,16 @@ function linkPlaceholders({ placeholders }: FileCopy, root: string): void {
   for (const [file, placeholder] of placeholders ?? []) {
     mkdirSync(dirname(join(root, file)), { recursive: true });
     linkSync(placeholder, join(root, file));
+  }
+}
+
+function wasReadAndChanged(path: string, sinceMs: number): boolean {
+  try {
+    const { atimeMs, mtimeMs } = lstatSync(path);
+    return atimeMs > sinceMs && mtimeMs > sinceMs;
+  } catch {
+    // A node has deleted the file, or replaced its folder.
+    return false;
   }
 }
 
