@@ -33,9 +33,12 @@ describe("with processes", () => {
   testOneJudge({ flag: "--bin", programs: JAVASCRIPT_PROGRAMS, numRuns: 3 });
 });
 
-test("check excuses a reply that the suspended workbench read too late, as the live run does", async () => {
+/**
+ * Returns the results of the live run and of `check`. The node holds one request for `delayMs`, suspends the
+ * workbench for `suspensionMs`, and then replies.
+ */
+async function runWithSuspension(delayMs: number, suspensionMs: number) {
   const { path } = createDirectory();
-  // The node suspends the workbench for longer than a client waits, and replies once it has resumed.
   writeFileSync(
     join(path, "node.mjs"),
     `import { createInterface } from "node:readline";
@@ -45,8 +48,9 @@ test("check excuses a reply that the suspended workbench read too late, as the l
       const { src, dest, body } = JSON.parse(line);
       if (++count === 12) {
         const workbench = Number(process.env.WORKBENCH_PID);
+        await sleep(${delayMs});
         process.kill(workbench, "SIGSTOP");
-        await sleep(6000);
+        await sleep(${suspensionMs});
         process.kill(workbench, "SIGCONT");
         await sleep(200);
       }
@@ -59,10 +63,22 @@ test("check excuses a reply that the suspended workbench read too late, as the l
   const exportPid = "data:text/javascript,process.env.WORKBENCH_PID=process.pid";
   const live = await spawnGlomers(path, args, exportPid).finished;
   const stored = await glomers(path, "check", "store/latest");
-  for (const { out, code } of [live, stored]) {
+  return [live, stored];
+}
+
+test("check excuses a reply that the suspended workbench read too late, as the live run does", async () => {
+  // The client's timeout of 5 s expires during the suspension, which is too short to void the run.
+  for (const { out, code } of await runWithSuspension(2000, 4000)) {
     expect(out).toMatch(
       regex`${phrase("overload-machine")}|${phrase("machine-too-busy", { lateness: ANY_TIME })}`,
     );
     expect(code).toBe(0);
+  }
+});
+
+test("check gives no verdict after a long suspension, and neither does the live run", async () => {
+  for (const { out, code } of await runWithSuspension(0, 6000)) {
+    expect(out).toMatch(/was suspended for/);
+    expect(code).toBe(2);
   }
 });

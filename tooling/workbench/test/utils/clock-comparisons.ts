@@ -78,8 +78,13 @@ export const FIXTURE_CASES: readonly FixtureCase[] = [
 
   ...listCases("misbehave.mjs", "never", inSequence("echo")),
   ...listCases("misbehave.mjs", "exit exit-quietly", inSequence("echo"), exitCode.crashed),
-  ...listCases("misbehave.mjs", "not-json unknown-node wrong", inSequence("echo"), exitCode.invalid),
-  ...listCases("misbehave.mjs", "hang extra-key in-reply-to-string wrong-dest", inSequence("echo")),
+  ...listCases(
+    "misbehave.mjs",
+    "not-json unknown-node wrong hang extra-key in-reply-to-string",
+    inSequence("echo"),
+    exitCode.invalid,
+  ),
+  ...listCases("misbehave.mjs", "wrong-dest", inSequence("echo")),
 
   ...listCases(
     "subtle-nodes.mjs",
@@ -122,7 +127,7 @@ export const FIXTURE_CASES: readonly FixtureCase[] = [
   ...listCases("wal-store.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "correct o-sync no-sync no-directory-sync trust-clock trust-log", restart),
   ["newest-snapshot.mjs", inSequence("txn-rw-register")],
-  ["goes-silent.mjs", inSequence("broadcast"), exitCode.unknown],
+  ["goes-silent.mjs", inSequence("broadcast"), exitCode.invalid],
   ["exits-midway.mjs no-handler", inSequence("broadcast"), exitCode.crashed],
   ["skips-only-message.mjs", inSequence("kafka"), exitCode.invalid],
   ["newest-total.mjs", inSequence("g-counter")],
