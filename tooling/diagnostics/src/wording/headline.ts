@@ -1,6 +1,6 @@
 /**
  * The phrases that can be a headline. Users' scripts match on them, so their ids and params are stable,
- * unlike those of other phrases. `test/released/headlines.ts` enforces this, so add new ids there too.
+ * unlike those of other phrases. `test/headlines.ts` enforces this, so add new ids there too.
  */
 import type { PhraseOf } from "./phrase.ts";
 

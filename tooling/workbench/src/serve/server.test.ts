@@ -73,7 +73,7 @@ describe("glomers serve", () => {
 
   it("renders an older release's page anew, because its command would now make another run", async () => {
     const folder = join(root, "store/g-counter/old");
-    cpSync(fileURLToPath(new URL("../../test/released/check-runs/swept-run", import.meta.url)), folder, {
+    cpSync(fileURLToPath(new URL("../../test/stored-data/swept-run", import.meta.url)), folder, {
       recursive: true,
     });
     writeFileSync(join(folder, "page.html"), "outdated");
@@ -85,7 +85,7 @@ describe("glomers serve", () => {
 
   it("serves an older release's page as it is, if its run cannot be judged again", async () => {
     const folder = join(root, "store/g-counter/damaged");
-    cpSync(fileURLToPath(new URL("../../test/released/check-runs/swept-run", import.meta.url)), folder, {
+    cpSync(fileURLToPath(new URL("../../test/stored-data/swept-run", import.meta.url)), folder, {
       recursive: true,
     });
     writeFileSync(join(folder, "trace.jsonl.gz"), "damaged");

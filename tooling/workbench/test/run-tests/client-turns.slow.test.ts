@@ -11,7 +11,7 @@ import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();
 
-const RELEASED = join(import.meta.dirname, "../released/check-runs");
+const STORED_RUNS = join(import.meta.dirname, "../stored-data");
 
 describe("a node that loses one of two values in a row", () => {
   function testNode(options: string) {
@@ -36,7 +36,7 @@ describe("a node that loses one of two values in a row", () => {
 describe("a run of a release whose clients took even turns", () => {
   test.each([
     { name: "even-turns-run", folder: fixture("even-turns-run") },
-    { name: "older-run", folder: join(RELEASED, "older-run") },
+    { name: "older-run", folder: join(STORED_RUNS, "older-run") },
   ])("is repeated by debug and its page: $name", async ({ folder }) => {
     const path = copyRun(folder);
     await glomers(path, ...(await findDebugArguments(path)));
@@ -52,7 +52,7 @@ describe("a run of a release whose clients took even turns", () => {
 });
 
 test("a sweep with --even-turns makes the run that its seed had in an older release", async () => {
-  const race = join(RELEASED, "swept-run/race.mjs");
+  const race = join(STORED_RUNS, "swept-run/race.mjs");
   const { path } = createDirectory();
   const args = splitShellWords("-w g-counter --from 3 --seeds 1 --budget 0 --even-turns");
   expect((await glomers(path, "sweep", "--module", race, ...args)).code).toBe(exitCode.invalid);
@@ -74,7 +74,7 @@ test("challenges passes --even-turns on to its runs", async () => {
 
 test("the command of an older release's run starts this copy, since that release lacks --even-turns", async () => {
   const { path } = createDirectory();
-  cpSync(join(RELEASED, "swept-run"), join(path, "old/run"), { recursive: true });
+  cpSync(join(STORED_RUNS, "swept-run"), join(path, "old/run"), { recursive: true });
   for (const name of ["run.json", "failure.json"]) {
     const file = join(path, "old/run", name);
     writeFileSync(file, readFileSync(file, "utf8").replace("glomers test", "node older/bin.js test"));

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { createFolder, ECHO, glomers, WRONG_ECHO } from "../released/user.ts";
+import { createFolder, ECHO, glomers, WRONG_ECHO } from "../utils/built-cli.ts";
 
 const NO_SYMLINKS = `require("node:fs").symlinkSync = () => {
   throw Object.assign(new Error("EPERM: operation not permitted, symlink"), { code: "EPERM" });

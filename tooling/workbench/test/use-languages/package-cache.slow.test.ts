@@ -1,7 +1,7 @@
 import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { createFolder, glomers } from "../released/user.ts";
+import { createFolder, glomers } from "../utils/built-cli.ts";
 
 const SERVER = `import { copy } from "copy";
 export function server(node) {

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { createFolder, WRONG_ECHO } from "../released/user.ts";
+import { createFolder, WRONG_ECHO } from "./built-cli.ts";
 
 const BIN = join(import.meta.dirname, "../../dist/bin.js");
 
