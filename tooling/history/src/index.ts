@@ -163,7 +163,6 @@ export type {
   DataRace,
   Deadlock,
   LockCall,
-  LockGap,
   LockWait,
   MemoryAccess,
   Preemption,

@@ -180,13 +180,6 @@ export const event: fc.Arbitrary<TraceEvent> = fc.oneof(
       source,
       message,
       overtakenBy: fc.array(fc.nat()),
-      mayBeInGap: fc.boolean(),
-      gap: fc.option(
-        fc.record(
-          { mutex: text, unlock: source, lock: source, unlockCaller: source, lockCaller: source },
-          { requiredKeys: ["mutex", "unlock", "lock"] },
-        ),
-      ),
     }),
   }),
   fc.record(

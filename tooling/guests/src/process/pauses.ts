@@ -2,7 +2,7 @@
  * Plans and reports one process's thread pauses. Python's `preemption.py` and Rust's `pauses.rs` carry them
  * out.
  */
-import type { LockGap, Nanoseconds, Preemption } from "@gossip-glomers/history";
+import type { Nanoseconds, Preemption } from "@gossip-glomers/history";
 import type { GuestSystem } from "../host/guest.ts";
 import { PreemptionSchedule } from "../host/preemption-schedule.ts";
 import type { PlannedPause } from "./instrumentation.ts";
@@ -13,8 +13,6 @@ export class Pauses {
   #isPausing = false;
   /** When the latest pause began. */
   #start: Nanoseconds = 0;
-  /** A finished pause, held back until we know whether it fell between two critical sections. */
-  #unreported: Omit<Preemption, "age" | "gap"> | null = null;
 
   constructor(system: GuestSystem, maxPauseMs: number) {
     this.#system = system;
@@ -30,7 +28,6 @@ export class Pauses {
   }
 
   begin(pauseMs: number): void {
-    this.report(null);
     this.#isPausing = true;
     this.#start = this.#system.now();
     this.#schedule.notePause(this.#start, pauseMs);
@@ -38,19 +35,10 @@ export class Pauses {
   }
 
   /** @param pause - the details to report, or null to skip reporting */
-  end(pause: Pick<Preemption, "source" | "message" | "overtakenBy" | "mayBeInGap"> | null): void {
+  end(pause: Pick<Preemption, "source" | "message" | "overtakenBy"> | null): void {
     this.#isPausing = false;
-    this.#unreported = pause && { ...pause, duration: this.#measure() };
-  }
-
-  /** Reports the latest pause if it has not been reported yet. */
-  report(gap: LockGap | null): void {
-    if (this.#unreported === null) return;
-    this.#system.reportPreemption({ ...this.#unreported, age: this.#measure(), gap, unit: "thread" });
-    this.#unreported = null;
-  }
-
-  #measure(): Nanoseconds {
-    return Math.floor(this.#system.now()) - Math.floor(this.#start);
+    if (pause === null) return;
+    const duration = Math.floor(this.#system.now()) - Math.floor(this.#start);
+    this.#system.reportPreemption({ ...pause, age: duration, duration, unit: "thread" });
   }
 }

@@ -130,37 +130,14 @@ export type BlockedHandler = {
 
 export type ConcurrencyFault = DataRace | Deadlock | BlockedHandler;
 
-/**
- * A thread unlocked a mutex and later locked it again. In between, another thread locked the mutex for
- * writing.
- */
-export type LockGap = {
-  readonly mutex: string;
-  readonly unlock: SourceLine;
-  readonly lock: SourceLine;
-  /**
-   * The unlock and the lock may happen in helper functions. These fields give the lines that call the
-   * helpers, in the innermost common caller. A field is absent if that caller unlocks or locks directly. Both
-   * are absent if the caller is unknown.
-   */
-  readonly unlockCaller?: SourceLine;
-  readonly lockCaller?: SourceLine;
-};
-
 /** A thread was put to sleep before a statement (`--preempt`). */
 export type Preemption = {
   readonly unit?: ConcurrencyUnit;
+  /** The time since the sleep began. A stored trace may record the sleep some time after its end. */
   readonly age: Nanoseconds;
   readonly duration: Nanoseconds;
   readonly source: SourceLine;
   readonly message: number | null;
   /** The first few messages that the node handled while this thread slept. */
   readonly overtakenBy: readonly number[];
-  /** Set if the preemption occurred within a `LockGap`. */
-  readonly gap: LockGap | null;
-  /**
-   * Set if we cannot detect a `LockGap`, because the hooks cannot tell mutexes apart (as in Rust). `gap` is
-   * then null.
-   */
-  readonly mayBeInGap?: boolean;
 };

@@ -219,22 +219,12 @@ const CONCURRENCY_FAULT_SCHEMAS: SchemasByKind = {
 };
 
 const PREEMPTION_SCHEMA: Schema = {
-  mayBeInGap: optional(BOOLEAN),
   unit: UNIT,
   age: NUMBER,
   duration: NUMBER,
   source: SOURCE_LINE,
   message: nullable(NUMBER),
   overtakenBy: listOf(NUMBER, 0),
-  gap: nullable(
-    objectWith({
-      mutex: STRING,
-      unlock: SOURCE_LINE,
-      lock: SOURCE_LINE,
-      unlockCaller: optional(SOURCE_LINE),
-      lockCaller: optional(SOURCE_LINE),
-    }),
-  ),
 };
 
 const LOAD_SAMPLE = objectWith({

@@ -16,7 +16,6 @@ import { type Effect, ProtocolError, readNumber, readString } from "../../proces
 import type { Recorder } from "../../record/recorder.ts";
 import type { PythonProgram } from "../program.ts";
 import type { Compiler } from "./compiler.ts";
-import { describeGap } from "./lock-gaps.ts";
 import { PythonRecorder } from "./python-recorder.ts";
 import { readChoice, readMessage, SourceFiles } from "./source-files.ts";
 import { findBlockedHandlers, findDeadlocks, type Hold, RELEASES, type Waiter } from "./waits.ts";
@@ -79,11 +78,6 @@ export class PythonInstrumentation implements ProcessInstrumentation {
         this.#recorder?.noteResumption();
         break;
       }
-      case "gap":
-        this.#pauses.report(
-          describeGap(readString(effect, 1), files.readStack(effect, 2), files.readStack(effect, 3)),
-        );
-        break;
       case "wait":
         this.#waiters.push(this.#readWaiter(effect));
         break;
@@ -102,7 +96,6 @@ export class PythonInstrumentation implements ProcessInstrumentation {
   }
 
   #reportWaits(): void {
-    this.#pauses.report(null);
     for (const fault of findDeadlocks(this.#waiters)) this.#system.reportFault(fault);
     for (const fault of findBlockedHandlers(this.#waiters)) this.#system.reportFault(fault);
   }

@@ -160,8 +160,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
   #reportPause(stack: Stack): void {
     const source = findCall(stack)?.source;
     const pause = this.#threads.endPause();
-    this.#pauses.end(source === undefined ? null : { ...pause, source, mayBeInGap: true });
-    this.#pauses.report(null);
+    this.#pauses.end(source === undefined ? null : { ...pause, source });
   }
 
   #addWaiter(effect: Effect): void {

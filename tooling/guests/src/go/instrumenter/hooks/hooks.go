@@ -161,10 +161,9 @@ type goroutine struct {
 	// When it last ran. It has been in its current wait at least since then.
 	lastActiveAt int64
 	// The mutex that it is waiting for, if any.
-	awaited    *lockRequest
-	hasLocked  bool
-	lastUnlock unlockCall
-	polling    pollingState
+	awaited   *lockRequest
+	hasLocked bool
+	polling   pollingState
 }
 
 func (g *goroutine) handledMessage() *int64 {

@@ -46,7 +46,6 @@ type blockedHandlerJSON struct {
 func inspect() {
 	guard.Lock()
 	defer guard.Unlock()
-	reportPreemption(nil)
 	var faults []*blockedHandlerJSON
 	faultAt := map[sourceLine]*blockedHandlerJSON{}
 	for _, g := range listGoroutines() {

@@ -20,12 +20,6 @@ type lockRequest struct {
 	since int64
 }
 
-type unlockCall struct {
-	mutex unsafe.Pointer
-	site  *Site
-	stack callStack
-}
-
 // holds has the mutexes that are locked now, oldest first. There are seldom more than a few.
 var holds []lockRequest
 
@@ -54,7 +48,7 @@ func (m TrackedMutex) TryLock() bool {
 }
 
 func (m TrackedMutex) Unlock() {
-	release(m.site, unsafe.Pointer(m.mutex))
+	release(unsafe.Pointer(m.mutex))
 	m.mutex.Unlock()
 }
 
@@ -96,12 +90,12 @@ func (m TrackedRWMutex) TryRLock() bool {
 }
 
 func (m TrackedRWMutex) Unlock() {
-	release(m.site, unsafe.Pointer(m.mutex))
+	release(unsafe.Pointer(m.mutex))
 	m.mutex.Unlock()
 }
 
 func (m TrackedRWMutex) RUnlock() {
-	release(m.site, unsafe.Pointer(m.mutex))
+	release(unsafe.Pointer(m.mutex))
 	m.mutex.RUnlock()
 }
 
@@ -118,13 +112,12 @@ func Locker(index int, locker sync.Locker) sync.Locker {
 
 // TrackedCond stands in for a *sync.Cond, whose Wait unlocks and locks a mutex.
 type TrackedCond struct {
-	site *Site
 	cond *sync.Cond
 }
 
 // Cond wraps a condition variable for one call.
-func Cond(index int, cond *sync.Cond) TrackedCond {
-	return TrackedCond{&sites[index], cond}
+func Cond(_ int, cond *sync.Cond) TrackedCond {
+	return TrackedCond{cond}
 }
 
 func (c TrackedCond) Wait() {
@@ -135,10 +128,8 @@ func (c TrackedCond) Wait() {
 	case *sync.RWMutex:
 		mutex = unsafe.Pointer(locker)
 	}
-	released, wasHeld := release(c.site, mutex)
+	released, wasHeld := release(mutex)
 	c.cond.Wait()
-	// Waiting is meant to let others in, so it is no gap between critical sections.
-	current().lastUnlock = unlockCall{}
 	if wasHeld {
 		newRequest(released.site, mutex, false).hold()
 	}
@@ -169,7 +160,6 @@ func (r lockRequest) hold() {
 		}
 	}
 	holds = append(holds, r)
-	noteLock(&r)
 	guard.Unlock()
 }
 
@@ -185,9 +175,8 @@ func (r *lockRequest) conflictsWith(other *lockRequest) bool {
 }
 
 // release removes the caller's latest hold on the mutex, or else the oldest: Go lets any goroutine unlock.
-func release(site *Site, mutex unsafe.Pointer) (released lockRequest, wasHeld bool) {
+func release(mutex unsafe.Pointer) (released lockRequest, wasHeld bool) {
 	g := current()
-	g.lastUnlock = unlockCall{mutex, site, captureUnlockStack(site)}
 	guard.Lock()
 	found := -1
 	for i := len(holds) - 1; i >= 0; i-- {

@@ -9,16 +9,13 @@ import (
 )
 
 type preemption struct {
-	goroutine  *goroutine
-	site       *Site
-	start, end int64
+	goroutine *goroutine
+	site      *Site
 	// True while the goroutine lists its own accesses, before it sleeps.
 	isListing bool
 	accesses  []access
 	// The messages whose handlers have run meanwhile.
 	overtakenBy []int64
-	// The goroutine's latest Unlock, if another goroutine has locked that mutex for writing meanwhile.
-	contestedUnlock *unlockCall
 }
 
 const maxOvertakingMessages = 16
@@ -30,8 +27,6 @@ const maxVisitsPerRound = 2
 var (
 	// At most one goroutine is preempted at a time.
 	preempted *preemption
-	// A preemption that has ended, and may yet turn out to lie between two critical sections.
-	unreported *preemption
 	// The number of preemptions so far.
 	pauseCount int
 )
@@ -105,9 +100,9 @@ func beforeLock(site *Site) {
 }
 
 func preempt(site *Site, listAccesses func(*Site)) {
-	p := &preemption{goroutine: current(), site: site, start: Host.now, isListing: true, overtakenBy: []int64{}}
+	p := &preemption{goroutine: current(), site: site, isListing: true, overtakenBy: []int64{}}
+	start := Host.now
 	guard.Lock()
-	reportPreemption(nil)
 	preempted = p
 	pauseCount++
 	site.visit(listAccesses, p.goroutine)
@@ -124,11 +119,14 @@ func preempt(site *Site, listAccesses func(*Site)) {
 	preempted = nil
 	Host.IsWatching = false
 	js.CallHost(callEndPause, nil)
-	p.end = Host.now
-	unreported = p
-	if p.contestedUnlock == nil {
-		reportPreemption(nil)
-	}
+	duration := Host.now - start
+	report(callReportPreemption, preemptionJSON{
+		Age:         duration,
+		Duration:    duration,
+		Source:      site.source(),
+		Message:     p.goroutine.handledMessage(),
+		OvertakenBy: p.overtakenBy,
+	})
 }
 
 // overtake compares the caller's accesses with those of the preempted goroutine.
@@ -157,52 +155,10 @@ func (p *preemption) noteHandler(message int64) {
 	p.overtakenBy = append(p.overtakenBy, message)
 }
 
-// noteLock looks for the pattern of a check-then-act: a goroutine unlocks a mutex and is preempted, another one
-// locks it for writing, and the first locks it again. That is no bug in itself, but it may explain an anomaly.
-// The caller holds the guard.
-func noteLock(lock *lockRequest) {
-	if p := preempted; p != nil && !lock.isRead && p.goroutine.lastUnlock.mutex == lock.mutex {
-		unlock := p.goroutine.lastUnlock
-		p.contestedUnlock = &unlock
-	}
-	if p := unreported; p != nil && p.goroutine == lock.goroutine && p.contestedUnlock.mutex == lock.mutex {
-		gap := gapJSON{Mutex: lock.site.Mutex, Unlock: p.contestedUnlock.site.source(), Lock: lock.site.source()}
-		gap.UnlockCaller, gap.LockCaller = findCallers(p.contestedUnlock.stack, captureStack())
-		reportPreemption(&gap)
-	}
-}
-
-type gapJSON struct {
-	Mutex  string     `json:"mutex"`
-	Unlock sourceLine `json:"unlock"`
-	Lock   sourceLine `json:"lock"`
-	// See findCallers.
-	UnlockCaller *sourceLine `json:"unlockCaller,omitempty"`
-	LockCaller   *sourceLine `json:"lockCaller,omitempty"`
-}
-
 type preemptionJSON struct {
 	Age         int64      `json:"age"`
 	Duration    int64      `json:"duration"`
 	Source      sourceLine `json:"source"`
 	Message     *int64     `json:"message"`
 	OvertakenBy []int64    `json:"overtakenBy"`
-	Gap         *gapJSON   `json:"gap"`
-}
-
-// reportPreemption reports the unreported preemption, if there is one.
-func reportPreemption(gap *gapJSON) {
-	p := unreported
-	if p == nil {
-		return
-	}
-	unreported = nil
-	report(callReportPreemption, preemptionJSON{
-		Age:         Host.now - p.start,
-		Duration:    p.end - p.start,
-		Source:      p.site.source(),
-		Message:     p.goroutine.handledMessage(),
-		OvertakenBy: p.overtakenBy,
-		Gap:         gap,
-	})
 }

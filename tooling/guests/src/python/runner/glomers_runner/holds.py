@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import sys
 from types import FrameType
-from typing import Callable
 
 from . import scheduler, sources, values
 
@@ -13,8 +12,6 @@ LOCKING_METHODS = frozenset(("acquire", "release", "__enter__", "__exit__", "__a
 
 #: The lines that have taken a lock which another strand then released.
 handed_over: set[sources.Position] = set()
-#: Called with each new hold, and the frame that has taken it.
-on_hold: Callable[[object, FrameType], None] | None = None
 
 
 class Hold:
@@ -31,14 +28,12 @@ class Hold:
         return _get_lock_line(self.position)
 
 
-def note_acquire(lock: object) -> Hold | None:
+def note_acquire() -> Hold | None:
     """A lock's `acquire` calls this. Returns None if the lock is a library's own affair."""
     frame: FrameType | None = sys._getframe(2)
     while frame is not None:
         code = frame.f_code
         if code.co_filename in sources.files:
-            if on_hold is not None:
-                on_hold(lock, frame)
             return Hold((code, frame.f_lineno))
         if code.co_name not in LOCKING_METHODS:
             break

@@ -47,7 +47,7 @@ class Lock:
             if is_mutex:
                 me.is_woken_by_timer = was_woken_by_timer
         self._is_locked = True
-        self._hold = holds.note_acquire(self)
+        self._hold = holds.note_acquire()
         return True
 
     def release(self) -> None:
@@ -67,7 +67,7 @@ class Lock:
         hold = self._hold
         self.release()
         if hold is not None and error_type is None:
-            preemption.pass_unlock(self, hold)
+            preemption.pass_unlock(hold)
 
     __enter__ = acquire
     _at_fork_reinit = __init__
@@ -102,7 +102,7 @@ class RLock:
         hold = self._lock._hold
         self.release()
         if hold is not None and error_type is None and self._count == 0:
-            preemption.pass_unlock(self._lock, hold)
+            preemption.pass_unlock(hold)
 
     __enter__ = acquire
     _at_fork_reinit = __init__

@@ -90,7 +90,7 @@ def _observe_locks(locks: ModuleType) -> None:
         was_woken_by_timer = scheduler.current.is_woken_by_timer
         await real_acquire(self)
         scheduler.current.is_woken_by_timer = was_woken_by_timer
-        setattr(self, HOLD, holds.note_acquire(self))
+        setattr(self, HOLD, holds.note_acquire())
         return True
 
     def release(self: object) -> None:

@@ -10,7 +10,7 @@ import gc
 import sys
 from types import BuiltinFunctionType, FunctionType, MethodDescriptorType, MethodType, MethodWrapperType
 
-from . import channel, gaps, holds, polling, scheduler, sources, values
+from . import channel, holds, polling, scheduler, sources, values
 
 MAX_OVERTAKERS = 16
 #: The interpreter calls these without looking for a waiting thread, once it has specialized the call.
@@ -84,24 +84,21 @@ def _may_switch_after(callee: object) -> bool:
     )
 
 
-def pass_unlock(lock: object, hold: holds.Hold) -> None:
+def pass_unlock(hold: holds.Hold) -> None:
     """The end of a `with` calls a C function of the lock. It is a site even if the block returns."""
     if not _hooks["__armed__"] or not _is_due():
         return
     code, line = hold.position
     lock_line = hold.lock_line
-    gap = gaps.Gap(lock, hold)
-    if _pause(code.co_filename, line if lock_line is None else lock_line[2], gap):
-        gap.await_relock()
+    _pause(code.co_filename, line if lock_line is None else lock_line[2])
 
 
-def _pause(path: str, line: int, gap: gaps.Gap | None = None) -> bool:
+def _pause(path: str, line: int) -> None:
     global _overtakers
     # An event loop may well be the only thread that runs handlers, and the pause would then be a mere delay.
     if len(scheduler.threads) == 1 or scheduler.current.busy_loop is not None:
         _hooks["__armed__"] = False
-        return False
-    holds.on_hold = None if gap is None else gap.note_contest
+        return
     message = scheduler.current.strand.message_id
     overtakers = _overtakers = []
     channel.emit("pause", _pause_ms)
@@ -111,7 +108,6 @@ def _pause(path: str, line: int, gap: gaps.Gap | None = None) -> bool:
     _overtakers = None
     _hooks["__armed__"] = False
     channel.emit("resume", path, line, message, *(other for other in overtakers if other != message))
-    return True
 
 
 def count_round() -> None:
