@@ -1,7 +1,6 @@
 /** Formats compile errors the way compilers do, so that editors can link to them. */
-import { readFileSync } from "node:fs";
 import { InvalidValue } from "@gossip-glomers/engine/data";
-import { toUserPath } from "./files.ts";
+import { readProgramFile, toUserPath } from "./files.ts";
 
 export interface Diagnostic {
   /** Absolute. */
@@ -73,7 +72,7 @@ function expandTabs(text: string): string {
 /** Returns "" if the line is missing, because the file may have changed since it was compiled. */
 function readLine(path: string, line: number): string {
   try {
-    const text = readFileSync(path, "utf8").replace(/^\uFEFF/, "");
+    const text = readProgramFile(path);
     return text.split(/\r?\n/)[line - 1] ?? "";
   } catch {
     return "";

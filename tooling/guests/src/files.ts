@@ -15,6 +15,14 @@ export function readHead(path: string, maxBytes: number): string {
   }
 }
 
+/**
+ * Reads a program's source file or manifest as Node does: as UTF-8, without its byte order mark. Invalid bytes
+ * are replaced, because Node runs such a file too.
+ */
+export function readProgramFile(path: string): string {
+  return new TextDecoder().decode(readFileSync(path));
+}
+
 /** A folder that cannot be examined counts as missing. */
 export function isFolder(path: string): boolean {
   try {

@@ -3,7 +3,7 @@
 export { findCacheFolder } from "./build-cache.ts";
 export { CompileError } from "./compile-error.ts";
 export { isBeingDebugged } from "./debugger.ts";
-export { readSource, toUserPath } from "./files.ts";
+export { readProgramFile, readSource, toUserPath } from "./files.ts";
 export { buildNativeProgram } from "./go/build/native-build.ts";
 export { findGoPackage, isGoProgram } from "./go/build/target.ts";
 export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";

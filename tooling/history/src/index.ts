@@ -34,7 +34,7 @@ export {
 export { HistorySyntaxError } from "./history-file/errors.ts";
 export { operationDatum, toName } from "./history-file/operation-datum.ts";
 export { parseHistory } from "./history-file/parse-history.ts";
-export { SNIFF_BYTES, startsLikeHistory } from "./history-file/sniff.ts";
+export { startsLikeHistory } from "./history-file/sniff.ts";
 export { JsonPool } from "./json-pool.ts";
 export { measureJson } from "./measure-json.ts";
 export {
@@ -132,7 +132,7 @@ export {
   viewReceivedField,
 } from "./received-message.ts";
 export { flagValue, shellQuote, splitQuotedCommand, splitShellWords } from "./run-store/argv.ts";
-export { type Files, joinPath, readUtf8 } from "./run-store/files.ts";
+export { type Files, joinPath, readText } from "./run-store/files.ts";
 export { createMemoryFiles } from "./run-store/memory-files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";
 export type { JournalEvent } from "./run-store/read-journal.ts";
@@ -153,7 +153,7 @@ export {
 } from "./secrets/references.ts";
 export type { SetupFailure } from "./setup-failure.ts";
 export { parseFileAndLine, parseStack, parseStackFrame, type StackFrame } from "./stack-frame.ts";
-export { decodeText, excerpt } from "./text.ts";
+export { decodeText, excerpt, InvalidTextError } from "./text.ts";
 export { NS_PER_MS, NS_PER_SECOND } from "./time.ts";
 export { isFailedAssertion, readFailedAssertion } from "./trace/assertion.ts";
 export type {

@@ -6,7 +6,7 @@ import { findTraceFile } from "./run-store/files.ts";
 import * as reader from "./run-store/read-run.ts";
 import type { Trace } from "./trace/read.ts";
 
-export { disk, findRuns, readGzippedTrace, setPipeContent } from "./run-store/disk.ts";
+export { disk, findRuns, readGzippedTrace, readInChunks, setPipeContent } from "./run-store/disk.ts";
 export { isRunLinkOrMissing, makeFolder } from "./run-store/file-writing.ts";
 export type { StoredRun } from "./run-store/read-run.ts";
 export { adviseOnSystemError } from "./run-store/store-error.ts";

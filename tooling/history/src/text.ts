@@ -1,43 +1,61 @@
 /** Decodes the text files that users pass in, and locates errors in them. */
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
+
+/** A file's bytes are not text in an encoding that we read. */
+export class InvalidTextError extends Error {
+  override readonly name: string = "InvalidTextError";
+  readonly advice: string = "save it as UTF-8";
+
+  constructor() {
+    super("it is neither UTF-8, nor UTF-16 with a byte order mark");
+  }
+}
+
+/**
+ * Decodes a whole file. A byte order mark selects the encoding, because PowerShell writes UTF-16.
+ *
+ * @throws {InvalidTextError} instead of replacing invalid bytes, which would make distinct keys equal
+ */
+export function decodeText(bytes: Uint8Array): string {
+  const text = decodeWith(new TextDecoder(getBOMEncoding(bytes) ?? "utf-8", { fatal: true }), bytes);
+  // UTF-32, and UTF-16 without a mark, decode without an error, but with zeros between the characters.
+  if (text.slice(0, 2).includes("\0")) throw new InvalidTextError();
+  return text;
+}
+
+/** Decodes a part of a file, which may end within a character. Invalid bytes are replaced. */
+export function decodeExcerpt(bytes: Uint8Array): string {
+  return new TextDecoder(getBOMEncoding(bytes) ?? "utf-8").decode(bytes);
+}
+
+/**
+ * Prepares a file for a parser that reads UTF-8 bytes. Plain UTF-8 is returned as it is, because it may be
+ * too long for a string. The parser validates it with `decodeUtf8`.
+ *
+ * @throws {InvalidTextError}
+ */
+export function toUtf8(bytes: Uint8Array): Uint8Array {
+  const isPlain = getBOMEncoding(bytes) === null && !bytes.subarray(0, 2).includes(0);
+  return isPlain ? bytes : new TextEncoder().encode(decodeText(bytes));
+}
 
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /**
- * Decodes a text file as editors and shells save it: UTF-8 or UTF-16, with or without a byte order mark, or
- * else Windows-1252.
- */
-export function decodeText(bytes: Uint8Array): string {
-  return decodeUtf8(toUtf8(bytes));
-}
-
-/** Transcodes UTF-16, and drops a byte order mark. Other content is returned without a copy. */
-export function toUtf8(bytes: Uint8Array): Uint8Array {
-  const encoding = detectUtf16(bytes);
-  if (encoding !== null) return new TextEncoder().encode(new TextDecoder(encoding).decode(bytes));
-  const hasByteOrderMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
-  return hasByteOrderMark ? bytes.subarray(3) : bytes;
-}
-
-/** Detects UTF-16 by its byte order mark, or by the zero bytes in its first two ASCII characters. */
-function detectUtf16([first, second, third, fourth]: Uint8Array): "utf-16le" | "utf-16be" | null {
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  if (first === 0xfe && second === 0xff) return "utf-16be";
-  if (first !== 0 && second === 0 && third !== 0 && fourth === 0) return "utf-16le";
-  if (first === 0 && second !== 0 && third === 0 && fourth !== 0) return "utf-16be";
-  return null;
-}
-
-/**
- * Decodes UTF-8, and falls back to Windows-1252 for invalid input. Without the fallback, distinct keys such
- * as "é" and "è" would both decode to the replacement character.
+ * Decodes whole characters from the result of `toUtf8`.
+ *
+ * @throws {InvalidTextError}
  */
 export function decodeUtf8(bytes: Uint8Array): string {
+  return decodeWith(UTF8, bytes);
+}
+
+function decodeWith(decoder: typeof UTF8, bytes: Uint8Array): string {
   try {
-    return UTF8.decode(bytes);
+    return decoder.decode(bytes);
   } catch (error) {
     // Malformed bytes are a `TypeError`. Another error means that the text is too long for a string.
-    if (!(error instanceof TypeError)) throw error;
-    return new TextDecoder("windows-1252").decode(bytes);
+    throw error instanceof TypeError ? new InvalidTextError() : error;
   }
 }
 
@@ -54,41 +72,11 @@ export function isUnicodeSpace(bytes: Uint8Array, start: number): boolean {
   return /^[\s\u200b]$/.test(decodeUtf8(bytes.subarray(start, findCharacterEnd(bytes, start))));
 }
 
-const CARRIAGE_RETURN = 0x0d;
-
-/**
- * If lines end in bare carriage returns, returns a copy with newlines instead. The parser would otherwise see
- * a single line, and the first comment would hide all later operations.
- */
-export function normalizeLineEnds(bytes: Uint8Array): Uint8Array {
-  const firstNewline = bytes.indexOf(NEWLINE);
-  const hasSeveralLines = firstNewline >= 0 && firstNewline < bytes.length - 1;
-  if (hasSeveralLines || !bytes.includes(CARRIAGE_RETURN)) return bytes;
-  return bytes.map((byte) => (byte === CARRIAGE_RETURN ? NEWLINE : byte));
-}
-
-const OPENING_FENCE = /^\s*```[\w-]*/;
-const CLOSING_FENCE = /```\s*$/;
-const FENCE_SEARCH_BYTES = 256;
 /** Decodes one character per byte, so that positions in the text are byte offsets. */
 const LATIN1 = new TextDecoder("latin1");
 
 export function decodeLatin1(bytes: Uint8Array): string {
   return LATIN1.decode(bytes);
-}
-
-/**
- * If the text is wrapped in a Markdown code fence, returns a copy with the fence replaced by spaces. This
- * preserves byte offsets.
- */
-export function blankCodeFence(bytes: Uint8Array): Uint8Array {
-  const [opening] = OPENING_FENCE.exec(decodeLatin1(bytes.subarray(0, FENCE_SEARCH_BYTES))) ?? [];
-  if (opening === undefined) return bytes;
-  const [closing = ""] = CLOSING_FENCE.exec(decodeLatin1(bytes.subarray(-FENCE_SEARCH_BYTES))) ?? [];
-  const space = " ".charCodeAt(0);
-  const copy = new Uint8Array(bytes);
-  copy.fill(space, opening.indexOf("`"), opening.length);
-  return copy.fill(space, bytes.length - closing.length);
 }
 
 /** A 1-based line and column. */
@@ -107,7 +95,7 @@ export function locateOffset(bytes: Uint8Array, offset: number): TextPosition {
     line++;
     lineStart = end + 1;
   }
-  return { line, column: decodeUtf8(bytes.subarray(lineStart, offset)).length + 1 };
+  return { line, column: decodeExcerpt(bytes.subarray(lineStart, offset)).length + 1 };
 }
 
 const MAX_EXCERPT_LENGTH = 40;

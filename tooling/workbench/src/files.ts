@@ -15,12 +15,11 @@ import {
 } from "node:fs";
 import { dirname, relative, resolve, sep } from "node:path";
 import { InvalidValue, OptionError } from "@gossip-glomers/engine/data";
-import { decodeText } from "@gossip-glomers/history";
+import { decodeText, InvalidTextError } from "@gossip-glomers/history";
 import { makeFolder } from "@gossip-glomers/history/store";
 
 /**
- * Reads the text file that an option such as `--script` names. Editors and shells on Windows often write
- * UTF-16 or a byte order mark, so the encoding is detected.
+ * Reads the text file that an option such as `--script` names.
  *
  * @throws {InvalidValue} if the file cannot be read
  */
@@ -28,6 +27,8 @@ export function readInputFile(path: string): string {
   try {
     return decodeText(readFileSync(path));
   } catch (error) {
+    if (error instanceof InvalidTextError)
+      throw new InvalidValue(`Must be a text file, but ${error.message}; ${error.advice}`);
     throw new InvalidValue(`Must be a readable file, but ${error instanceof Error ? error.message : path}`);
   }
 }

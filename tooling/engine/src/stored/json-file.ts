@@ -1,10 +1,10 @@
 /** Reads the optional JSON files of a stored run. */
-import { type Files, readUtf8 } from "@gossip-glomers/history";
+import { type Files, readText } from "@gossip-glomers/history";
 
 /** Returns null if the file is missing or malformed. */
 export function readJson(path: string, files: Files): unknown {
   try {
-    return JSON.parse(readUtf8(files, path));
+    return JSON.parse(readText(files, path));
   } catch {
     return null;
   }

@@ -3,7 +3,7 @@
  * file. Whoever opens the run may not have the file, or may not trust it.
  */
 import { type Finding, phrase, plainFinding, type StepRole } from "@gossip-glomers/diagnostics";
-import { type Files, joinPath, readUtf8, type SavedFile } from "@gossip-glomers/history";
+import { type Files, joinPath, readText, type SavedFile } from "@gossip-glomers/history";
 import { isNumber, isText, listOf, nullable, objectWith, optional } from "./shapes.ts";
 
 const FINDINGS_FILE = "findings.json";
@@ -28,7 +28,7 @@ export function readStoredFindings(directory: string, files: Files): readonly Fi
  */
 function readFindingsFile(path: string, files: Files): readonly Finding[] | null {
   try {
-    const findings: unknown = JSON.parse(readUtf8(files, path));
+    const findings: unknown = JSON.parse(readText(files, path));
     return Array.isArray(findings) && findings.every(isFinding) ? findings : null;
   } catch {
     return null;

@@ -5,11 +5,11 @@
  *
  * Nothing here knows the program's language. `protocol.ts` says what a runner must do.
  */
+import { StringDecoder } from "node:string_decoder";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Scheduled } from "@gossip-glomers/simulator/host";
 import { toUserPath } from "../files.ts";
 import type { Chunk, Guest, GuestSystem } from "../host/guest.ts";
-import { Utf8Stream } from "../host/utf8-stream.ts";
 import { type Channel, interruptSlowProcess, ProcessLost } from "./channel.ts";
 import { ServerFailed } from "./fork-server.ts";
 import type { ProcessInstrumentation } from "./instrumentation.ts";
@@ -41,8 +41,8 @@ export interface ProcessOptions {
 export class ProcessGuest implements Guest {
   readonly #system: GuestSystem;
   readonly #options: ProcessOptions;
-  readonly #stdout = new Utf8Stream();
-  readonly #stderr = new Utf8Stream();
+  readonly #stdout = new StringDecoder();
+  readonly #stderr = new StringDecoder();
   #channel: Channel | null = null;
   #timer: { readonly at: Nanoseconds; readonly scheduled: Scheduled } | null = null;
 
@@ -198,6 +198,6 @@ function describeLine(effect: Effect, directory: string): string {
 }
 
 /** @param bytes - a Latin-1 string, one character per byte */
-function decode(bytes: string, stream: Utf8Stream): string {
-  return stream.decode(Buffer.from(bytes, "latin1"));
+function decode(bytes: string, stream: StringDecoder): string {
+  return stream.write(Buffer.from(bytes, "latin1"));
 }

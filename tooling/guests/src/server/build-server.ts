@@ -5,13 +5,15 @@
  * functions, like those of a standalone program, and each node calls them. We leave packages to Node.js,
  * because they may be large or native. That also keeps a single copy of their classes.
  */
-import { readFileSync, realpathSync } from "node:fs";
+
+import { realpathSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { adviseOnImport } from "@gossip-glomers/engine";
 import { parse } from "acorn";
 import { ImportType } from "es-module-lexer";
 import { CompileError } from "../compile-error.ts";
+import { readProgramFile } from "../files.ts";
 import { type BuildSettings, buildModules } from "../javascript/build/build-modules.ts";
 import { locateImport } from "../javascript/build/compile-errors.ts";
 import { listLocalExports } from "../javascript/build/hoist-exports.ts";
@@ -108,7 +110,7 @@ function isPackageFile(file: string, programFolder: string): boolean {
 
 function readPackageName(folder: string): unknown {
   try {
-    return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).name;
+    return JSON.parse(readProgramFile(join(folder, "package.json"))).name;
   } catch {
     return undefined;
   }

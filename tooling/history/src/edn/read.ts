@@ -67,6 +67,8 @@ const BACKSLASH = 0x5c;
 const UNDERSCORE = 0x5f;
 const DIGIT_ZERO = 0x30;
 const LETTER_N = 0x6e;
+/** A carriage return ends a comment too, as in Clojure. */
+const LINE_ENDS = [NEWLINE, 0x0d, END_OF_INPUT];
 const NIL = new TextEncoder().encode("nil");
 
 // Bits that classify a byte.
@@ -244,8 +246,7 @@ export class EdnReader {
       const next = byteAt(bytes, start + 1);
       const isShellComment = byte === HASH && next === SPACE && (start === 0 || bytes[start - 1] === NEWLINE);
       if (byte === SEMICOLON || (byte === SLASH && next === SLASH) || isShellComment) {
-        const lineEnd = bytes.indexOf(NEWLINE, start);
-        this.#offset = lineEnd < 0 ? bytes.length : lineEnd;
+        while (!LINE_ENDS.includes(byteAt(bytes, this.#offset))) this.#offset++;
       } else if (byte === SLASH && next === ASTERISK) {
         this.#skipBlockComment();
       } else if (byte === HASH && next === UNDERSCORE) {
@@ -385,7 +386,7 @@ export class EdnReader {
   #readCharacter(): string {
     const start = this.#offset;
     // The first character may be a delimiter, as in `\(`.
-    this.#offset = this.#findTokenEnd(start + 2);
+    this.#offset = this.#findTokenEnd(findCharacterEnd(this.#bytes, start + 1));
     const name = decodeUtf8(this.#bytes.subarray(start + 1, this.#offset));
     return this.#parseLiteral(start, () => parseCharacter(name));
   }

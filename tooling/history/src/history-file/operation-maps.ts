@@ -16,7 +16,7 @@ import {
   OPEN_PAREN,
   type Syntax,
 } from "../edn/read.ts";
-import { decodeUtf8, excerpt } from "../text.ts";
+import { decodeExcerpt, excerpt } from "../text.ts";
 import { HistorySyntaxError } from "./errors.ts";
 import { toName } from "./operation-datum.ts";
 
@@ -154,7 +154,7 @@ function createFields(): Fields {
 const SAMPLE_BYTES = 4096;
 
 function readSample(bytes: Uint8Array, offset: number): string {
-  return decodeUtf8(bytes.subarray(offset, offset + SAMPLE_BYTES));
+  return decodeExcerpt(bytes.subarray(offset, offset + SAMPLE_BYTES));
 }
 
 /**

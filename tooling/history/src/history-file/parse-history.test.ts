@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { operation } from "../../test/arbitraries.ts";
 import { printEdn } from "../edn/print.ts";
+import { InvalidTextError } from "../text.ts";
 import { HistorySyntaxError } from "./errors.ts";
 import { operationDatum } from "./operation-datum.ts";
 import { locateField, type ParsedHistory, parseHistory } from "./parse-history.ts";
@@ -51,10 +52,8 @@ describe("a history", () => {
       '{"type":"invoke","process":0,"f":"write","value":3}\n{"type":"ok","process":0,"f":"write","value":3}\n',
     ],
     ["with a comment, and carriage returns as line ends", LINES.join(" ; comment\r")],
-    ["as history.txt with carriage returns as line ends", "0\t:invoke\t:write\t3\r0\t:ok\t:write\t3\r"],
     ["with no-break spaces", LINES.join("\n").replaceAll(" ", "\u00a0")],
     ["with a byte order mark between concatenated files", LINES.join("\n\ufeff")],
-    ["in a Markdown code fence", `\n\`\`\`json\n${JSON_VECTOR}\n\`\`\`\n`],
     ["in JSON with comments", `// exported\n# today\n/* by a/b */ ${JSON_VECTOR.replace("{", "{ // first")}`],
     ["in a JSON wrapper", `{"name": "test", "history": ${JSON_VECTOR}, "nodes": [{"id": 1}]}`],
     ["in an EDN wrapper", `{:history [${LINES.join(" ")}]}`],
@@ -99,9 +98,9 @@ describe("a history", () => {
     expect(history).toMatchObject([{ f: "écho", value: ["a\u00a0b", 1, { name: "é" }, null] }]);
   });
 
-  test("in Windows-1252 keeps its non-ASCII keys distinct", () => {
+  test("in a code page is refused, because its non-ASCII keys would all be equal", () => {
     const bytes = Buffer.from('{:process 0, :type :ok, :f :read, :value ["é"\u00a0"è"]}', "latin1");
-    expect(parseHistory(bytes).history).toMatchObject([{ value: ["é", "è"] }]);
+    expect(() => parseHistory(bytes)).toThrow(InvalidTextError);
   });
 
   test("in JSON keeps numbers that a double cannot hold", () => {

@@ -8,7 +8,7 @@
 import type { Datum, DatumRecord } from "../datum.ts";
 import { EdnSyntaxError } from "../edn/read.ts";
 import type { Operation } from "../operation.ts";
-import { blankCodeFence, locateOffset, normalizeLineEnds, type TextPosition } from "../text.ts";
+import { locateOffset, type TextPosition } from "../text.ts";
 import { HistorySyntaxError, OperationFieldError } from "./errors.ts";
 import { findHistoryTextLine, isHistoryText, parseHistoryText } from "./history-text.ts";
 import { applyKeyFields } from "./key-field.ts";
@@ -28,11 +28,11 @@ export interface ParsedHistory {
 /**
  * Parses EDN, JSON or Jepsen's history.txt.
  *
- * @param file - UTF-8 text
+ * @param bytes - UTF-8 text
  * @throws {HistorySyntaxError} at the first malformed operation
+ * @throws {InvalidTextError} if an operation is not UTF-8
  */
-export function parseHistory(file: Uint8Array): ParsedHistory {
-  const bytes = blankCodeFence(normalizeLineEnds(file));
+export function parseHistory(bytes: Uint8Array): ParsedHistory {
   if (isHistoryText(bytes)) return { history: parseHistoryText(bytes), timed: false, ignoredFields: [] };
   try {
     return parseOperationMaps(bytes);
@@ -68,8 +68,7 @@ function parseOperationMaps(bytes: Uint8Array): ParsedHistory {
 }
 
 /** Locates a field of an operation, or the operation itself if it lacks that field. */
-export function locateField(file: Uint8Array, position: number, field: string): TextPosition {
-  const bytes = blankCodeFence(normalizeLineEnds(file));
+export function locateField(bytes: Uint8Array, position: number, field: string): TextPosition {
   const offset = isHistoryText(bytes)
     ? findHistoryTextLine(bytes, position)
     : findFieldOffset(bytes, position, field);

@@ -1,4 +1,5 @@
 /** The file system that stored runs are read from. Nothing here needs Node, so it also runs in a browser. */
+import { decodeText } from "../text.ts";
 
 /**
  * A read-only file system: the disk (`disk.ts`), or the files that a user dropped onto a page. Paths are
@@ -22,9 +23,8 @@ export function joinPath(folder: string, name: string): string {
   return folder.endsWith("/") ? `${folder}${name}` : `${folder}/${name}`;
 }
 
-/** Reads a file written by glomers or Maelstrom. Both always write UTF-8. */
-export function readUtf8(files: Files, path: string): string {
-  return new TextDecoder("utf-8", { ignoreBOM: true }).decode(files.read(path));
+export function readText(files: Files, path: string): string {
+  return decodeText(files.read(path));
 }
 
 /** Returns the path of the first of `names` that is a file in `folder`, or null. */

@@ -91,6 +91,14 @@ describe("a stored run", () => {
     expect(readStoredRun(directory).history).toMatchObject([{ value: "é", time: 1 }, { time: 2 }]);
   });
 
+  test.each(["latin1", "utf16le"] as const)("that was saved as %s is refused with the cause", (encoding) => {
+    const directory = createFolder("run", { "history.edn": "" });
+    writeFileSync(join(directory, "history.edn"), '{:type :ok, :process 0, :f :read, :value "é"}', encoding);
+    expect(() => readStoredRun(directory)).toThrow(
+      /history\.edn cannot be read: it is neither UTF-8, nor UTF-16 with a byte order mark; save it as UTF-8/,
+    );
+  });
+
   test("ignores the hidden files of macOS and Emacs among its logs and its journal", () => {
     const directory = createFolder("run", {
       "history.edn": "",

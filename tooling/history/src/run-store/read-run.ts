@@ -6,7 +6,7 @@ import { type DatumRecord, isRecord } from "../datum.ts";
 import { readEdn } from "../edn/read.ts";
 import { HistorySyntaxError } from "../history-file/errors.ts";
 import { locateField, type ParsedHistory, parseHistory } from "../history-file/parse-history.ts";
-import { decodeUtf8, type TextPosition, toUtf8 } from "../text.ts";
+import { decodeUtf8, InvalidTextError, type TextPosition, toUtf8 } from "../text.ts";
 import { parseTrace, type Trace } from "../trace/read.ts";
 import { splitShellWords } from "./argv.ts";
 import {
@@ -15,7 +15,7 @@ import {
   findTraceFile,
   joinPath,
   listWithExtension,
-  readUtf8,
+  readText,
   TRACE_FILE,
 } from "./files.ts";
 import { type JournalEvent, readJournal } from "./read-journal.ts";
@@ -131,6 +131,8 @@ export function readHistory(path: string, files: Files): ParsedHistory {
   try {
     return parseHistory(bytes);
   } catch (cause) {
+    if (cause instanceof InvalidTextError)
+      throw new StoreError(`${file} cannot be read`, cause, cause.advice);
     if (!(cause instanceof HistorySyntaxError)) throw cause;
     throw errorAtPosition(file, cause, cause, cause.advice ?? REPAIR_ADVICE);
   }
@@ -230,7 +232,7 @@ function readCommand(directory: string, files: Files): string | null {
 /** Returns undefined if the file is missing or malformed: another tool may use the same file name. */
 function readOptionalJsonField(path: string, name: string, files: Files): unknown {
   try {
-    const content: unknown = JSON.parse(readUtf8(files, path));
+    const content: unknown = JSON.parse(readText(files, path));
     return typeof content === "object" && content !== null ? Reflect.get(content, name) : undefined;
   } catch {
     return undefined;

@@ -1,3 +1,5 @@
+import { InvalidTextError } from "../text.ts";
+
 /** A file of the store cannot be read or written. The message says which file, why, and what to do. */
 export class StoreError extends Error {
   override readonly name: string = "StoreError";
@@ -18,12 +20,13 @@ export class StoreError extends Error {
  * Runs `action`, and wraps anything that it throws in a `StoreError`.
  *
  * @param failure - the start of the message, such as "history.edn cannot be read"
- * @param advice - the end of the message, unless the system's error code has more specific advice
+ * @param advice - the end of the message, unless the error's kind has more specific advice
  */
 export function withStoreError<Result>(failure: string, advice: string, action: () => Result): Result {
   try {
     return action();
   } catch (cause) {
+    if (cause instanceof InvalidTextError) throw new StoreError(failure, cause, cause.advice);
     throw new StoreError(failure, cause, adviseOnSystemError(cause, advice));
   }
 }

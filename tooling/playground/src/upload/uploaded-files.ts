@@ -1,11 +1,5 @@
 /** Finds the runs among uploaded files. */
-import {
-  createMemoryFiles,
-  isAbortedRun,
-  isRun,
-  SNIFF_BYTES,
-  startsLikeHistory,
-} from "@gossip-glomers/history";
+import { createMemoryFiles, isAbortedRun, isRun, startsLikeHistory } from "@gossip-glomers/history";
 
 /** File contents by path, such as `store/latest/history.edn`. "Uploaded" files never leave the browser. */
 export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
@@ -43,7 +37,7 @@ function mayBeHistory(path: string): boolean {
 }
 
 function hasOperations(path: string, files: UploadedFiles): boolean {
-  return startsLikeHistory(new TextDecoder().decode(files.get(path)?.subarray(0, SNIFF_BYTES)));
+  return startsLikeHistory(files.get(path) ?? new Uint8Array());
 }
 
 function getBaseName(path: string): string {

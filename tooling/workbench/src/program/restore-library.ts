@@ -2,17 +2,18 @@
  * Restores `node_modules` in a fresh clone of a `glomers new --library` project. Git tracks our packages in
  * `vendor`, but Node.js, editors and our loaders look for them in `node_modules`.
  */
+
 import {
   cpSync,
   existsSync,
   lstatSync,
   mkdirSync,
   mkdtempSync,
-  readFileSync,
   renameSync,
   rmSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
+import { readProgramFile } from "@gossip-glomers/guests/node";
 import { listAncestors } from "../files.ts";
 import { LIBRARY_PACKAGES } from "../new/project.ts";
 
@@ -39,7 +40,7 @@ export function restoreLibrary(program: string): void {
 
 function isVendored(project: string, name: string): boolean {
   if (!existsSync(join(project, "vendor", name))) return false;
-  const { dependencies } = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
+  const { dependencies } = JSON.parse(readProgramFile(join(project, "package.json")));
   return dependencies?.[`${SCOPE}/${name}`] === `file:vendor/${name}`;
 }
 

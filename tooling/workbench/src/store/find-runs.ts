@@ -3,9 +3,8 @@
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
-import { SNIFF_BYTES, startsLikeHistory } from "@gossip-glomers/history";
-import { disk, findRuns, isAbortedRun, isFile, isRun } from "@gossip-glomers/history/store";
-import { readHead } from "../files.ts";
+import { startsLikeHistory } from "@gossip-glomers/history";
+import { disk, findRuns, isAbortedRun, isFile, isRun, readInChunks } from "@gossip-glomers/history/store";
 
 /**
  * Returns a run's folder. `link` may point to a run or to a store. For a store, returns its latest run.
@@ -89,8 +88,13 @@ export function findRunsOrHistories(link: string): readonly string[] {
 function findHistoryFiles(folder: string): readonly string[] {
   return listPaths(folder)
     .filter((path) => /\.(edn|json)$/.test(path))
-    .filter((path) => isFile(path) && startsLikeHistory(readHead(path, SNIFF_BYTES)))
+    .filter((path) => isFile(path) && hasOperations(path))
     .sort();
+}
+
+function hasOperations(path: string): boolean {
+  const [head] = readInChunks(path);
+  return head !== undefined && startsLikeHistory(head);
 }
 
 /**

@@ -5,7 +5,7 @@
  * node_modules, as under `npx glomers`. So we resolve and compile each file like a node's source, convert it
  * to strict-mode CommonJS, and supply our own `require`.
  */
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { resolve } from "node:path";
 import { compileFunction } from "node:vm";
@@ -23,7 +23,7 @@ import {
   type Workload,
   WorkloadError,
 } from "@gossip-glomers/engine/data";
-import { findProgramFolder, readGuestLimits } from "@gossip-glomers/guests/node";
+import { findProgramFolder, readGuestLimits, readProgramFile } from "@gossip-glomers/guests/node";
 import {
   compileTypeScript,
   followCompilerMap,
@@ -119,11 +119,11 @@ class ModuleLoader {
   }
 
   #compile(path: string): ReturnType<typeof compileFunction> {
-    const text = readFileSync(path, "utf8");
+    const text = readProgramFile(path);
     this.#sources.add(path, text);
     try {
       const script = isTypeScript(path)
-        ? followCompilerMap(compileTypeScript(text.replace(/^\uFEFF?(#!.*)?/, ""), path, this.#entry), path)
+        ? followCompilerMap(compileTypeScript(text.replace(/^#!.*/, ""), path, this.#entry), path)
         : { code: text };
       if (script.origins !== undefined) this.#sources.addOrigins(path, script.origins);
       const { code } = transform(script.code, { transforms: ["imports"], disableESTransforms: true });

@@ -53,7 +53,6 @@ it.each([
   ["UTF-8 with a byte order mark", Buffer.from(`\uFEFF${SCRIPT}`, "utf8")],
   ["UTF-16LE with a byte order mark", Buffer.from(`\uFEFF${SCRIPT}`, "utf16le")],
   ["UTF-16BE with a byte order mark", Buffer.from(`\uFEFF${SCRIPT}`, "utf16le").swap16()],
-  ["UTF-16LE without a byte order mark", Buffer.from(SCRIPT, "utf16le")],
 ])("--script reads a file in %s", async (_, bytes) => {
   const folder = createTempDirectory();
   onTestFinished(folder.remove);

@@ -1,9 +1,11 @@
 /** Explains why a Go program cannot be built for virtual time. */
-import { readdirSync, readFileSync } from "node:fs";
+
+import { readdirSync } from "node:fs";
 import { devNull } from "node:os";
 import { join, relative, resolve } from "node:path";
 import { InvalidValue, NeedsRealTime } from "@gossip-glomers/engine/data";
 import { CompileError, type Diagnostic } from "../../compile-error.ts";
+import { readProgramFile } from "../../files.ts";
 import { type GoPackage, type GoProject, toNativeProject } from "./project.ts";
 import { findUnmetRequirement } from "./required-version.ts";
 import { listPackageFiles } from "./target.ts";
@@ -61,7 +63,7 @@ function listSubfolders(directory: string): string[] {
 
 function hasMainPackage(folder: string): boolean {
   return listPackageFiles(folder).some((name) =>
-    /^package main\b/m.test(readFileSync(join(folder, name), "utf8")),
+    /^package main\b/m.test(readProgramFile(join(folder, name))),
   );
 }
 
@@ -139,7 +141,7 @@ function parseDiagnostics(output: string, directory: string): readonly Diagnosti
 
 /** Searches `IgnoredGoFiles`, because Go lists cgo files there when cgo is disabled. */
 function usesCgo({ Dir = "", IgnoredGoFiles = [] }: GoPackage): boolean {
-  return IgnoredGoFiles.some((name) => CGO_IMPORT.test(readFileSync(join(Dir, name), "utf8")));
+  return IgnoredGoFiles.some((name) => CGO_IMPORT.test(readProgramFile(join(Dir, name))));
 }
 
 async function buildsNatively(project: GoProject): Promise<boolean> {

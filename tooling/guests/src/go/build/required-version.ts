@@ -2,7 +2,9 @@
  * Finds the Go version that a program requires. Go releases before 1.21 do not enforce this requirement, and
  * try to compile anyway.
  */
-import { existsSync, readFileSync } from "node:fs";
+
+import { existsSync } from "node:fs";
+import { readProgramFile } from "../../files.ts";
 import type { GoPackage } from "./project.ts";
 import type { GoToolchain } from "./toolchain.ts";
 
@@ -41,5 +43,5 @@ export function findUnmetRequirement(
  */
 function readGoDirective(path: string): number {
   if (!/\.(mod|work)$/.test(path) || !existsSync(path)) return 0;
-  return Number(/^go\s+1\.(\d+)/m.exec(readFileSync(path, "utf8"))?.[1] ?? 0);
+  return Number(/^go\s+1\.(\d+)/m.exec(readProgramFile(path))?.[1] ?? 0);
 }

@@ -1,7 +1,9 @@
 /** Decides whether a path is a Go program, and what to pass to `go build` for it. */
-import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+
+import { readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
+import { readProgramFile } from "../../files.ts";
 
 const MAIN_FUNCTION = /^func\s+main\s*\(/m;
 
@@ -37,7 +39,7 @@ export function resolveTarget(path: string): GoTarget {
 
   const file = basename(path);
   if (!isSourceFile(file)) throw new InvalidValue(`go build skips ${file}. Pass the program's folder.`);
-  const read = (name: string): string => readFileSync(join(directory, name), "utf8");
+  const read = (name: string): string => readProgramFile(join(directory, name));
   if (IGNORE_CONSTRAINT.test(read(file))) return { directory, files: [file] };
 
   const siblings = listPackageFiles(directory).filter((name) => name !== file);
@@ -56,7 +58,7 @@ export function findGoPackage(path: string): string | null {
 /** Approximates Go's file selection, for commands that need an explicit file list. */
 export function listPackageFiles(directory: string): string[] {
   const isIncluded = (name: string): boolean =>
-    !FOR_ANOTHER_SYSTEM.test(name) && !IGNORE_CONSTRAINT.test(readFileSync(join(directory, name), "utf8"));
+    !FOR_ANOTHER_SYSTEM.test(name) && !IGNORE_CONSTRAINT.test(readProgramFile(join(directory, name)));
   return readdirSync(directory).filter(isSourceFile).filter(isIncluded).sort();
 }
 

@@ -6,11 +6,11 @@
  * operation. We also supply the random bytes that determine map iteration and `select` order. So the seed and
  * the binary fully determine a run.
  */
+import { StringDecoder } from "node:string_decoder";
 import { NS_PER_MS, NS_PER_SECOND, type SourceFile } from "@gossip-glomers/history";
 import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
 import type { Chunk, CreateGuest, Guest, GuestSystem } from "../../host/guest.ts";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
-import { Utf8Stream } from "../../host/utf8-stream.ts";
 import { writeCommandLine } from "./command-line.ts";
 import { GoMemory, wordAt } from "./go-memory.ts";
 import { FIRST_INSTRUMENTATION_CALL, HOST_CALLS, HOST_EVENTS } from "./host-calls.ts";
@@ -116,8 +116,8 @@ class GoGuest implements Guest, GoProcess {
   readonly #instrumentation: Instrumentation | undefined;
   readonly #stdin = new StdinQueue();
   readonly #readerStyle = new ReaderStyle();
-  readonly #stdoutDecoder = new Utf8Stream();
-  readonly #stderrDecoder = new Utf8Stream();
+  readonly #stdoutDecoder = new StringDecoder();
+  readonly #stderrDecoder = new StringDecoder();
   readonly #timers = new Map<number, Scheduled>();
   readonly #dueCallbacks: CallbackEvent[] = [];
   /**
@@ -278,7 +278,7 @@ class GoGuest implements Guest, GoProcess {
       "runtime.wasmWrite": (sp) => {
         const start = memory.readUint32(wordAt(sp, 1));
         const bytes = memory.bytes.subarray(start, start + memory.readUint32(wordAt(sp, 2)));
-        const text = this.#stderrDecoder.decode(bytes);
+        const text = this.#stderrDecoder.write(bytes);
         // Rewrite file names in stack traces. The runtime prints each one in a separate call.
         const programPath = findProgramPath(this.#shared.program.ownFiles, text);
         system.writeStderr(programPath === undefined ? text : this.toUserPath(programPath));
@@ -338,12 +338,12 @@ class GoGuest implements Guest, GoProcess {
         return count;
       }
       case HOST_CALLS.writeStdout: {
-        const text = this.#stdoutDecoder.decode(buffer);
+        const text = this.#stdoutDecoder.write(buffer);
         this.system.writeStdout(text, findSenderFrame(this.listOwnFrames(), text)?.location);
         return buffer.length;
       }
       case HOST_CALLS.writeStderr:
-        this.system.writeStderr(this.#stderrDecoder.decode(buffer));
+        this.system.writeStderr(this.#stderrDecoder.write(buffer));
         return buffer.length;
       case HOST_CALLS.startProcess:
         this.#reportUnsupported("starts the program", buffer);

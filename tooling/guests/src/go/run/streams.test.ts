@@ -1,6 +1,6 @@
+import { StringDecoder } from "node:string_decoder";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Utf8Stream } from "../../host/utf8-stream.ts";
 import { StdinQueue } from "./stdin-queue.ts";
 
 const texts = fc.array(fc.string({ unit: fc.constantFrom("a", "\n", "é", "€", "😀", "\ufeff") }));
@@ -9,12 +9,12 @@ test("a program that copies stdin to stdout reproduces any text, whatever the si
   fc.assert(
     fc.property(texts, fc.integer({ min: 1, max: 40 }), (lines, bufferBytes) => {
       const stdin = new StdinQueue();
-      const stdout = new Utf8Stream();
+      const stdout = new StringDecoder();
       for (const line of lines) stdin.push(line);
       const buffer = new Uint8Array(bufferBytes);
       let output = "";
       for (let count = stdin.read(buffer); count > 0; count = stdin.read(buffer)) {
-        output += stdout.decode(buffer.subarray(0, count));
+        output += stdout.write(buffer.subarray(0, count));
       }
       expect(output).toBe(lines.join(""));
     }),

@@ -2,9 +2,10 @@
  * Locates JavaScript and TypeScript errors in the original source. The file is parsed again, because the
  * failing build step may have seen rewritten code.
  */
-import { readFileSync } from "node:fs";
+
 import { SourceMap } from "node:module";
 import { CompileError, type Diagnostic, locateOffset } from "../../compile-error.ts";
+import { readProgramFile } from "../../files.ts";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import type { Compiled } from "../compile/tsc.ts";
 
@@ -34,7 +35,7 @@ export async function locateErrors<Result>(
  * @param entry - the program's main file
  */
 async function createSyntaxError(path: string, cause: unknown, entry = path): Promise<CompileError> {
-  const text = readText(path).replace(/^#!.*/, "");
+  const text = readProgramFile(path).replace(/^#!.*/, "");
   let script: Compiled = { code: text };
   if (isTypeScript(path)) {
     const { compileTypeScript } = await import("../compile/typescript.ts");
@@ -73,16 +74,12 @@ export function isPath(specifier: string): boolean {
  * that imported name instead.
  */
 export function locateImport(path: string, specifier: string, name?: string): Omit<Diagnostic, "message"> {
-  const text = readText(path);
+  const text = readProgramFile(path);
   const imports = [...text.matchAll(/\b(?:from|import|require\()\s*(?=["'](.*?)["'])/g)];
   const found = imports.find(([, imported]) => imported === specifier);
   const offset = found === undefined ? 0 : found.index + found[0].length;
   const nameOffset = name === undefined ? -1 : text.lastIndexOf(name, offset);
   return { path, ...locateOffset(text, nameOffset < 0 ? offset : nameOffset) };
-}
-
-function readText(path: string): string {
-  return readFileSync(path, "utf8").replace(/^\uFEFF/, "");
 }
 
 /** Maps a position in compiled code back to the original source. */

@@ -2,8 +2,9 @@
  * Finds imports that resolve only through `tsconfig.json`. Such imports fail at run time, because `tsc` does
  * not rewrite them and Node ignores `tsconfig.json`.
  */
-import { readFileSync } from "node:fs";
+
 import { join, resolve } from "node:path";
+import { readProgramFile } from "../../files.ts";
 import { isInstalled } from "../compile/file-kinds.ts";
 import type { JavaScriptProgram } from "../run/program.ts";
 import { findFolderWith, findProgramFolder } from "./program-folder.ts";
@@ -50,7 +51,7 @@ function isLeftToManifest(importer: string, specifier: string): boolean {
 
 function readManifest(folder: string): Readonly<Record<string, unknown>> {
   try {
-    return Object(JSON.parse(readFileSync(join(folder, "package.json"), "utf8")));
+    return Object(JSON.parse(readProgramFile(join(folder, "package.json"))));
   } catch {
     return {};
   }

@@ -5,11 +5,12 @@
  * `require` is synchronous, so this file imports every compiler up front. It is loaded only for programs that
  * may need it.
  */
-import { readFileSync } from "node:fs";
+
 import { dirname, join, posix, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { getOrAdd } from "@gossip-glomers/history";
 import { init } from "es-module-lexer";
+import { readProgramFile } from "../../files.ts";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import { followCompilerMap, type MappedCode } from "../compile/source-map.ts";
 import { compileTypeScript } from "../compile/typescript.ts";
@@ -79,7 +80,7 @@ function compileFile(file: string, root: BuildRoot): CompiledModule {
 }
 
 function readScript(file: string, { entry, isForeign }: BuildRoot): MappedCode {
-  const text = stripShebang(readFileSync(file, "utf8"));
+  const text = stripShebang(readProgramFile(file));
   if (!isTypeScript(file)) return { code: text };
   const compiled = compileTypeScript(text, file, entry, isForeign ? { verbatimModuleSyntax: false } : {});
   return compiled.map === undefined ? compiled : followCompilerMap(compiled, file);

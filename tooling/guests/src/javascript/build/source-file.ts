@@ -1,7 +1,8 @@
 /** Reads a JavaScript or TypeScript file, and lists its imports and exports without running it. */
-import { readFileSync } from "node:fs";
+
 import { extname } from "node:path";
 import { type ImportSpecifier, init, parse } from "es-module-lexer";
+import { readProgramFile } from "../../files.ts";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import type { MappedCode } from "../compile/source-map.ts";
 import { locateErrors } from "./compile-errors.ts";
@@ -39,12 +40,12 @@ export async function readSourceFile(path: string, options: ReadOptions = {}): P
 
 /** @throws {CompileError} if a TypeScript file has a syntax error */
 export function readJavaScript(path: string, options: ReadOptions): Promise<MappedCode> {
-  const text = stripShebang(readFileSync(path, "utf8"));
+  const text = stripShebang(readProgramFile(path));
   return locateErrors(path, options.entry, () => toJavaScript(text, path, options));
 }
 
 export function stripShebang(text: string): string {
-  return text.replace(/^\uFEFF?(#!.*)?/, "");
+  return text.replace(/^#!.*/, "");
 }
 
 /** Compiles TypeScript or follows a source map, importing each tool only when needed. */

@@ -1,10 +1,9 @@
 /** Turns one file into a module whose specifiers are not yet resolved. */
-import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import { ImportType } from "es-module-lexer";
 import { isBeingDebugged } from "../../debugger.ts";
-import { toUserPath } from "../../files.ts";
+import { readProgramFile, toUserPath } from "../../files.ts";
 import { isTypeScript } from "../compile/file-kinds.ts";
 import type { BuildRoot, CompiledModule, Origin } from "../run/program.ts";
 import { createDebugInfo } from "./debug-info.ts";
@@ -27,7 +26,7 @@ export function buildJsonModule(file: string, root: BuildRoot): CompiledModule {
   return {
     ...locateModule(file, root),
     format: "json",
-    code: readFileSync(file, "utf8").replace(/^\uFEFF/, ""),
+    code: readProgramFile(file),
     staticImports: [],
     imports: new Map(),
     requires: new Map(),

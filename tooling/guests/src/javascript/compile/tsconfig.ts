@@ -5,13 +5,13 @@
  * read, and apply the rest. `get-tsconfig` would reject the whole file, so it is used only for pattern
  * matching.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import { createFilesMatcher, createPathsMatcher, type TsConfigJson } from "get-tsconfig";
 import { parse } from "jsonc-parser";
-import { isFolder } from "../../files.ts";
+import { isFolder, readProgramFile } from "../../files.ts";
 import { isInstalled } from "./file-kinds.ts";
 
 const FILE_NAME = "tsconfig.json";
@@ -244,7 +244,7 @@ function readLayers(file: string, heirs: readonly string[]): readonly Layer[] {
 function readJson(file: string): TsConfigJson | null {
   try {
     // The parser skips what it does not understand.
-    return Object(parse(readFileSync(file, "utf8")));
+    return Object(parse(readProgramFile(file)));
   } catch {
     return null;
   }

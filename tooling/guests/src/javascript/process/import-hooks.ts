@@ -1,7 +1,8 @@
 /** Module hooks (Node.js documentation, "Customization Hooks") that load TypeScript as ES modules. */
-import { readFileSync } from "node:fs";
+
 import { type InitializeHook, isBuiltin, type LoadHook, type ResolveHook } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { readProgramFile } from "../../files.ts";
 import { isDeclaredEsModule } from "../build/program-folder.ts";
 import { searchFile } from "../build/resolve.ts";
 import { isInstalled, isTypeScript } from "../compile/file-kinds.ts";
@@ -59,7 +60,7 @@ function toPath(url: string): string | null {
  * require `with { type: "json" }`.
  */
 function renderJsonModule(path: string): string {
-  const text = readFileSync(path, "utf8").replace(/^\uFEFF/, "");
+  const text = readProgramFile(path);
   const data: unknown = JSON.parse(text);
   const keys = Array.isArray(data) ? [] : Object.keys(Object(data)).filter((key) => key !== "default");
   const exports = keys

@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
+import { readProgramFile } from "../../files.ts";
 import { compileTypeScript } from "../compile/typescript.ts";
 
 /** Compiles a file. If lines have moved, appends an inline source map for stack traces. */
 export function readScript(path: string, entry: string): string {
-  const text = readFileSync(path, "utf8").replace(/^\uFEFF?(#!.*)?/, "");
+  const text = readProgramFile(path).replace(/^#!.*/, "");
   try {
     const { code, map } = compileTypeScript(text, path, entry);
     if (map === undefined) return code;

@@ -2,10 +2,12 @@
  * Writes a rustc wrapper script that adds flags for the workspace's crates. Setting `RUSTFLAGS` would
  * override the user's flags, and affect dependencies too.
  */
+
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { readProgramFile } from "@gossip-glomers/guests/node";
 import { parse } from "smol-toml";
 import { listAncestors } from "../../files.ts";
 import type { CargoBinary, Table } from "./crate.ts";
@@ -49,7 +51,7 @@ export function findOwnersWrapper(folder: string, env: NodeJS.ProcessEnv): strin
 function readConfig(cargoFolder: string): Table {
   const path = CONFIG_NAMES.map((name) => join(cargoFolder, name)).find(existsSync);
   try {
-    return path === undefined ? {} : parse(readFileSync(path, "utf8"));
+    return path === undefined ? {} : parse(readProgramFile(path));
   } catch {
     return {};
   }

@@ -2,7 +2,7 @@
  * The runtime for JavaScript or TypeScript programs that use stdin and stdout. For server modules, see
  * `server.ts`.
  */
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { runInThisContext } from "node:vm";
 import { InvalidValue, type Subject } from "@gossip-glomers/engine";
@@ -13,6 +13,7 @@ import {
   isJavaScriptProgram,
   type JavaScriptProgram,
   mayBeJavaScript,
+  readProgramFile,
 } from "@gossip-glomers/guests/node";
 import { displayPath, readHead } from "../../files.ts";
 import { detectNodeVersion, stripsTypes } from "../../new/node-version.ts";
@@ -95,7 +96,7 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
 async function findEntry(path: string): Promise<string> {
   if (!statSync(path).isDirectory()) return path;
   const manifestPath = join(path, "package.json");
-  const manifest: unknown = existsSync(manifestPath) ? JSON.parse(readFileSync(manifestPath, "utf8")) : null;
+  const manifest: unknown = existsSync(manifestPath) ? JSON.parse(readProgramFile(manifestPath)) : null;
   // Skip the slow-loading resolver if there is no manifest or index.js for it to find.
   const mayHaveMain = manifest !== null || existsSync(join(path, "index.js"));
   const main = mayHaveMain ? await findMainModule(path) : null;

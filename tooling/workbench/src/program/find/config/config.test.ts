@@ -29,7 +29,6 @@ describe("a saved file", () => {
     ["CRLF and tabs", TEXT.replaceAll("\n", "\r\n").replaceAll("  ", "\t")],
     ["UTF-16 LE", Buffer.from(`\uFEFF${TEXT}`, "utf16le")],
     ["UTF-16 BE", Buffer.from(`\uFEFF${TEXT}`, "utf16le").swap16()],
-    ["UTF-16 without a mark", Buffer.from(TEXT, "utf16le")],
     ["backslashes", TEXT.replace(/(?<=[c.])\//g, "\\\\")],
   ])("gives the same table with %s", (_, content) => {
     const options = {
@@ -42,8 +41,9 @@ describe("a saved file", () => {
     expect(readSaved(content)?.parts).toEqual(new Map([["3", { options, line: 3 }]]));
   });
 
-  it("is refused in a code page, or under Notepad's name", () => {
-    expect(() => readSaved(Buffer.from(TEXT, "latin1"))).toThrow("Save it as UTF-8");
+  it("is refused in a code page, as UTF-16 without a byte order mark, or under Notepad's name", () => {
+    expect(() => readSaved(Buffer.from(TEXT, "latin1"))).toThrow(/^glomers\.json .* save it as UTF-8/);
+    expect(() => readSaved(Buffer.from(TEXT, "utf16le"))).toThrow("byte order mark");
     expect(() => readSaved(TEXT, "glomers.json.txt")).toThrow("Rename it");
   });
 
