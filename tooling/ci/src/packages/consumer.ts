@@ -87,11 +87,8 @@ export function listEntryPoints(
   });
 }
 
-/** These are imported for their effect, and export nothing. */
-const SIDE_EFFECT_ENTRIES: ReadonlySet<string> = new Set([
-  "@gossip-glomers/protocol/console-to-stderr",
-  "glomers/console-to-stderr",
-]);
+/** This entry point is imported for its effect, and exports nothing. */
+const SIDE_EFFECT_ENTRY = "@gossip-glomers/protocol/console-to-stderr";
 
 /**
  * Returns a program that imports every entry point. The program also uses the imports, because the compiler
@@ -99,9 +96,9 @@ const SIDE_EFFECT_ENTRIES: ReadonlySet<string> = new Set([
  */
 export function importAllSource(allEntries: readonly string[]): string {
   const bareImports = allEntries
-    .filter((entry) => SIDE_EFFECT_ENTRIES.has(entry))
+    .filter((entry) => entry === SIDE_EFFECT_ENTRY)
     .map((entry) => `import "${entry}";`);
-  const entries = allEntries.filter((entry) => !SIDE_EFFECT_ENTRIES.has(entry));
+  const entries = allEntries.filter((entry) => entry !== SIDE_EFFECT_ENTRY);
   const imports = entries.map((entry, index) =>
     entry.endsWith(".json")
       ? `import entry${index} from "${entry}" with { type: "json" };`

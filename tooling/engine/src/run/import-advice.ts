@@ -5,5 +5,5 @@ const WRONG_IMPORT = /does not provide an export named '(linKv|seqKv|lwwKv|linTs
 export function adviseOnImport(errorText: string): string | null {
   const [, name] = WRONG_IMPORT.exec(errorText) ?? [];
   if (name === undefined) return null;
-  return `Import ${name} from "@gossip-glomers/kv-client", or from "glomers/kv-client" if you use that package.`;
+  return `Import ${name} from "@gossip-glomers/kv-client".`;
 }

@@ -27,7 +27,10 @@ import { inspectModule } from "./inspect-module.ts";
 import { describeMissingExport, type PackageImport, type ServerProgram } from "./program.ts";
 import { isAuthorsFile } from "./sender-locator.ts";
 
-/** The packages that contain our library. A workspace links them, so they need not be in `node_modules`. */
+/**
+ * The packages that contain our library. `glomers` bundles it for our solutions. A workspace links these
+ * packages, so they need not be in `node_modules`.
+ */
 const LIBRARY_PACKAGES: ReadonlySet<unknown> = new Set([
   "glomers",
   "@gossip-glomers/protocol",
