@@ -34,9 +34,8 @@ test("every package asks for the root's Node", () => {
   }
 });
 
-test.each(["README.md", "CONTRIBUTING.md", "tooling/glomers/README.md", "tooling/workbench/README.md"])(
-  "%s names the oldest Node",
-  (path) => expect(read(path)).toContain(`Node ${major} or newer`),
+test.each(["README.md", "CONTRIBUTING.md", "tooling/glomers/README.md"])("%s names the oldest Node", (path) =>
+  expect(read(path)).toContain(`Node ${major} or newer`),
 );
 
 test("CI runs on exactly the oldest Node", () => {

@@ -42,7 +42,7 @@ test("every package of packages/ that has a bin is run on Maelstrom", () => {
 });
 
 // A project from `glomers new --library` keeps its copy of the library when the CLI is upgraded.
-test("the workbench installs beside any version of the library", () => {
-  const workbench = packages.find(({ name }) => name === "@gossip-glomers/workbench");
-  expect(workbench?.manifest.peerDependencies).toEqual({ "@gossip-glomers/protocol": "*" });
+test("glomers installs beside any version of the library", () => {
+  const glomers = packages.find(({ name }) => name === "glomers");
+  expect(glomers?.manifest.peerDependencies).toEqual({ "@gossip-glomers/protocol": "*" });
 });

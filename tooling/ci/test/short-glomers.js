@@ -1,6 +1,5 @@
 #!/usr/bin/env node
 /** Wraps `glomers` for the documentation tests, adding flags that make each command take a second or two. */
-import { createRequire } from "node:module";
 
 const [command, ...args] = process.argv.slice(2);
 const end = args.indexOf("--");
@@ -35,6 +34,4 @@ process.argv.splice(
   ...shorteningFlags(),
   ...programArguments,
 );
-const MANIFEST = "@gossip-glomers/workbench/package.json";
-const { bin } = createRequire(import.meta.url)(MANIFEST);
-await import(new URL(bin.glomers, import.meta.resolve(MANIFEST)).href);
+await import(new URL("dist/bin.js", import.meta.resolve("@gossip-glomers/workbench/package.json")).href);

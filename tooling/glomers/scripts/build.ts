@@ -21,7 +21,7 @@ const solutions = Object.keys(glomersManifest.devDependencies)
     const folder = realpathSync(join(nodeModules, name));
     return { folder, manifest: JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) };
   })
-  .filter(({ manifest }) => manifest.private !== true && manifest.bin && manifest.exports["."])
+  .filter(({ manifest }) => manifest.private !== true && manifest.bin)
   .map((solution) => ({ ...solution, outputPath: `packages/${solution.manifest.name.split("/")[1]}` }));
 
 const entryPoints = solutions.map(({ folder, outputPath }) => [
@@ -45,7 +45,7 @@ for (const { folder, manifest, outputPath } of solutions) {
 }
 cpSync(join(import.meta.dirname, "../../../glomers.json"), "dist/glomers.json");
 const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
-// Add the page to the workbench's build, because users can install that package too.
+// Add the page to the workbench's build, because the tests of `play` run that build.
 cpSync(
   new URL(import.meta.resolve("@gossip-glomers/playground/page")),
   join(workbench, "playground.html.br"),

@@ -65,32 +65,27 @@ test("a fix to protocol needs a release of every bin, and one changeset gives th
   expect(await listMissing()).toEqual([]);
 });
 
-test("a fix to a solution needs a release of both command lines, and one changeset gives all three", async () => {
+test("a fix to a solution needs a release of glomers, and one changeset gives both", async () => {
   change("packages/kafka/src/parts/5a.ts");
-  for (const name of ["glomers", "@gossip-glomers/workbench"]) {
-    expect(await findMissingReleases(copy)).toContainEqual({ name, changed: ["@gossip-glomers/kafka"] });
-  }
+  const missing = await findMissingReleases(copy);
+  expect(missing).toContainEqual({ name: "glomers", changed: ["@gossip-glomers/kafka"] });
   addChangeset("@gossip-glomers/kafka");
   expect(await listMissing()).toEqual([]);
 });
 
-const CLI_PACKAGES = ["glomers", "@gossip-glomers/workbench"];
-
-test.each(CLI_PACKAGES)("a change to a private package needs only a changeset for %s", async (name) => {
+test("a change to a private package needs only a changeset for glomers", async () => {
   change("tooling/checkers/src/verdict.ts");
-  expect(await listMissing()).toEqual(["glomers", "workbench"]);
-  addChangeset(name);
+  expect(await listMissing()).toEqual(["glomers"]);
+  addChangeset("glomers");
   expect(await listMissing()).toEqual([]);
 });
 
-test.each(CLI_PACKAGES)("a changeset for %s appears once, in the changelog of glomers", (name) => {
-  addChangeset(name);
+test("a changeset for glomers appears once in its changelog, and the CLI gets the new version", () => {
+  addChangeset("glomers");
   makeVersionsIn(copy);
-  const glomers = readFileSync(join(copy, "tooling/glomers/CHANGELOG.md"), "utf8");
-  expect(glomers.match(/Fix a bug/g)).toHaveLength(1);
-  const workbench = readFileSync(join(copy, "tooling/workbench/CHANGELOG.md"), "utf8");
-  expect(workbench).toContain("## 1.0.1\n\nSee the changelog of `glomers`.\n");
-  expect(workbench).not.toContain("Fix a bug");
+  const changelog = readFileSync(join(copy, "tooling/glomers/CHANGELOG.md"), "utf8");
+  expect(changelog.match(/Fix a bug/g)).toHaveLength(1);
+  expect(readManifest(join(copy, "tooling/workbench/package.json")).version).toBe("1.0.1");
 });
 
 test("correcting a changelog does not hide an unreleased change", async () => {
@@ -119,7 +114,6 @@ test("only the root's script makes versions, and a break then reaches no user as
   execFileSync(process.execPath, ["tooling/release/src/versioning/bin.ts", "version"], options);
   for (const { manifest, folder } of publishedPackages(copy)) {
     expect(manifest).toMatchObject({ version: "2.0.0" });
-    if (manifest.name === "@gossip-glomers/workbench") continue;
     expect(readFileSync(join(folder, "CHANGELOG.md"), "utf8")).toContain("Fix a bug.");
   }
   expect(readManifest(join(copy, "package.json")).version).toBe("2.0.0-git");
@@ -134,11 +128,11 @@ function makeVersionsIn(clone: string): string {
   return readFileSync(join(clone, "packages/echo/CHANGELOG.md"), "utf8");
 }
 
-test("a patch of a solution raises only that solution, and the command lines that bundle it", () => {
+test("a patch of a solution raises only that solution, and the CLI, which bundles it", () => {
   addChangeset("@gossip-glomers/kafka");
   makeVersionsIn(copy);
   const raised = publishedPackages(copy).filter(({ manifest }) => manifest.version !== "1.0.0");
-  expect(raised.map(({ folder }) => basename(folder)).sort()).toEqual(["glomers", "kafka", "workbench"]);
+  expect(raised.map(({ folder }) => basename(folder)).sort()).toEqual(["glomers", "kafka"]);
 });
 
 test("the changelog of a first version has only its changeset, without a commit or a new peer", () => {
@@ -170,7 +164,7 @@ test("the root's script makes versions in a clone of a shallow checkout, which c
 test.each([
   ["packages/protocol", "@gossip-glomers/protocol"],
   ["packages/kafka", "@gossip-glomers/kafka"],
-  ["tooling/checkers", "@gossip-glomers/workbench"],
+  ["tooling/checkers", "glomers"],
 ])("the suggested changeset for %s names only %s, and is enough", async (folder, name) => {
   change(`${folder}/src/index.ts`);
   expect(listPackagesToName(copy, await findMissingReleases(copy))).toEqual([name]);
@@ -210,7 +204,7 @@ test("an empty changeset covers its whole pull request, but not the next one", a
 
   runGit("switch", "--create", "next");
   change("packages/txn/src/server.ts");
-  expect(await listMissing()).toEqual(["glomers", "txn", "workbench"]);
+  expect(await listMissing()).toEqual(["glomers", "txn"]);
 });
 
 test("an empty changeset does not cover a new package", async () => {

@@ -170,13 +170,12 @@ async function followPagesWithoutPeers(project: Project): Promise<void> {
 
 /**
  * Checks that every changelog mentions the change, because every published package bundles protocol or has it
- * as a peer. The workbench's changelog only refers to that of `glomers`.
+ * as a peer.
  */
 function checkChangelogs(project: Project): void {
   for (const name of names) {
     const [, newestEntry = ""] = readInstalledFile(project, name, "CHANGELOG.md").split(/^## /m);
-    const expected = name === "@gossip-glomers/workbench" ? "`glomers`" : CHANGE;
-    assert.ok(newestEntry.includes(expected), `The changelog of ${name} lacks the change: ${newestEntry}`);
+    assert.ok(newestEntry.includes(CHANGE), `The changelog of ${name} lacks the change: ${newestEntry}`);
   }
 }
 

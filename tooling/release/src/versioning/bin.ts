@@ -9,7 +9,6 @@ import { join } from "node:path";
 import { readChangesets } from "@changesets/read";
 import { getPackages } from "@manypkg/get-packages";
 import { type Changeset, listInheritedChangesets } from "./inherited.ts";
-import { replaceEntriesWithReferences } from "./workbench-changelog.ts";
 
 const PLANNING_COMMANDS = ["status", "version"];
 
@@ -20,32 +19,24 @@ const { status, error } = spawnSync("changeset", args, { stdio: "inherit", env }
 // Delete the inherited changesets, because only a successful `version` consumes them.
 for (const file of files) rmSync(file, { force: true });
 if (error !== undefined) throw error;
-if (args[0] === "version" && status === 0) {
-  await updateRootVersion();
-  await trimWorkbenchChangelog();
-}
+if (args[0] === "version" && status === 0) await updatePrivateVersions();
 process.exitCode = status ?? 1;
 
-/**
- * Copies the version of `glomers` to the root package, which Changesets ignores, but npm installs from a
- * clone or a git URL. The `-git` suffix distinguishes it from the published package.
- */
-async function updateRootVersion(): Promise<void> {
+/** Copies the version of `glomers` to the two private packages that show it, which Changesets ignores. */
+async function updatePrivateVersions(): Promise<void> {
   const { rootDir, packages } = await getPackages(process.cwd());
-  const path = join(rootDir, "package.json");
-  const manifest = JSON.parse(readFileSync(path, "utf8"));
-  const published = packages.find(({ packageJson }) => packageJson.name === manifest.name);
-  if (published === undefined) return;
-  const version = `${published.packageJson.version}-git`;
-  writeFileSync(path, `${JSON.stringify({ ...manifest, version }, null, 2)}\n`);
+  const version = packages.find(({ packageJson }) => packageJson.name === "glomers")?.packageJson.version;
+  if (version === undefined) return;
+  // npm installs the root package from a clone or a git URL. The suffix tells it from the published one.
+  writeVersion(rootDir, `${version}-git`);
+  // `glomers --version` prints the workbench's version.
+  writeVersion(join(rootDir, "tooling/workbench"), version);
 }
 
-async function trimWorkbenchChangelog(): Promise<void> {
-  const { packages } = await getPackages(process.cwd());
-  const workbench = packages.find(({ packageJson }) => packageJson.name === "@gossip-glomers/workbench");
-  if (workbench === undefined) return;
-  const path = join(workbench.dir, "CHANGELOG.md");
-  writeFileSync(path, replaceEntriesWithReferences(readFileSync(path, "utf8")));
+function writeVersion(folder: string, version: string): void {
+  const path = join(folder, "package.json");
+  const manifest = JSON.parse(readFileSync(path, "utf8"));
+  writeFileSync(path, `${JSON.stringify({ ...manifest, version }, null, 2)}\n`);
 }
 
 /**

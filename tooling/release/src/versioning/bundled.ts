@@ -6,9 +6,6 @@ const TOOL_PACKAGES = ["config", "release", "scenarios", "test-utils"].map(
   (name) => `@gossip-glomers/${name}`,
 );
 
-const WORKBENCH = "@gossip-glomers/workbench";
-const PLAYGROUND = "@gossip-glomers/playground";
-
 /** Lists a package itself, and the packages that it bundles, directly or through others. */
 export function listContents(published: Package, workspace: readonly Package[]): readonly Package[] {
   // Only packages with a `bin` bundle their dependencies. Libraries import dependencies at run time.
@@ -20,8 +17,6 @@ export function listContents(published: Package, workspace: readonly Package[]):
     const bundledDevDependencies = relativeDir.startsWith("tooling") ? packageJson.devDependencies : {};
     const { dependencies, peerDependencies } = packageJson;
     const names = Object.keys({ ...dependencies, ...peerDependencies, ...bundledDevDependencies });
-    // The workbench's build does not need the playground, but its tarball contains the page.
-    if (packageJson.name === WORKBENCH) names.push(PLAYGROUND);
     for (const candidate of workspace) {
       const { name } = candidate.packageJson;
       if (names.includes(name) && !TOOL_PACKAGES.includes(name)) contents.add(candidate);

@@ -55,17 +55,6 @@ test("an inherited changeset names the change, and the packages that have change
   ]);
 });
 
-test("a change inherited from the workbench gets no prefix", () => {
-  const name = "@gossip-glomers/workbench";
-  const workspace = [
-    createPackage("tooling/workbench", { name }),
-    createPackage("tooling/glomers", { bin: {}, devDependencies: { [name]: "*" } }),
-  ];
-  expect(listInheritedChangesets([createChangeset({ name, type: "patch" })], workspace)).toMatchObject([
-    { releases: [{ name: "glomers" }], summary: "Add a function." },
-  ]);
-});
-
 function listSummaries(heir: string, changesets: readonly Changeset[]): readonly string[] {
   const inherited = listInheritedChangesets(changesets, WORKSPACE);
   return inherited.filter(({ releases }) => releases[0]?.name === heir).map(({ summary }) => summary);

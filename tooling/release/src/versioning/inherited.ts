@@ -60,7 +60,7 @@ function inherit(
     const ownType = findGreatestBump(releases.filter(({ name }) => name === heir.packageJson.name));
     if (BUMPS.indexOf(type) <= BUMPS.indexOf(ownType)) continue;
     if (type === "patch" && summarizesPatches) patches.push(...changed);
-    else inherited.push(createChangeset(id, heir, type, prefixWithSources(summary, changed)));
+    else inherited.push(createChangeset(id, heir, type, `From ${formatNames(changed)}: ${summary}`));
   }
   if (patches.length > 0) {
     inherited.push(createChangeset(PATCHES_ID, heir, "patch", `Update ${formatNames(patches)}.`));
@@ -80,15 +80,6 @@ function createChangeset(id: string, heir: Package, type: Release["type"], summa
     releases: [{ name: heir.packageJson.name, type }],
     summary,
   };
-}
-
-/**
- * Prefixes the summary with the names of the changed packages. A workbench change gets no prefix, because the
- * workbench and `glomers` are the same CLI.
- */
-function prefixWithSources(summary: string, changed: readonly Release[]): string {
-  if (changed.some(({ name }) => name === "@gossip-glomers/workbench")) return summary;
-  return `From ${formatNames(changed)}: ${summary}`;
 }
 
 function formatNames(releases: readonly Release[]): string {

@@ -13,7 +13,7 @@ import type { CompletedRun } from "../run/run-test.ts";
 import type { Budget } from "./budget.ts";
 import { getRun } from "./extract-script.ts";
 import { aimTimedKills } from "./harden.ts";
-import { renderSnippet, type SnippetImports } from "./simulate-snippet.ts";
+import { renderSnippet, type TestRunner } from "./simulate-snippet.ts";
 import { EVENTS_PER_NODE, Trials } from "./trials.ts";
 
 /** A text file, so that no test runner, linter or compiler picks it up from the store. */
@@ -57,7 +57,7 @@ export async function offerSnippet(
       : { options: found.options, seeds: chooseSeeds(found) },
   };
   const file = join(folder, SNIPPET_FILE);
-  writeFileSync(file, renderSnippet(snippet, chooseImports(readManifest(directory))));
+  writeFileSync(file, renderSnippet(snippet, chooseTestRunner(readManifest(directory))));
   return [`To keep the test, paste this into a test file: ${displayPath(file, directory)}`];
 }
 
@@ -71,15 +71,14 @@ function chooseSeeds({ outcome, options, seed }: CompletedRun): readonly number[
   return [...seeds];
 }
 
-function chooseImports(manifest: string): SnippetImports {
+function chooseTestRunner(manifest: string): TestRunner {
   const { packages, scripts } = readTools(manifest);
-  const cli = packages.includes("@gossip-glomers/workbench") ? "@gossip-glomers/workbench" : "glomers";
-  if (packages.includes("vitest")) return { cli, runner: "vitest" };
-  if (packages.includes("jest")) return { cli, runner: "@jest/globals" };
-  if (packages.includes("mocha")) return { cli, runner: "mocha" };
+  if (packages.includes("vitest")) return "vitest";
+  if (packages.includes("jest")) return "@jest/globals";
+  if (packages.includes("mocha")) return "mocha";
   const usesNodeTest = scripts.some((script) => script.split(" ").includes("--test"));
   // A project without a test runner gets the one that the manual uses.
-  return { cli, runner: usesNodeTest ? "node:test" : "vitest" };
+  return usesNodeTest ? "node:test" : "vitest";
 }
 
 function readManifest(directory: string): string {

@@ -1,11 +1,11 @@
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
-import { renderSnippet, type SnippetImports } from "./simulate-snippet.ts";
+import { renderSnippet, type TestRunner } from "./simulate-snippet.ts";
 
-function render(file: string, runner: SnippetImports["runner"]): string {
+function render(file: string, runner: TestRunner): string {
   const options = parseTestArguments(["-w", "echo", "--module", file, "--invariants", "100% rules.js"]);
   const shrunk = { options, seeds: [1] };
-  return renderSnippet({ title: "bug", file, shrunk, random: null }, { cli: "glomers", runner });
+  return renderSnippet({ title: "bug", file, shrunk, random: null }, runner);
 }
 
 test.each([

@@ -18,11 +18,8 @@ import {
   withoutOptions,
 } from "@gossip-glomers/engine";
 
-/** The packages from which the test imports `simulate` and `test`. */
-export interface SnippetImports {
-  readonly cli: "glomers" | "@gossip-glomers/workbench";
-  readonly runner: "vitest" | "@jest/globals" | "mocha" | "node:test";
-}
+/** The package from which the test imports `test`. */
+export type TestRunner = "vitest" | "@jest/globals" | "mocha" | "node:test";
 
 /** One call to `simulate`. */
 export interface SnippetCall {
@@ -45,21 +42,18 @@ const REWRITTEN_OPTIONS = testOptions.filter(({ flags }) =>
 );
 
 /** Vitest, Jest and Mocha allow a test only a few seconds by default. */
-const TEST_ENDINGS: Readonly<Record<SnippetImports["runner"], string>> = {
+const TEST_ENDINGS: Readonly<Record<TestRunner, string>> = {
   vitest: "}, 60_000);",
   "@jest/globals": "}, 60_000);",
   mocha: "}).timeout(60_000);",
   "node:test": "});",
 };
 
-export function renderSnippet(
-  { title, file, shrunk, random }: Snippet,
-  { cli, runner }: SnippetImports,
-): string {
+export function renderSnippet({ title, file, shrunk, random }: Snippet, runner: TestRunner): string {
   const { subject, workloadFile, invariantsFile } = shrunk.options;
   const testFunction = runner === "mocha" ? "it" : "test";
   const lines = [
-    `import { simulate } from "${cli}/simulate";`,
+    'import { simulate } from "glomers/simulate";',
     `import { ${testFunction} } from "${runner}";`,
   ];
   // Node reads an import's specifier as a URL, whereas Vitest and Jest read it as a path.
@@ -95,7 +89,7 @@ export function renderSnippet(
   return `${lines.join("\n")}\n`;
 }
 
-function declareServer(file: string, runner: SnippetImports["runner"]): string[] {
+function declareServer(file: string, runner: TestRunner): string[] {
   // Projects with Jest or Mocha often compile their tests to CommonJS, which has no `import.meta`.
   if (runner === "@jest/globals" || runner === "mocha") {
     return [

@@ -58,7 +58,7 @@ test.each([
     shrunk: { options, seeds: [0] },
     random: { options, seeds: [1, 2, 3] },
   };
-  const plans = await planSnippet(renderSnippet(snippet, { cli: "glomers", runner: "vitest" }));
+  const plans = await planSnippet(renderSnippet(snippet, "vitest"));
   const runs = plans.flatMap(({ seeds, swarm }) => seeds.map((seed) => [seed, normalize(swarm.draw(seed))]));
   expect(runs).toEqual([0, 1, 2, 3].map((seed) => [seed, normalize(options)]));
 });

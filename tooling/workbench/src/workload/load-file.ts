@@ -34,8 +34,6 @@ import { transform } from "sucrase";
 import { type EndlessLoopHandler, watchWorkloads } from "../process/watchdog.ts";
 import { Sources } from "./sources.ts";
 
-const API_SPECIFIERS: readonly string[] = ["glomers/workload", "@gossip-glomers/workbench/workload"];
-
 /**
  * @param onEndlessLoop - called if the file's code gets stuck, during loading or later. Pass null to disable
  * this check.
@@ -147,7 +145,7 @@ class ModuleLoader {
   }
 
   #require(specifier: string, importer: string): unknown {
-    if (API_SPECIFIERS.includes(specifier)) return { t, defineWorkload: this.#createDefine(importer) };
+    if (specifier === "glomers/workload") return { t, defineWorkload: this.#createDefine(importer) };
     const path = isBuiltin(specifier)
       ? null
       : runUnguarded(() => searchSpecifier(importer, specifier, "require", this.#entry));

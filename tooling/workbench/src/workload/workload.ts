@@ -1,5 +1,2 @@
-/**
- * The entry point `@gossip-glomers/workbench/workload`. The build copies the engine's `api.ts` to provide the
- * type declarations.
- */
+/** The entry point `glomers/workload`. The build copies the engine's `api.ts` to provide the type declarations. */
 export { defineWorkload, t } from "@gossip-glomers/engine/workload";

@@ -42,7 +42,7 @@ async function pasteTest(
     "package.json": JSON.stringify({
       type: "module",
       scripts: { test: "node --test" },
-      devDependencies: { "@gossip-glomers/workbench": "*", [runner]: "*" },
+      devDependencies: { glomers: "*", [runner]: "*" },
     }),
     "server.js": SERVER,
     "schedule.js": saveAfter(delayMs),

@@ -139,7 +139,7 @@ test("the test that a shrunk failure offers fails with the bug, and passes after
   const folder = createLibraryProject({
     "package.json": JSON.stringify({
       scripts: { test: "node --test" },
-      devDependencies: { "@gossip-glomers/workbench": "*" },
+      devDependencies: { glomers: "*" },
     }),
     "server.mjs": correct.replace('{ mode: "periodically" }', '{ mode: "once" }'),
   });
@@ -171,7 +171,7 @@ test.each([
       });`,
       // The server loads first, as CommonJS packages do under Jest, and so saves the real timer.
       "test.js": `import { server } from "./server.js";
-      import { simulate } from "@gossip-glomers/workbench/simulate";
+      import { simulate } from "glomers/simulate";
       const script = ["0-2s cut n0", "1s n0 read [0 nil]"];
       await simulate(server, { workload: "lin-kv", nodes: 2, seeds: 1, script, options: "--no-final-phase" });`,
     });

@@ -164,7 +164,7 @@ test("a module's failure offers a command that shrinks it to a test", async () =
 
 test("TypeScript blames a misspelt option, and not the module's URL", () => {
   const folder = createLibraryProject({
-    "typo.ts": `import { simulate } from "@gossip-glomers/workbench/simulate";
+    "typo.ts": `import { simulate } from "glomers/simulate";
       simulate(new URL("file:///server.js"), { workload: "echo", seed: 1 });`,
   });
   const tsc = join(import.meta.dirname, "../../../../node_modules/typescript/bin/tsc");

@@ -33,7 +33,7 @@ const TEST = "test -w unique-ids --module server.ts --node-count 2 --time-limit 
 const KILL = ["--at", "1-1.5s kill n0"];
 
 /** Fails if a node's error reaches its listener, or if it loses that listener. */
-const SIMULATE = `import { simulate } from "@gossip-glomers/workbench/simulate";
+const SIMULATE = `import { simulate } from "glomers/simulate";
 const listener = () => process.exit(3);
 process.on("unhandledRejection", listener);
 const options = { workload: "unique-ids", nodes: 2, seeds: 2, timeLimit: 3, options: '--at "1-1.5s kill n0"' };

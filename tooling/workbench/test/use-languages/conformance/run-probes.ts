@@ -91,7 +91,7 @@ export async function runInHost(
   if (host === "function") {
     const options = { workload: "echo", nodes: 1, seeds: 1, rate: 1, timeLimit, options: "--log-stderr" };
     const folder = createProbeProject(codes, SERVER, {
-      "test.mjs": `import { simulate } from "@gossip-glomers/workbench/simulate";
+      "test.mjs": `import { simulate } from "glomers/simulate";
         import { server } from "./main.mjs";
         await simulate(server, ${JSON.stringify(options)});`,
     });
