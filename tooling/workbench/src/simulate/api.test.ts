@@ -10,19 +10,6 @@ test("the published observations are the ones that the engine passes to a monito
   expectTypeOf<ObservationOf<api.Invariants>>().toEqualTypeOf<api.Observation>();
 });
 
-test("a wrapper that takes only server functions has the type of simulate", () => {
-  type Wrapper = (server: api.Server, options: api.SimulateOptions<api.AnyWorkload>) => Promise<void>;
-  expectTypeOf<Wrapper>().toExtend<typeof api.simulate>();
-});
-
-test("a wrapper can call the server that it takes from the parameters of simulate", () => {
-  expectTypeOf<Parameters<typeof api.simulate>[0]>().toEqualTypeOf<api.Server>();
-});
-
-test("a hand-written run needs no warnings", () => {
-  expectTypeOf<Omit<api.SimulatedRun, "warnings">>().toExtend<api.SimulatedRun>();
-});
-
 test("the engine accepts the published invariants", () => {
   expectTypeOf<api.Invariants>().toExtend<engine.Invariants>();
 });

@@ -64,9 +64,9 @@ test.each([
 });
 
 test.each(["/home/o'brien/rules.js", "a\\b.js", '"a".js'])(
-  "a function's options keep the path %s",
+  "a function's options keep the quoted path %s",
   (path) => {
-    const { swarm } = planRuns(null, { workload: "echo", options: ` --invariants  ${path}\n` });
+    const { swarm } = planRuns(null, { workload: "echo", options: ` --invariants  ${shellQuote(path)}\n` });
     expect(swarm.draw(1).invariantsFile).toBe(path);
   },
 );

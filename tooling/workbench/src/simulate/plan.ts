@@ -121,10 +121,7 @@ function toSweepRange(file: string | null, options: Options): SweepRange {
   const { workload, nodes = [1, 2, 3, 5], faults = [], latency = [0, 10, 100] } = options;
   const { rate = 20, timeLimit = 10 } = options;
   const clients = `${getDefaultClientsPerNode(typeof workload === "string" ? workload : workload.name)}n`;
-  const line = options.options ?? "";
-  // With a function, quotes are ordinary characters, because existing tests may have one in a path.
-  const given = file === null ? (line.match(/\S+/g) ?? []) : splitQuotedCommand(line);
-  const words = hideSecrets(given, listSecrets(process.env));
+  const words = hideSecrets(splitQuotedCommand(options.options ?? ""), listSecrets(process.env));
   // Only a module takes arguments.
   const end = file !== null && words.includes("--") ? words.indexOf("--") : words.length;
   const flags = words.slice(0, end);
@@ -132,7 +129,7 @@ function toSweepRange(file: string | null, options: Options): SweepRange {
     workload: typeof workload === "string" ? workload : WORKLOAD_PLACEHOLDER,
     subject: { kind: "module", file: file ?? "FILE", args: words.slice(end + 1) },
     nodeCounts: toList(nodes),
-    hasNamedNodes: file !== null && flags.some((flag) => /^(-n|--nodes?)(=|$)/.test(flag)),
+    hasNamedNodes: flags.some((flag) => /^(-n|--nodes?)(=|$)/.test(flag)),
     faults,
     latenciesMs: toList(latency),
     // A single latency applies to every message, as in `glomers test`.

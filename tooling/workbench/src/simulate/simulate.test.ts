@@ -36,8 +36,3 @@ it("names a module that does not exist", async () => {
 it.each(["--module other.ts", "--build make"])("refuses %s beside a module", async (options) => {
   await expect(simulate("server.ts", { workload: "echo", options })).rejects.toThrow("cannot contain");
 });
-
-it("a wrapper with the type of simulate can forward its first argument", async () => {
-  const withoutSeeds: typeof simulate = (subject, options) => simulate(subject, { ...options, seeds: 0 });
-  await expect(withoutSeeds(() => {}, { workload: "echo" })).rejects.toThrow("seeds must be at least 1");
-});

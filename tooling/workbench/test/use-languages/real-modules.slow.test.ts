@@ -35,7 +35,7 @@ function writeUnsyncedLog(preamble: string): string {
 
 async function listWarnings(server: string, options: Parameters<typeof simulate>[1]): Promise<string[]> {
   const warnings: string[] = [];
-  await simulate(server, options, (run) => void warnings.push(...(run.warnings ?? [])));
+  await simulate(server, options, (run) => void warnings.push(...run.warnings));
   return warnings;
 }
 
