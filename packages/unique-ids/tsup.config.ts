@@ -1,4 +1,4 @@
 import { challenge } from "@gossip-glomers/config/tsup";
 import { defineConfig } from "tsup";
 
-export default defineConfig(challenge({ attemptsFrom: "16.11" }));
+export default defineConfig(challenge());

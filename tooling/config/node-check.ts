@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 
 /**
- * The oldest Node that can run any of the bins. Targeting Node 12 would compile each private field to a
+ * The oldest Node that can parse the bins. Targeting Node 12 would compile each private field to a
  * `WeakMap` lookup, and requests would take up to twice the CPU time.
  */
 export const SYNTAX_TARGET = "node16.11";
@@ -13,23 +13,15 @@ export const SYNTAX_TARGET = "node16.11";
  * Node parses a whole file before running it, so a Node older than `SYNTAX_TARGET` never reaches the check.
  * Its syntax error quotes the first line that it cannot parse. So the first line contains both the version
  * requirement and a static block, which needs Node 16.11.
- *
- * @param attemptsFrom - the oldest Node on which the bin keeps running after the warning, such as "16.11"
  */
-export function renderNodeCheck(attemptsFrom: string): string {
+export function renderNodeCheck(): string {
   const { bin, engines } = JSON.parse(readFileSync("package.json", "utf8"));
   const [name] = Object.keys(bin);
   const oldest = engines.node.replace(">=", "");
   const requirement = `${name} needs Node ${oldest} or newer`;
   return `/* ${requirement}. */ (class { static {} });
-if (${renderIsOlderThan(oldest)}) {
+if (parseInt(process.versions.node, 10) < ${oldest}) {
   console.error("${requirement}, but this is Node " + process.versions.node + ".");
-  if (${renderIsOlderThan(attemptsFrom)}) process.exit(1);
+  process.exit(1);
 }`;
-}
-
-function renderIsOlderThan(version: string): string {
-  const [major, minor = "0"] = version.split(".");
-  const rank = Number(major) * 1000 + Number(minor);
-  return `process.versions.node.split(".")[0] * 1000 + Number(process.versions.node.split(".")[1]) < ${rank}`;
 }

@@ -44,15 +44,9 @@ export function bin(entry: Record<string, string>): Options {
   return { ...common, entry, splitting: false, sourcemap: false, noExternal: [/.*/] };
 }
 
-/**
- * Builds a challenge's solution twice: as a library for the workbench and tests, and as a bin for Maelstrom.
- *
- * @param attemptsFrom - the oldest Node on which the bin tries to run. If `engines` excludes such a version,
- * the bin warns and continues, like the bins already released. The default is the first Node with the global
- * `crypto`.
- */
-export function challenge({ attemptsFrom = "19" } = {}): Options[] {
-  const banner = { js: renderNodeCheck(attemptsFrom) };
+/** Builds a challenge's solution twice: as a library for the workbench and tests, and as a bin for Maelstrom. */
+export function challenge(): Options[] {
+  const banner = { js: renderNodeCheck() };
   // Both builds write to one folder concurrently, so neither may clean away the other's output.
   return [
     { ...library({ index: "src/index.ts" }), clean: ["!bin.js"] },

@@ -49,10 +49,10 @@ test("doctor accepts the oldest Node, and names it", async () => {
 });
 
 test.each(Object.keys(bins))("%s ends with one sentence on a Node that is too old", async (name) => {
-  expect(await runOn("16.10.0", name, "--help")).toMatchObject({
+  expect(await runOn(`${major - 1}.9.0`, name, "--help")).toMatchObject({
     code: name === "glomers" ? 254 : 1,
     stdout: "",
-    output: `${name} needs Node ${major} or newer, but this is Node 16.10.0.\n`,
+    output: `${name} needs Node ${major} or newer, but this is Node ${major - 1}.9.0.\n`,
   });
 });
 
@@ -65,19 +65,4 @@ test.each(solutions)("%s begins with the line that an older Node's syntax error 
 
 test.each(solutions)("%s has real private fields, and not a slower imitation for old Nodes", (name) => {
   expect(read(bins[name]).includes("__privateGet")).toBe(false);
-});
-
-test.each([
-  ["glomers-echo", "16.11.0"],
-  ["glomers-unique-ids", "16.11.0"],
-  ["glomers-g-counter", "16.11.0"],
-  ["glomers-broadcast", "19.0.0"],
-  ["glomers-kafka", "19.0.0"],
-  ["glomers-txn", "19.0.0"],
-])("%s goes on after the sentence on Node %s, where it has always run", async (name, version) => {
-  expect(await runOn(version, name, "--version")).toMatchObject({
-    code: 0,
-    stdout: expect.stringMatching(/^\d+\.\d+\.\d+\n$/),
-    output: expect.stringContaining(`${name} needs Node ${major} or newer, but this is Node ${version}.\n`),
-  });
 });
