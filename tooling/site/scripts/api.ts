@@ -1,7 +1,7 @@
 /** Writes the libraries' API as Markdown, from their built declarations. Each entry point gets one page. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Application, Converter, PageEvent, ReflectionKind, type TypeDocOptions } from "typedoc";
+import { Application, Converter, ReflectionKind, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
 import { root } from "../src/documents.ts";
 
@@ -76,11 +76,6 @@ export async function writeApi(folder: string): Promise<void> {
     for (const module of project.getChildrenByKind(ReflectionKind.Module)) {
       module.name = module.name.replace("/dist", "");
     }
-  });
-  // Remove the prefix from table row anchors, so that existing links keep working. They cannot collide with
-  // headings.
-  app.renderer.on(PageEvent.END, (page) => {
-    page.contents = page.contents?.replace(/(?<=#|id=")api-(?=property-|type-[a-z])/g, "") ?? "";
   });
   const project = await app.convert();
   if (project !== undefined) {
