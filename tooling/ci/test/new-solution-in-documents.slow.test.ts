@@ -65,7 +65,6 @@ const EDITS = [
   { file: "src/bin.ts", code: "src/bin.ts", from: "glomers-echo", to: "glomers-pn-counter" },
   { file: "src/index.ts", code: "./server.ts", from: /(?<=\{ server \} from )".*"/, to: '"./server.ts"' },
   { file: "src/index.ts", code: "{}", from: /(?<=const options = ).*? as const/s, to: "{}" },
-  { file: "tsup.config.ts", code: "challenge()", from: /challenge\(\{.*\}\)/, to: "challenge()" },
 ];
 
 const page = documents.find(({ path }) => path === "docs/internals/development.md")?.text ?? "";
