@@ -26,7 +26,12 @@ export {
   type WebCrypto,
 } from "./host/in-process/seeded-crypto.ts";
 export { createAbortError, createTimerPromises } from "./host/in-process/timer-promises.ts";
-export { createAbortSignal, createTimers, type Timers } from "./host/in-process/timers.ts";
+export {
+  createAbortSignal,
+  createTimers,
+  MAX_INSTANT_IMMEDIATES,
+  type Timers,
+} from "./host/in-process/timers.ts";
 export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
 export { LineSplitter } from "./host/process/line-splitter.ts";
 export { DEFAULT_RATE_LIMIT, RateLimiter } from "./host/process/rate-limiter.ts";

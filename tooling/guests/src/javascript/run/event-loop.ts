@@ -8,7 +8,12 @@
 import { EventEmitter } from "node:events";
 import { inspect } from "node:util";
 import type { Nanoseconds, TimerOrigin } from "@gossip-glomers/history";
-import { milliseconds, type Random, type Scheduled } from "@gossip-glomers/simulator/host";
+import {
+  MAX_INSTANT_IMMEDIATES,
+  milliseconds,
+  type Random,
+  type Scheduled,
+} from "@gossip-glomers/simulator/host";
 import { RunAborted } from "../../host/guest.ts";
 import type { ProcessSystem } from "./process-system.ts";
 import type { SourceLocator } from "./source-locator.ts";
@@ -19,12 +24,6 @@ import { BIN_ADVICE, UnsupportedError } from "./unsupported.ts";
  * capturing their stacks would dominate the run.
  */
 const MIN_RPC_TIMEOUT: Nanoseconds = milliseconds(20);
-
-/**
- * After this many nested `setImmediate` calls, each further call is delayed by 1 ms. Otherwise polling with
- * `setImmediate` would freeze the virtual clock.
- */
-const MAX_INSTANT_IMMEDIATES = 100;
 
 /** The latency range of an asynchronous disk call, modelling a trip through Node's thread pool. */
 const MIN_DISK_CALL_NS = 20_000;

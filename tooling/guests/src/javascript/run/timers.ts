@@ -10,7 +10,7 @@ export function createTimerModules({ loop, runtime }: ProcessParts): {
   readonly promises: object;
 } {
   const timers = createTimers({
-    prepareTimer: (delayMs) => loop.prepareTimer(milliseconds(Math.trunc(delayMs))),
+    prepareTimer: (delayMs) => loop.prepareTimer(milliseconds(delayMs)),
     scheduleImmediate: (fire) => loop.setImmediate(fire),
     bindContext,
     hasSerializableTimers: runtime !== "Node",

@@ -17,7 +17,13 @@ import {
   type Hrtime,
 } from "./clocks.ts";
 import { simulatedCrypto, type WebCrypto } from "./seeded-crypto.ts";
-import { createAbortSignal, createTimers, type TimerLoop, type Timers } from "./timers.ts";
+import {
+  createAbortSignal,
+  createTimers,
+  MAX_INSTANT_IMMEDIATES,
+  type TimerLoop,
+  type Timers,
+} from "./timers.ts";
 
 export interface SimulatedGlobals extends Timers {
   readonly Math: typeof Math;
@@ -48,14 +54,24 @@ interface NodeRuntime extends Omit<Runtime, "send">, Pick<TimerLoop, "bindContex
   readClock?(): Nanoseconds;
 }
 
+/** We cannot see which callback is running, so an immediate counts as nested if one fired less than 1 ms ago. */
+function createImmediateScheduler(runtime: NodeRuntime): TimerLoop["scheduleImmediate"] {
+  let last = { firedAt: Number.NEGATIVE_INFINITY, depth: 0 };
+  return (fire) => {
+    const depth = runtime.now() - last.firedAt < 1 ? last.depth + 1 : 1;
+    return runtime.setTimer(depth > MAX_INSTANT_IMMEDIATES ? 1 : 0, () => {
+      last = { firedAt: runtime.now(), depth };
+      fire();
+    });
+  };
+}
+
 export function simulatedGlobals(runtime: NodeRuntime): SimulatedGlobals {
   const random = (): number => runtime.random();
   const now = (): number => Math.floor(runtime.wallTime());
-  // Unlike Node, keep a delay's fraction and let an immediate take 1 ms. Saved seeds depend on both.
-  const prepareTimer = (delayMs: number) => (fire: () => void) => runtime.setTimer(delayMs, fire);
   const timers = createTimers({
-    prepareTimer,
-    scheduleImmediate: prepareTimer(1),
+    prepareTimer: (delayMs) => (fire) => runtime.setTimer(delayMs, fire),
+    scheduleImmediate: createImmediateScheduler(runtime),
     bindContext: runtime.bindContext,
   });
   const temporal: object | undefined = Reflect.get(globalThis, "Temporal");

@@ -4,12 +4,18 @@ import { assertFunction, assertInteger } from "./argument-checks.ts";
 /** The longest timer delay. Like Node, we use 1 ms for any delay above this limit or below 1. */
 const MAX_DELAY_MS = 2 ** 31 - 1;
 
+/**
+ * After this many nested `setImmediate` calls, each further call is delayed by 1 ms. Otherwise polling with
+ * `setImmediate` would freeze the virtual clock.
+ */
+export const MAX_INSTANT_IMMEDIATES = 100;
+
 type Callback = (...args: unknown[]) => void;
 type Schedule = (fire: () => void) => { cancel(): void };
 
 /** The part of an event loop that differs between hosts. */
 export interface TimerLoop {
-  /** Called once per timer, with a valid delay that may have a fraction. */
+  /** Called once per timer, with a valid delay in whole milliseconds. */
   prepareTimer(delayMs: number): Schedule;
   readonly scheduleImmediate: Schedule;
   /** Carries the stores of `AsyncLocalStorage` from a timer's creator to its callback. */
@@ -143,7 +149,7 @@ export function createTimers(loop: TimerLoop): Timers {
   function after(delayMs: unknown): Schedule {
     if (typeof delayMs === "bigint") throw new TypeError("A timer's delay must be a number, not a BigInt");
     const requested = Number(delayMs);
-    return loop.prepareTimer(requested >= 1 && requested <= MAX_DELAY_MS ? requested : 1);
+    return loop.prepareTimer(requested >= 1 && requested <= MAX_DELAY_MS ? Math.trunc(requested) : 1);
   }
   function clearTimeout(timer: unknown): void {
     if (typeof timer === "number" || typeof timer === "string") ids.timers.get(Number(timer))?.close();

@@ -33,18 +33,12 @@ export const TIMERS: Subject = {
       clearTimeout(timer);
       return fired;`,
     "a delay must not be a BigInt": "clearTimeout(setTimeout(() => {}, 5n));",
-    "a delay loses its fraction": {
-      code: `
-        const fired = [];
-        setTimeout(() => fired.push("first"), 2.9);
-        setTimeout(() => fired.push("second"), 2.1);
-        await sleep(10);
-        return fired;`,
-      exception: {
-        hosts: ["function", "shared", "playground"],
-        reason: "Dropping the fraction would change the runs of saved seeds.",
-      },
-    },
+    "a delay loses its fraction": `
+      const fired = [];
+      setTimeout(() => fired.push("first"), 2.9);
+      setTimeout(() => fired.push("second"), 2.1);
+      await sleep(10);
+      return fired;`,
     "timeouts with equal delays fire in order, with microtasks between them": `
       const fired = [];
       for (const name of ["a", "b"]) {
@@ -65,18 +59,17 @@ export const TIMERS: Subject = {
       queueMicrotask(() => fired.push("microtask"));
       while (fired.length < 4) await sleep(5);
       return fired;`,
-    "an immediate runs before a timeout that the same callback set": {
-      code: `
-        await new Promise((resolve) => setTimeout(resolve, 7));
-        return new Promise((resolve) => {
-          setTimeout(resolve, 0, "timeout");
-          setImmediate(resolve, "immediate");
-        });`,
-      exception: {
-        hosts: ["function", "shared", "playground"],
-        reason: "An immediate takes 1 ms there, and a shorter wait would change the runs of saved seeds.",
-      },
-    },
+    "an immediate runs before a timeout that the same callback set": `
+      await new Promise((resolve) => setTimeout(resolve, 7));
+      return new Promise((resolve) => {
+        setTimeout(resolve, 0, "timeout");
+        setImmediate(resolve, "immediate");
+      });`,
+    "polling with setImmediate lets a timeout fire": `
+      let hasFired = false;
+      setTimeout(() => { hasFired = true; }, 5);
+      while (!hasFired) await new Promise((resolve) => setImmediate(resolve));
+      return hasFired;`,
     "a callback's ticks run before its microtasks": {
       code: `
         return new Promise((resolve) => {
