@@ -3,6 +3,7 @@ import { runInNewContext } from "node:vm";
 import {
   DEFAULT_KEY_COUNT,
   parseTestArguments,
+  shellQuote,
   splitShellWords,
   type TestOptions,
   withVirtualTimeDefaults,

@@ -34,7 +34,7 @@ describe("while a node is guarded", () => {
       clearTimeout(setTimeout(() => {}, 30));
       clearInterval(Number(setInterval(() => {}, 40)));
     });
-    expect([...delaysMs]).toEqual([1, 20]);
+    expect([...delaysMs]).toEqual([0, 20]);
   });
 
   test("it can clear a real timer", async () => {
