@@ -17,7 +17,6 @@ export {
   type GuestBuildOptions,
   type GuestProgram,
   isJavaScriptProgram,
-  listGoWatchPaths,
   loadPythonSelfTest,
   loadRustBuild,
   mayBeJavaScript,

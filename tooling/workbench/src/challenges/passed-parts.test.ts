@@ -1,17 +1,14 @@
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gradeRun, type MetricName, PARTS } from "@gossip-glomers/engine";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createTempDirectory } from "../../test/utils/glomers.ts";
-import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
 import {
-  addOlderDigests,
   classifyPasses,
   listFailures,
   listPasses,
-  listUnchangedParts,
   recordResults,
 } from "./passed-parts.ts";
 import { createStoredLookup } from "./stored-baseline.ts";
@@ -41,7 +38,7 @@ function createFolder(name: string) {
     const context = { directory, env: {}, version: "1.0.0" };
     const snapshot = await snapshotInputs({ kind: "bin", file: "node.py", args }, store, context);
     if (snapshot === null) throw new Error(`no ${path}`);
-    return addOlderDigests(snapshot, listPasses(snapshot.scope));
+    return snapshot;
   }
   return { store, edit };
 }
@@ -69,71 +66,18 @@ describe("a pass", () => {
     expect(listPassedParts(version)).toEqual({ current: [], outdated: [] });
   });
 
-  it("is checked by the method that made its digest, and by no other", async () => {
-    const { store, edit } = createFolder("broadcast");
-    const digestMethod = "code-files";
-    const code = (await computeOlderDigests((await edit("retries")).scope)).get(digestMethod);
-    writeFileSync(
-      join(store, "passed.json"),
-      JSON.stringify({ "../node.py": [{ row: "3c", code, digestMethod }] }),
-    );
-    expect(listPassedParts(await edit("retries")).current).toEqual(["3c"]);
-    // An older digest method ignores this folder, so it would still match the stored digest.
-    writeFileSync(join(store, "log.py"), "");
-    expect(listPassedParts(await edit("retries")).outdated).toEqual(["3c"]);
-  });
-
-  it("of an older release needs the older digests only until a run has replaced them", async () => {
-    const { store, edit } = createFolder("broadcast");
-    const code = (await computeOlderDigests((await edit("old")).scope)).get("gitignore");
-    writeFileSync(join(store, "passed.json"), JSON.stringify({ "../node.py": [{ row: "3a", code }] }));
-    recordResults(await edit("old"), [createResult("3b", "passed")]);
-    const later = await edit("old");
-    expect(later.olderDigests.size).toBe(0);
-    expect(listPassedParts(later).current).toEqual(["3a", "3b"]);
-  });
-
-  it("of release a22059f72 counts until a named file changes, before and after a run has replaced its digests", async () => {
-    const { store, edit } = createFolder("broadcast");
-    const write = (name: string, text: string) => writeFileSync(join(store, "..", name), text);
-    // Release a22059f72 also searched scripts that the program never loads, such as this one.
-    write("tool.py", 'open("tool.csv")');
-    write("tool.csv", "");
-    write("table.csv", "");
-    const read = () => edit('open("table.csv")');
-    const old = (await read()).digestAllCode();
-    expect(old.namedDigest).not.toBe((await read()).namedDigest);
-    const pass = {
-      row: "3a",
-      code: old.codeDigest,
-      digestMethod: "inputs",
-      inputs: old.digest,
-      namedInputs: old.namedDigest,
-    };
-    writeFileSync(join(store, "passed.json"), JSON.stringify({ "../node.py": [pass] }));
-
-    for (const method of ["inputs", "reachable-inputs"]) {
-      expect(listPasses((await read()).scope)[0]?.digestMethod).toBe(method);
-      expect(listUnchangedParts(await read())).toContain("3a");
-      write("report.html", "");
-      expect(listPassedParts(await read()).current).toContain("3a");
-      write("table.csv", "edited");
-      expect(listPassedParts(await read()).outdated).toContain("3a");
-      write("table.csv", "");
-      rmSync(join(store, "../report.html"));
-      recordResults(await read(), [createResult("3b", "passed")]);
-    }
-  });
-
-  it("of an older release still counts, until the code changes after the next run", async () => {
-    const { store, edit } = createFolder("broadcast");
-    writeFileSync(join(store, "passed.json"), '{"../node.py":["3a","3b"]}');
-    const version = await edit("old");
-    expect(listPassedParts(version).current).toEqual(["3a", "3b"]);
-    recordResults(version, [createResult("3c", "passed")]);
-    expect(listPassedParts(version).current).toEqual(["3a", "3b", "3c"]);
-    expect(listPassedParts(await edit("new")).current).toEqual([]);
-  });
+  it.each([["3a"], [{ row: "3a", code: "0b14", digestMethod: "code-files" }]])(
+    "of unknown code is kept, and is current only once the part passes again: %j",
+    async (pass) => {
+      const { store, edit } = createFolder("broadcast");
+      writeFileSync(join(store, "passed.json"), JSON.stringify({ "../node.py": [pass] }));
+      const version = await edit("retries");
+      recordResults(version, [createResult("3a", "failed"), createResult("3b", "passed")]);
+      expect(listPassedParts(version)).toEqual({ current: ["3b"], outdated: ["3a"] });
+      recordResults(version, [createResult("3a", "passed")]);
+      expect(listPassedParts(version)).toEqual({ current: ["3a", "3b"], outdated: [] });
+    },
+  );
 });
 
 it("a failure counts for its own arguments until the part passes, and is never taken for a pass", async () => {
@@ -160,6 +104,13 @@ describe("the 5b to compare with", () => {
       name: "the stored 5b of this program",
       isSameProgram: false,
     });
+  });
+
+  it("may be a pass whose digest is from another hash method", async () => {
+    const { store, edit } = createFolder("kafka");
+    const pass = { row: "5b", code: "0b14", args: [], msgsPerOp: 9 };
+    writeFileSync(join(store, "passed.json"), JSON.stringify({ "../node.py": [pass] }));
+    expect(lookUp5b(await edit("leader"))).toMatchObject({ metrics: new Map([["msgs/op", 9]]) });
   });
 
   it("may be in a sibling folder, and a copy of its code is recognised", async () => {

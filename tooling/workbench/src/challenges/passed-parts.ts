@@ -3,8 +3,10 @@
  * which `clean` deletes.
  *
  * `passed.json` maps each program's path to its passes. Paths are relative to the store, so the whole folder
- * can be moved. The `FAILURES_KEY` entry lists each program's parts whose latest result was a failure. Older
- * releases stored only the part's id, or used a digest method from `older-digests.ts`.
+ * can be moved. The `FAILURES_KEY` entry lists each program's parts whose latest result was a failure.
+ *
+ * A pass is current only if its digests match the program's. The file may also hold passes that have no digest, or
+ * one from another hash method. We cannot tell which code they tested, so they count as passes of an earlier version.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -13,35 +15,26 @@ import { isDeepStrictEqual } from "node:util";
 import { PART_IDS, type Subject } from "@gossip-glomers/engine";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
 import { writeOutputFile } from "../files.ts";
-import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import type { InputScope } from "../program/inputs/scope.ts";
-import { type Digests, type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
+import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
 import { listAliases } from "../program/runtimes/deno-and-bun.ts";
 import { toProcess } from "../program/runtimes/detect.ts";
 import { createForeignFileError } from "../store/prepare-store.ts";
 
 const FILE_NAME = "passed.json";
 
-/**
- * The key for failures in `passed.json`. Program keys are relative paths, so they cannot clash with it. Older
- * releases ignore the entry, because its value is not a list.
- */
+/** The key for failures in `passed.json`. Program keys are relative paths, so they cannot clash with it. */
 const FAILURES_KEY = "/failed";
 
 /** The current `digestMethod`: `Pass.code` holds the snapshot's `codeDigest`. */
 const DIGEST_METHOD = "reachable-inputs";
 
-/** The `digestMethod` that release a22059f72 stored. `digestAllCode` reproduces its digests. */
-const ALL_CODE_METHOD = "inputs";
-
 export interface Pass {
   /** The part's id. The name `row` is part of the file format. */
   readonly row: string;
-  /** The digest of the program's code. Null if an older release saved the pass without a digest. */
+  /** The digest of the program's code. Null if the file has only the part's id. */
   readonly code: string | null;
-  /**
-   * How `code` was computed. Null if an older release did not record this. We then try every older method.
-   */
+  /** How `code` was computed. Null if the file does not say. */
   readonly digestMethod: string | null;
   readonly args: readonly string[];
   readonly env?: Subject["env"];
@@ -61,7 +54,7 @@ type ProgramPlace = Pick<InputScope, "subject" | "directory" | "store">;
 
 interface PassedParts {
   readonly current: readonly string[];
-  /** The parts that only an earlier version of the program has passed. */
+  /** The other passed parts. Their passes may be from an earlier version of the program. */
   readonly outdated: readonly string[];
 }
 
@@ -99,25 +92,11 @@ function lookUp<Result>(
 }
 
 /**
- * Adds extra digests to a snapshot. They let us compare it with passes that an earlier release stored, and
- * with passes stored under an alias of the program.
+ * Adds a snapshot for each alias of the program that has stored passes. A program's inputs depend on whether it
+ * runs as a command line or a module. Each pass must therefore be compared with its own alias's snapshot.
  */
-export async function addOlderDigests(
-  snapshot: InputSnapshot,
-  passes: readonly Pass[],
-): Promise<InputSnapshot> {
-  const hasOlderPass = passes.some((pass) => pass.code !== null && !isFromSnapshot(pass));
-  const complete = async (given: InputSnapshot) =>
-    hasOlderPass ? { ...given, olderDigests: await computeOlderDigests(given.scope) } : given;
-  const aliases = await snapshotAliases(snapshot.scope);
-  return { ...(await complete(snapshot)), aliases: await Promise.all(aliases.map(complete)) };
-}
-
-/**
- * Snapshots each alias of the program that has stored passes. A program's inputs depend on whether it runs as
- * a command line or a module. Each pass must therefore be compared with its own alias's snapshot.
- */
-async function snapshotAliases(place: ProgramPlace): Promise<readonly InputSnapshot[]> {
+export async function addAliases(snapshot: InputSnapshot): Promise<InputSnapshot> {
+  const place = snapshot.scope;
   const { directory, store } = place;
   const passesByProgram = readPasses(store);
   const stored = listAliases(place.subject, directory).filter((subject) =>
@@ -127,7 +106,7 @@ async function snapshotAliases(place: ProgramPlace): Promise<readonly InputSnaps
   // passes stored under an alias. (Those passes used the other clock, real or virtual.)
   const context = { directory, env: {}, version: "" };
   const snapshots = await Promise.all(stored.map((subject) => snapshotInputs(subject, store, context)));
-  return snapshots.filter((snapshot) => snapshot !== null);
+  return { ...snapshot, aliases: snapshots.filter((alias) => alias !== null) };
 }
 
 /**
@@ -146,10 +125,10 @@ export function classifyPasses(passes: readonly Pass[], snapshot: InputSnapshot 
  */
 function isCurrent(pass: Pass, snapshot: InputSnapshot): boolean {
   if (hasSameInputs(pass, snapshot) || isCurrentUnderAlias(pass, snapshot)) return true;
-  const { digest, namedDigest } = selectDigests(pass, snapshot);
+  const { digest, namedDigest, codeDigest } = snapshot;
   const knowsInputs = pass.inputs !== undefined && digest !== null;
   if (knowsInputs && pass.namedInputs !== namedDigest) return false;
-  return pass.code === null || hasSameCode(pass, snapshot);
+  return pass.code === codeDigest;
 }
 
 function isCurrentUnderAlias(pass: Pass, { aliases = [] }: InputSnapshot): boolean {
@@ -170,7 +149,7 @@ export function recordResults(snapshot: InputSnapshot, results: readonly PartSum
   const passesByProgram = new Map(readPasses(scope.store));
   const stored = lookUp(passesByProgram, scope);
   const digest = { code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
-  let passes = stored.map((pass) => upgradePass(pass, snapshot));
+  let passes = stored.map((pass) => adoptAliasPass(pass, snapshot));
   const isReplaced = (pass: Pass): boolean => isResultOf(pass, snapshot) || hasSameInputs(pass, snapshot);
   for (const result of results) {
     const { id } = result.part;
@@ -204,19 +183,11 @@ export function recordResults(snapshot: InputSnapshot, results: readonly PartSum
   writeOutputFile({ flag: "--store", path: join(scope.store, FILE_NAME) }, `${JSON.stringify(record)}\n`);
 }
 
-/**
- * Migrates an old pass to the current digests, if the code is unchanged. A pass without a digest is also
- * migrated, and stays current until the code next changes.
- */
-function upgradePass(pass: Pass, snapshot: InputSnapshot): Pass {
-  const upgraded = { ...pass, code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
-  if (isCurrentUnderAlias(pass, snapshot))
-    return { ...upgraded, namedInputs: snapshot.namedDigest ?? undefined };
-  if (pass.code !== null && !hasSameCode(pass, snapshot)) return pass;
-  if (pass.digestMethod !== ALL_CODE_METHOD || pass.inputs === undefined) return upgraded;
-  if (!isCurrent(pass, snapshot)) return pass;
-  const inputs = hasSameInputs(pass, snapshot) ? snapshot.processDigest : pass.inputs;
-  return { ...upgraded, inputs: inputs ?? undefined, namedInputs: snapshot.namedDigest ?? undefined };
+/** Gives a current pass of an alias the snapshot's digests, because it moves to the snapshot's key. */
+function adoptAliasPass(pass: Pass, snapshot: InputSnapshot): Pass {
+  if (!isCurrentUnderAlias(pass, snapshot)) return pass;
+  const namedInputs = snapshot.namedDigest ?? undefined;
+  return { ...pass, code: snapshot.codeDigest, digestMethod: DIGEST_METHOD, namedInputs };
 }
 
 function updateFailures(
@@ -243,7 +214,7 @@ function updateFailures(
 export function isResultOf(result: Pass | Failure, snapshot: InputSnapshot): boolean {
   const versions = [snapshot, ...(snapshot.aliases ?? [])];
   return (
-    versions.some((version) => hasSameCode(result, version)) &&
+    versions.some(({ codeDigest }) => result.code === codeDigest) &&
     hasSameSettings(result, snapshot.scope.subject)
   );
 }
@@ -252,30 +223,8 @@ function hasSameSettings(result: Pass | Failure, { args, env }: Subject): boolea
   return isDeepStrictEqual([result.args, result.env], [args, env]);
 }
 
-function isFromSnapshot({ digestMethod }: Pass | Failure): boolean {
-  return digestMethod === DIGEST_METHOD || digestMethod === ALL_CODE_METHOD;
-}
-
-/**
- * Returns the snapshot's digests, computed with the same method as the stored result so that they are
- * comparable.
- */
-function selectDigests({ digestMethod }: Pass | Failure, snapshot: InputSnapshot): Digests {
-  return digestMethod === ALL_CODE_METHOD ? snapshot.digestAllCode() : snapshot;
-}
-
-function hasSameInputs(pass: Pass, snapshot: InputSnapshot): boolean {
-  if (snapshot.digest === null || pass.inputs === undefined) return false;
-  const { digest, processDigest } = selectDigests(pass, snapshot);
-  return pass.inputs === digest || pass.inputs === processDigest;
-}
-
-function hasSameCode(result: Pass | Failure, snapshot: InputSnapshot): boolean {
-  const { code, digestMethod } = result;
-  if (isFromSnapshot(result)) return code === selectDigests(result, snapshot).codeDigest;
-  const { olderDigests } = snapshot;
-  if (digestMethod === null) return [...olderDigests.values()].some((digest) => digest === code);
-  return code === olderDigests.get(digestMethod);
+function hasSameInputs({ inputs }: Pass, { digest, processDigest }: InputSnapshot): boolean {
+  return digest !== null && (inputs === digest || inputs === processDigest);
 }
 
 /**
@@ -334,7 +283,7 @@ export function assertOwnRecord(store: string, displayName: string): void {
   if (existsSync(path) && !isOwnRecord(path)) throw createForeignFileError(join(displayName, FILE_NAME));
 }
 
-/** Every release has written an object that maps each program to a list of passes. */
+/** Our record is an object that maps each program to a list of passes. */
 function isOwnRecord(path: string): boolean {
   try {
     const record: unknown = JSON.parse(readFileSync(path, "utf8"));

@@ -18,7 +18,7 @@ import { DiskCache } from "../program/inputs/disk-cache.ts";
 import { snapshotInputs } from "../program/inputs/snapshot.ts";
 import { chooseForParts, listAssignments, type ProgramTable } from "./assign/assign-programs.ts";
 import {
-  addOlderDigests,
+  addAliases,
   classifyPasses,
   isResultOf,
   listFailures,
@@ -142,7 +142,7 @@ async function readStandings(
     const failures = listFailures({ subject, directory, store });
     const hasResults = passes.length > 0 || failures.length > 0;
     const inputs = hasResults ? await snapshotInputs(subject, store, { ...place, directory }, disk) : null;
-    const { current, outdated } = classifyPasses(passes, inputs && (await addOlderDigests(inputs, passes)));
+    const { current, outdated } = classifyPasses(passes, inputs && (await addAliases(inputs)));
     for (const { id } of parts) {
       const failure = failures.find(({ row }) => row === id);
       // A current failure overrides a pass, because the same code may have passed with different arguments or

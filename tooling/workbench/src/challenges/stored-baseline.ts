@@ -1,7 +1,7 @@
 /** Finds a stored passing result of part 5b, to serve as the baseline for part 5c. */
 import { readdirSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { type Baseline, type LookUpMetrics, listRequirements, type Part } from "@gossip-glomers/engine";
+import { type Baseline, type LookUpMetrics } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { InputScope } from "../program/inputs/scope.ts";
 import type { InputSnapshot } from "../program/inputs/snapshot.ts";
@@ -33,15 +33,6 @@ export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
     const chosen = baselines.find(({ isSameProgram }) => !isSameProgram) ?? baselines[0];
     return chosen ?? `run ${id} first, in this folder or one beside it, with the code to compare against`;
   };
-}
-
-/** Returns the stored passes that could serve as baselines for these parts. */
-export function listBaselinePasses(parts: readonly Part[], scope: InputScope): readonly Pass[] {
-  return parts
-    .flatMap((part) => listRequirements(part))
-    .flatMap((requirement) =>
-      "lessThanPart" in requirement ? listStoredPasses(requirement.lessThanPart, scope) : [],
-    );
 }
 
 /** Looks in the store, and then in the stores of the folders beside the working directory. */

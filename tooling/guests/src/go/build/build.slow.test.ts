@@ -8,7 +8,6 @@ import { asGuests } from "../../host/environment.ts";
 import { createInstrumenter } from "../instrumenter.ts";
 import { type GoProgram, loadGoProgram } from "../run/go-guest.ts";
 import { buildGoProgram, type Instrumenter } from "./build.ts";
-import { listGoWatchPaths } from "./watch.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -225,14 +224,6 @@ describe.skipIf(!hasGo)("buildGoProgram", { timeout: GO_BUILD_TIMEOUT_MS }, () =
     expect(notices).toEqual([
       expect.stringMatching(/without node\/sync\.go, example\.com\/words\/lock\.go, which.*--bin/),
     ]);
-  });
-
-  test("watches the folders and go.mod files of local dependencies", async () => {
-    const root = writeFiles(WITH_REPLACE);
-    const paths = await listGoWatchPaths(join(root, "node/main.go"));
-    expect(paths).toEqual(
-      expect.arrayContaining(["node", "words", "node/go.mod"].map((name) => join(root, name))),
-    );
   });
 });
 

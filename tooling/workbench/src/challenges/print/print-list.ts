@@ -142,7 +142,7 @@ function renderElsewhere(results: readonly FolderResult[]): string {
 function explainChanged(statuses: Progress["statuses"], { columns }: Output): readonly string[] {
   if (![...statuses.values()].includes("changed")) return [];
   return wrapText(
-    '"changed": the part has passed, but its code was edited since. Run it again to be sure.',
+    '"changed": the part has passed, but its code may have changed since. Run it again to be sure.',
     columns,
   );
 }

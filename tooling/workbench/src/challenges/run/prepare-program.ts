@@ -8,8 +8,7 @@ import { showBuild } from "../../program/build-program.ts";
 import { type BuiltProgram, resolveProgram } from "../../program/resolve-program.ts";
 import type { Assignment } from "../assign/assign-programs.ts";
 import { rememberIfNamed } from "../assign/remember-program.ts";
-import { addOlderDigests, listPasses } from "../passed-parts.ts";
-import { listBaselinePasses } from "../stored-baseline.ts";
+import { addAliases } from "../passed-parts.ts";
 
 /** Shown because finding and compiling a large project's sources takes seconds. */
 const LOADING_NOTICE = "Loading the program…";
@@ -31,9 +30,7 @@ export async function prepareProgram(
   // Show the notice again, because a build may have replaced it.
   context.output.status(LOADING_NOTICE);
   const { origin, language, inputs } = program;
-  const passes =
-    inputs === null ? [] : [...listPasses(inputs.scope), ...listBaselinePasses(parts, inputs.scope)];
-  const comparableInputs = inputs && (await addOlderDigests(inputs, passes));
+  const comparableInputs = inputs && (await addAliases(inputs));
 
   // Compile up front, so that a compile error is reported once, as a bad argument. Otherwise it would fail
   // every part.

@@ -31,7 +31,7 @@ import {
   TOOL_FOLDERS,
   VENDORED,
 } from "./file-kinds.ts";
-import { LANGUAGES, type Language, LoadableCode, listStartLanguages } from "./loadable-code.ts";
+import { LoadableCode } from "./loadable-code.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
 import { getImportSigns, type ImportSigns, listOtherEntries, mayImport } from "./other-entries.ts";
 import { findCompilerReferences, findReferences } from "./references.ts";
@@ -63,15 +63,7 @@ export interface Inputs {
 }
 
 export function listInputs(scope: InputScope, disk: DiskCache): Inputs {
-  return new InputSearch(scope, disk, listStartLanguages(scope), true).run();
-}
-
-/**
- * Searches all code, as release a22059f72 did. Do not change the result, or passes stored by that release
- * become outdated.
- */
-export function listInputsOfAllCode(scope: InputScope, disk: DiskCache): Inputs {
-  return new InputSearch(scope, disk, LANGUAGES, false).run();
+  return new InputSearch(scope, disk).run();
 }
 
 function isTooLarge(root: string, disk: DiskCache): boolean {
@@ -85,7 +77,6 @@ class InputSearch {
   readonly #scope: InputScope;
   readonly #disk: DiskCache;
   readonly #loadable: LoadableCode;
-  readonly #readsTsconfig: boolean;
   /**
    * Whether the program has a build command. With a build, generated files are not inputs. Without a build,
    * the user may run a generated file directly, so such files count even if Git ignores them.
@@ -101,11 +92,10 @@ class InputSearch {
   readonly #folders = new Set<string>();
   #isComplete: boolean;
 
-  constructor(scope: InputScope, disk: DiskCache, languages: readonly Language[], readsTsconfig: boolean) {
-    this.#readsTsconfig = readsTsconfig;
+  constructor(scope: InputScope, disk: DiskCache) {
     this.#scope = scope;
     this.#disk = disk;
-    this.#loadable = new LoadableCode(scope, disk, languages);
+    this.#loadable = new LoadableCode(scope, disk);
     this.#hasBuild = scope.subject.build !== undefined;
     this.#isComplete = !isTooLarge(scope.root, disk);
     const entries = this.#isComplete ? listOtherEntries(scope, disk) : [];
@@ -233,8 +223,10 @@ class InputSearch {
       this.#otherEntries.delete(entry);
       this.#addUnnamed(entry, true);
     }
-    const references = [...findReferences(file, this.#scope, this.#disk)];
-    if (this.#readsTsconfig) references.push(...findCompilerReferences(file, this.#scope, this.#disk));
+    const references = [
+      ...findReferences(file, this.#scope, this.#disk),
+      ...findCompilerReferences(file, this.#scope, this.#disk),
+    ];
     for (const { kind, path } of references) {
       if (kind === "tsconfig") this.#compilerFiles.add(path);
       if (kind === "project") this.#addFolder(path);

@@ -16,8 +16,8 @@ import { getStem } from "./file-kinds.ts";
 import { resolveImports } from "./javascript-imports.ts";
 import { type InputScope, isInProject } from "./scope.ts";
 
-export const LANGUAGES = ["go", "javascript", "python", "ruby", "other"] as const;
-export type Language = (typeof LANGUAGES)[number];
+const LANGUAGES = ["go", "javascript", "python", "ruby", "other"] as const;
+type Language = (typeof LANGUAGES)[number];
 
 /**
  * A set of files that become loadable together. A group is all files in one language, all Python modules with
@@ -44,7 +44,7 @@ function getPythonModuleName(path: string): string {
  * Returns the languages that the program may load, judging by its command alone. A command such as
  * `npm start` may run anything.
  */
-export function listStartLanguages({ subject, directory, path }: InputScope): readonly Language[] {
+function listStartLanguages({ subject, directory, path }: InputScope): readonly Language[] {
   if (subject.build !== undefined) return LANGUAGES;
   if (subject.kind === "module" && statIfPresent(path) !== undefined && isGoProgram(path)) return ["go"];
   const named = [path, ...splitShellWords(subject.file).map((word) => resolve(directory, word))];
@@ -59,10 +59,10 @@ export class LoadableCode {
   /** Files that are not loadable yet, because no code we have scanned loads them. */
   readonly #dormantFiles = new Map<Group, string[]>();
 
-  constructor(scope: InputScope, disk: DiskCache, languages: readonly Language[]) {
+  constructor(scope: InputScope, disk: DiskCache) {
     this.#scope = scope;
     this.#disk = disk;
-    this.#loadableGroups = new Set(languages);
+    this.#loadableGroups = new Set(listStartLanguages(scope));
   }
 
   /**

@@ -62,7 +62,7 @@ function findProjectRoot({ kind }: Subject, path: string, codeRoot: string, dire
  * compiled executable, returns the executable's path, because source edits have no effect until the next
  * build.
  */
-export async function findCodeRoot(subject: Subject, path: string, directory: string): Promise<string> {
+async function findCodeRoot(subject: Subject, path: string, directory: string): Promise<string> {
   if (runsCommand(subject, directory)) return directory;
   if (subject.kind === "bin") return readHead(path, 2) === "#!" ? dirname(path) : path;
   // A file with a syntax error counts as a plain program until it is fixed.

@@ -10,7 +10,7 @@ import { toReference } from "@gossip-glomers/history";
 import type { Context } from "../../cli/context.ts";
 import { isWithin } from "../files/project-files.ts";
 import { DiskCache, hashFile } from "./disk-cache.ts";
-import { type Inputs, listInputs, listInputsOfAllCode } from "./list-inputs.ts";
+import { type Inputs, listInputs } from "./list-inputs.ts";
 import { findInputScope, type InputScope } from "./scope.ts";
 import { selectOwnInputs } from "./select-inputs.ts";
 
@@ -25,7 +25,7 @@ const TOOL_VARIABLES =
   /^(GO(FLAGS|MAXPROCS|EXPERIMENT)|RUSTFLAGS|C(XX)?FLAGS|NODE_OPTIONS|PYTHON(PATH|UNBUFFERED)|RUBY(LIB|OPT)|CLASSPATH)$/;
 
 /** Identifies a version of a program, even after its folder is moved. */
-export interface Digests {
+interface Digests {
   /**
    * A hash of all inputs. `--changed` uses it to decide whether to skip a part. Null if some inputs are
    * unknown.
@@ -48,16 +48,6 @@ export interface Digests {
 
 export interface InputSnapshot extends Digests {
   readonly scope: InputScope;
-  /**
-   * Computes the digests in the way that release a22059f72 did. The first call may take seconds in a large
-   * repository.
-   */
-  readonly digestAllCode: () => Digests;
-  /**
-   * The code digests in the legacy formats from before release a22059f72. Computed only when needed for
-   * comparison with a stored pass.
-   */
-  readonly olderDigests: ReadonlyMap<string, string>;
   /** Passes may be stored under other names for the same program. These are the snapshots for those names. */
   readonly aliases?: readonly InputSnapshot[];
 }
@@ -80,13 +70,7 @@ export async function snapshotInputs(
     throw error;
   });
   if (scope === null) return null;
-  const digests = digestInputs(listInputs(scope, disk), subject, scope, context, disk);
-  let allCodeDigests: Digests | undefined;
-  const digestAllCode = (): Digests => {
-    allCodeDigests ??= digestInputs(listInputsOfAllCode(scope, disk), subject, scope, context, disk);
-    return allCodeDigests;
-  };
-  return { ...digests, scope, digestAllCode, olderDigests: new Map() };
+  return { ...digestInputs(listInputs(scope, disk), subject, scope, context, disk), scope };
 }
 
 function digestInputs(
