@@ -3,7 +3,6 @@ import type { ProgramRequest } from "./assign/assign-programs.ts";
 /** The options of `glomers challenges`. */
 export interface ChallengesOptions extends ProgramRequest {
   readonly ids: readonly string[];
-  readonly isExplicit: boolean;
   /** The value of `--hint`, or true if it has none. */
   readonly hint: string | true | null;
   readonly save: boolean;

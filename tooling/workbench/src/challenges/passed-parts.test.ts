@@ -5,12 +5,7 @@ import type { PartSummary } from "@gossip-glomers/report/terminal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createTempDirectory } from "../../test/utils/glomers.ts";
 import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
-import {
-  classifyPasses,
-  listFailures,
-  listPasses,
-  recordResults,
-} from "./passed-parts.ts";
+import { classifyPasses, listFailures, listPasses, recordResults } from "./passed-parts.ts";
 import { createStoredLookup } from "./stored-baseline.ts";
 
 let root: ReturnType<typeof createTempDirectory>;

@@ -148,15 +148,15 @@ Exit codes:
     programArgs,
     values: { bin: _bin, module: _module, build: _build, env: _env, ...values },
   }): ChallengesOptions {
-    const selection = selectParts(operands);
+    const ids = selectParts(operands);
     const flags = readProgramFlags(reader, programArgs);
     // Test the user's program against an unofficial part, such as 5c+f, only if the user named that exact
     // part.
-    const ownIds = selection.ids.filter((id) => operands.includes(id) || isOfficial(id));
+    const ownIds = ids.filter((id) => operands.includes(id) || isOfficial(id));
     const testArguments = readForwardedArguments("challenges", reader);
     const options = {
       ...values,
-      ...selection,
+      ids,
       flags,
       testArguments,
       ownIds,
@@ -215,10 +215,10 @@ Exit codes:
 
 /** @throws {OptionError} if there is no solution, or the store is not writable */
 async function createSolutionTable(options: ChallengesOptions, context: Context): Promise<ProgramTable> {
-  const { ids, virtual, isExplicit } = options;
+  const { ids, virtual } = options;
   const named = PARTS.filter(({ id }) => ids.includes(id));
   const parts = virtual ? named : named.map(withoutVirtualTargets);
-  const table = await findSolutions(parts, virtual ? "module" : "bin", isExplicit, context);
+  const table = await findSolutions(parts, virtual ? "module" : "bin", context);
   // In virtual time, the store is created only if a run fails. For now, just check that it can be created.
   const store = resolve(context.directory, options.store);
   if (virtual) ensureWritableFolder(findNearestExisting(store), `--store ${options.store}`, "folder");

@@ -30,7 +30,6 @@ interface Options {
   challenges?: {
     readonly ids: readonly string[];
     readonly ownIds?: readonly string[];
-    readonly isExplicit: boolean;
   };
   sweep?: SweepOptions;
   install?: InstallRequest;
@@ -530,7 +529,6 @@ describe("maelstrom challenges", () => {
     expect(code).toBe(exitCode.invalid);
     expect(maelstromChallenges).toEqual({
       ids: ["1", "5a", "5b", "5c", "5c+f"],
-      isExplicit: true,
       solutions: false,
       list: false,
       jobs: 2,
@@ -538,13 +536,6 @@ describe("maelstrom challenges", () => {
       json: "r.json",
       summary: null,
     });
-  });
-
-  it("includes open parts only if they are named by id", async () => {
-    expect((await run("maelstrom challenges broadcast"))["maelstrom challenges"]).toMatchObject({
-      isExplicit: false,
-    });
-    expect((await run("challenges 3e+f")).challenges?.isExplicit).toBe(true);
   });
 
   it.each(["nosuch", "1 --jobs 0"])("rejects %s", async (line) => {

@@ -32,7 +32,7 @@ export const play = defineCommand({
   acceptsProgramArgs: ({ bin, module }) => bin !== undefined || module !== undefined,
   read({ reader, operands, programArgs, values: { workload, bin, module, port } }) {
     const subject = bin === null && module === null ? null : readSubject(reader, programArgs);
-    const namedId = operands.length > 0 ? selectParts(operands).ids[0] : undefined;
+    const namedId = operands.length > 0 ? selectParts(operands)[0] : undefined;
     return {
       subject,
       port,

@@ -155,9 +155,9 @@ it("`challenges --hint --json` is refused in JSON", async () => {
 });
 
 describe("a workspace of solutions", () => {
-  function createWorkspace(rows: object): string {
+  function createWorkspace(settings: object): string {
     return createProject({
-      "packages/echo/package.json": JSON.stringify({ exports: "./server.mjs", glomers: { rows } }),
+      "packages/echo/package.json": JSON.stringify({ exports: "./server.mjs", glomers: settings }),
       "packages/echo/server.mjs": "export function server() {}",
     });
   }
@@ -165,10 +165,10 @@ describe("a workspace of solutions", () => {
   it("needs a bin unless --virtual is given", () =>
     expectRefusal(createWorkspace({}), ["challenges", "1"], "Nothing to run: packages/echo has no bin"));
 
-  it("must not have settings for an unknown part", () => {
-    const message =
-      /echo.package\.json: "glomers\.rows" must contain only parts of the challenges \(.*\), not "3z"/;
-    return expectRefusal(createWorkspace({ "3z": { args: [] } }), ["challenges", "1", "--virtual"], message);
+  it("must not set a part's arguments in package.json", () => {
+    const workspace = createWorkspace({ rows: { "1": { args: ["--loud"] } } });
+    const message = /echo.package\.json: "glomers\.rows" is not supported\. Set "args" in glomers\.json/;
+    return expectRefusal(workspace, ["challenges", "1", "--virtual"], message);
   });
 
   it("has its table printed by --list all the same", async () => {

@@ -21,15 +21,26 @@ beforeAll(() => {
   directory = createTempDirectory();
   addSolution("echo", "servers.mjs");
   // Passes 3a, and fails 3b.
-  addSolution("broadcast", "configurable-broadcast.mjs", { "3b": { args: ["--mode", "silent"] } });
+  addSolution("broadcast", "configurable-broadcast.mjs");
+  setBroadcastArguments("3b", ["--mode", "silent"]);
 });
 afterAll(() => directory.remove());
 
-function addSolution(challenge: string, server: string, rows = {}): void {
+function addSolution(challenge: string, server: string): void {
   const folder = join(directory.path, "packages", challenge);
   mkdirSync(folder, { recursive: true });
   copyFileSync(fixture(server), join(folder, "server.mjs"));
-  writeFileSync(join(folder, "package.json"), JSON.stringify({ exports: "./server.mjs", glomers: { rows } }));
+  writeFileSync(join(folder, "package.json"), JSON.stringify({ exports: "./server.mjs" }));
+}
+
+function setBroadcastArguments(id: string, args: readonly string[]): void {
+  const parts = {
+    1: { module: "packages/echo" },
+    3: { module: "packages/broadcast" },
+    5: { module: "packages/kafka" },
+    [id]: { module: "packages/broadcast", args },
+  };
+  writeFileSync(join(directory.path, "glomers.json"), JSON.stringify({ solutions: true, parts }));
 }
 
 function summarize(...outcomes: readonly PartSummary["outcome"][]): string {
@@ -122,9 +133,7 @@ it("runs a part on the user's module, in virtual time", async () => {
   project.remove();
 });
 
-describe("a package's settings for a part", () => {
-  const setRowSettings = (rows: object): void => addSolution("broadcast", "configurable-broadcast.mjs", rows);
-
+describe("a solution's arguments for a part", () => {
   it("are passed to its server in that part only", async () => {
     const { out } = await glomers(directory.path, "challenges", "3a", "3b", "--virtual");
     expect(out).toMatch(/^✓ 3a /m);
@@ -132,16 +141,8 @@ describe("a package's settings for a part", () => {
     expect(out).toMatch(/Again .* --seed \d+ -- --mode silent/);
   });
 
-  it("can mark the part as open, which skips it unless it is named", async () => {
-    addSolution("echo", "servers.mjs", { "1": { open: "it is too slow" } });
-    const all = await glomers(directory.path, "challenges", "echo", "--virtual");
-    const named = await glomers(directory.path, "challenges", "1", "--virtual");
-    expect(all.out).toMatch(/^1 .*it is too slow$/m);
-    expect(named.out).toMatch(/^✓ 1 /m);
-  });
-
   it("fail the part if the server rejects them", async () => {
-    setRowSettings({ "3a": { args: ["--mode", "loud"] } });
+    setBroadcastArguments("3a", ["--mode", "loud"]);
     const { code, out } = await glomers(directory.path, "challenges", "3a", "--virtual");
     expect(out).toMatch(/✗ 3a .*--mode .*plain, silent.*"loud"/);
     expect(code).toBe(1);

@@ -12,14 +12,13 @@ describe("interrupting the challenges", () => {
       onTestFinished(() => project.remove());
       const pids = join(project.path, "pids");
       mkdirSync(pids);
-      for (const [challenge, row] of [
-        ["echo", "1"],
-        ["unique-ids", "2"],
-      ] as const) {
+      const args = ["never", "--pids", pids];
+      const parts = { 1: { module: "packages/echo", args }, 2: { module: "packages/unique-ids", args } };
+      writeFileSync(join(project.path, "glomers.json"), JSON.stringify({ solutions: true, parts }));
+      for (const challenge of ["echo", "unique-ids"]) {
         const folder = join(project.path, "packages", challenge);
         mkdirSync(folder, { recursive: true });
-        const rows = { [row]: { args: ["never", "--pids", pids] } };
-        writeFileSync(join(folder, "package.json"), JSON.stringify({ bin: "./node.mjs", glomers: { rows } }));
+        writeFileSync(join(folder, "package.json"), JSON.stringify({ bin: "./node.mjs" }));
         writeFileSync(join(folder, "node.mjs"), readFileSync(fixture("misbehave.mjs")), { mode: 0o755 });
       }
       const run = spawnGlomers(project.path, ["challenges", "1", "2"]);

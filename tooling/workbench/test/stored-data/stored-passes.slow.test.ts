@@ -54,9 +54,12 @@ function createPassedProject(pass: unknown): string {
 const list = (folder: string): string => glomers(folder, "challenges 1 --list --module echo.mjs").out;
 
 describe("a pass whose code is unknown", () => {
-  it.each(Object.entries({ "no digest": "1", ...INCOMPARABLE_PASSES }))("is listed as changed: %s", (_, pass) => {
-    expect(list(createPassedProject(pass))).toContain("echo: changed");
-  });
+  it.each(Object.entries({ "no digest": "1", ...INCOMPARABLE_PASSES }))(
+    "is listed as changed: %s",
+    (_, pass) => {
+      expect(list(createPassedProject(pass))).toContain("echo: changed");
+    },
+  );
 
   it("keeps all its fields when a run rewrites the file", () => {
     const pass = INCOMPARABLE_PASSES["code files"];

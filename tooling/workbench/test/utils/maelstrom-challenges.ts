@@ -16,12 +16,17 @@ export function createWorkspace(): { readonly path: string; readonly pids: strin
   for (const challenge of ["echo", "unique-ids"]) {
     const folder = join(path, "packages", challenge);
     mkdirSync(folder, { recursive: true });
-    const args = ["never", "--pids", pids];
-    const rows = { [challenge === "echo" ? "1" : "2"]: { args } };
-    writeFileSync(join(folder, "package.json"), JSON.stringify({ bin: "bin.sh", glomers: { rows } }));
+    writeFileSync(join(folder, "package.json"), JSON.stringify({ bin: "bin.sh" }));
     const program = `#!/bin/sh\nexec ${process.execPath} ${fixture("misbehave.mjs")} "$@"\n`;
     writeFileSync(join(folder, "bin.sh"), program, { mode: 0o755 });
   }
+  const args = ["never", "--pids", pids];
+  const parts = {
+    1: { module: "packages/echo", args },
+    2: { module: "packages/unique-ids", args },
+    5: { module: "packages/kafka" },
+  };
+  writeFileSync(join(path, "glomers.json"), JSON.stringify({ solutions: true, parts }));
   return { path, pids };
 }
 

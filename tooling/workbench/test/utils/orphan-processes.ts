@@ -21,10 +21,11 @@ export async function startRun(
   const pids = join(directory.path, "pids");
   mkdirSync(pids);
   mkdirSync(join(directory.path, "packages", "echo"), { recursive: true });
-  const rows = { "1": { args: [pids] } };
+  const parts = { 1: { module: "packages/echo", args: [pids] }, 2: { module: "packages/unique-ids" } };
+  writeFileSync(join(directory.path, "glomers.json"), JSON.stringify({ solutions: true, parts }));
   writeFileSync(
     join(directory.path, "packages", "echo", "package.json"),
-    JSON.stringify({ bin: "./node.mjs", glomers: { rows } }),
+    JSON.stringify({ bin: "./node.mjs" }),
   );
   writeFileSync(
     join(directory.path, "packages", "echo", "node.mjs"),

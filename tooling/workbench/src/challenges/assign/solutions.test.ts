@@ -21,9 +21,9 @@ function write(path: string, content: string): void {
 const manifest = JSON.stringify({ bin: { "glomers-echo": "./dist/bin.js" }, exports: "./dist/index.js" });
 
 /** Looks up challenge 1. Challenge 5a is always solved, so that the search does not throw. */
-async function find(kind: "bin" | "module", directory = root, includeOpen = false, installDirectory = root) {
+async function find(kind: "bin" | "module", directory = root, installDirectory = root) {
   const parts = PARTS.filter(({ id }) => id === "1" || id === "5a");
-  const [choice] = (await findSolutions(parts, kind, includeOpen, { directory, installDirectory })).values();
+  const [choice] = (await findSolutions(parts, kind, { directory, installDirectory })).values();
   if (choice === undefined || !("subject" in choice)) return choice;
   return { file: resolve(directory, choice.subject.file), args: choice.subject.args };
 }
@@ -38,15 +38,10 @@ describe("findSolutions", () => {
     expect(await find("module", below)).toMatchObject({ file: join(below, "index.js"), args: [] });
   });
 
-  it("holds a workspace to the targets for bytes only if glomers.json lists its solutions", async () => {
+  it("holds a workspace to all targets of a part", async () => {
     const parts = PARTS.filter(({ id }) => id === "5c");
-    async function findTargets() {
-      const table = await findSolutions(parts, "bin", false, { directory: root, installDirectory: root });
-      return [...table.keys()][0]?.targets;
-    }
-    expect(await findTargets()).toMatchObject([{ measure: "msgs/op" }, { measure: "worst lag" }]);
-    write("glomers.json", JSON.stringify({ solutions: true, parts: { 5: { module: "packages/kafka" } } }));
-    expect(await findTargets()).toEqual(parts[0]?.targets);
+    const table = await findSolutions(parts, "bin", { directory: root, installDirectory: root });
+    expect([...table.keys()]).toEqual(parts);
   });
 
   it.each([
@@ -56,7 +51,7 @@ describe("findSolutions", () => {
     write("packages/txn/package.json", JSON.stringify({ name, bin: "dist/bin.js" }));
     write("packages/txn/dist/bin.js", "");
     const parts = PARTS.filter(({ id }) => id === "6c");
-    const table = await findSolutions(parts, "bin", false, { directory: root, installDirectory: root });
+    const table = await findSolutions(parts, "bin", { directory: root, installDirectory: root });
     expect([...table.values()].map((choice) => "subject" in choice && choice.subject.env)).toEqual([env]);
   });
 
@@ -77,27 +72,22 @@ describe("findSolutions", () => {
     await expect(find("bin")).rejects.toThrow(/echo.package\.json cannot be read: .* JSON/);
   });
 
-  it("applies and validates the package's settings for a challenge", async () => {
+  it("takes a part's arguments from glomers.json", async () => {
+    write("packages/echo/package.json", JSON.stringify({ bin: "bin.js" }));
     write("packages/echo/bin.js", "");
-    const writePartSettings = (parts: object) =>
-      write("packages/echo/package.json", JSON.stringify({ bin: "bin.js", glomers: { rows: parts } }));
-    writePartSettings({ "1": { args: ["--loud"] } });
+    const parts = { 1: { module: "packages/echo", args: ["--loud"] } };
+    write("glomers.json", JSON.stringify({ solutions: true, parts }));
     expect(await find("bin")).toMatchObject({ args: ["--loud"] });
-    writePartSettings({ "1": { args: "--loud" } });
-    await expect(find("bin")).rejects.toThrow(/echo.package\.json: "glomers\.rows\.1\.args" must be/);
-    writePartSettings({ "1": { open: "too slow" } });
-    expect(await find("bin")).toMatchObject({ unsolvedReason: "too slow" });
-    expect(await find("bin", root, true)).toMatchObject({ file: join(root, "packages/echo/bin.js") });
   });
 
   it("uses the shipped solutions only if the user has none", async () => {
     write("home/packages/echo/package.json", JSON.stringify({ bin: "bin.js" }));
     write("home/packages/echo/bin.js", "");
     const home = join(root, "home");
-    expect(await find("bin", tmpdir(), false, home)).toMatchObject({
+    expect(await find("bin", tmpdir(), home)).toMatchObject({
       file: join(home, "packages/echo/bin.js"),
     });
-    expect(await find("bin", root, false, home)).toMatchObject({ unsolvedReason: "no packages/echo" });
+    expect(await find("bin", root, home)).toMatchObject({ unsolvedReason: "no packages/echo" });
   });
 });
 

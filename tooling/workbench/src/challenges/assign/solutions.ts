@@ -8,7 +8,7 @@
 
 import { readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
-import { InvalidValue, OptionError, PART_IDS, PARTS, type Part } from "@gossip-glomers/engine";
+import { OptionError, PART_IDS, PARTS, type Part } from "@gossip-glomers/engine";
 import { findMainModule } from "@gossip-glomers/guests/node";
 import { isFile } from "@gossip-glomers/history/store";
 import { getCliName } from "../../cli/cli-name.ts";
@@ -21,21 +21,17 @@ import { readConfig } from "../../program/find/config/read-config.ts";
 import { isInOurSolution } from "../../program/find/our-solutions.ts";
 import {
   findBin,
+  hasPartSettings,
   hasSeveralBins,
   isSolutionManifest,
-  type PartSettings,
-  readPartSettings,
 } from "../../program/find/package-manifest.ts";
 
-export interface ChallengeSelection {
-  /** The selected parts, in `PARTS` order. If the user named none, all are selected. */
-  readonly ids: readonly string[];
-  /** Whether the user gave a part ID or number, such as `5a` or `5`. Package names do not count. */
-  readonly isExplicit: boolean;
-}
-
-/** @throws {OptionError} if a name is unknown */
-export function selectParts(names: readonly string[]): ChallengeSelection {
+/**
+ * Returns the ids of the named parts, in `PARTS` order. Returns all ids if there are no names.
+ *
+ * @throws {OptionError} if a name is unknown
+ */
+export function selectParts(names: readonly string[]): readonly string[] {
   const packages = [...new Set(PARTS.map(({ challenge }) => challenge))];
   const unknown = names.find((name) => !PARTS.some((part) => matchesName(part, name)));
   if (unknown !== undefined) {
@@ -46,7 +42,7 @@ export function selectParts(names: readonly string[]): ChallengeSelection {
   const selected = PARTS.filter(
     (part) => names.length === 0 || names.some((name) => matchesName(part, name)),
   );
-  return { ids: selected.map(({ id }) => id), isExplicit: names.some((name) => !packages.includes(name)) };
+  return selected.map(({ id }) => id);
 }
 
 /** Returns the parts that match a name, or an empty list for an unknown name. */
@@ -61,16 +57,14 @@ function matchesName({ id, challenge }: Part, name: string): boolean {
 }
 
 /**
- * Maps each part to its solution. Drops any of the part's targets that do not apply to that solution.
+ * Maps each part to its solution.
  *
- * @param includeOpen - whether to run a challenge even if its package marks it as open (unsolved)
  * @throws {OptionError} if a package.json is invalid, or if no challenge has a program. The latter usually
  * means a wrong working directory. Without the error, we would skip every challenge and exit with 0.
  */
 export async function findSolutions(
   parts: readonly Part[],
   kind: "bin" | "module",
-  includeOpen: boolean,
   { directory, installDirectory }: Pick<Context, "directory" | "installDirectory">,
 ): Promise<ReadonlyMap<Part, ChosenProgram | NoChoice>> {
   const root = usesShippedSolutions({ directory, installDirectory }) ? installDirectory : directory;
@@ -85,11 +79,7 @@ export async function findSolutions(
       continue;
     }
     hasProgram = true;
-    const { file, args, open, isDeclared } = lookup;
-    if (open !== null && !includeOpen) {
-      table.set(part, { ranked: [], contenders: [], unsolvedReason: open });
-      continue;
-    }
+    const { file, args } = lookup;
     // Our targets were set on Maelstrom, which gives nodes no disk, and no challenge restarts a node. With a data
     // directory, the figures of a run in real time would depend on how long this machine takes to sync.
     const isDiskless = kind === "bin" && isInOurSolution(file);
@@ -100,7 +90,7 @@ export async function findSolutions(
       ...(isDiskless && { env: { GLOMERS_DATA_DIR: "" } }),
     };
     const program = { subject, entry: subject, build: null, origin: "solutions", guess: null } as const;
-    table.set(isDeclared ? part : omitByteTargets(part), program);
+    table.set(part, program);
   }
   if (hasProgram) return table;
   throw new OptionError(
@@ -115,17 +105,6 @@ export function isSolutionTable(table: ReadonlyMap<Part, ChosenProgram | NoChoic
   return [...table.values()].some((choice) =>
     "subject" in choice ? choice.origin === "solutions" : choice.unsolvedReason !== undefined,
   );
-}
-
-/**
- * Drops the `server bytes` targets. A workspace without `glomers.json` was created before these targets
- * existed, so they must not make it fail.
- */
-function omitByteTargets(part: Part): Part {
-  const targets = part.targets.filter(
-    (target) => !("measure" in target) || target.measure !== "server bytes",
-  );
-  return { ...part, targets };
 }
 
 /**
@@ -194,7 +173,7 @@ export function describeSolutions(context: Pick<Context, "directory" | "installD
 }
 
 type ProgramLookup =
-  ({ readonly file: string; readonly isDeclared: boolean } & PartSettings) | { readonly missing: string };
+  { readonly file: string; readonly args: readonly string[] } | { readonly missing: string };
 
 async function findProgram(
   { id, challenge }: Part,
@@ -210,6 +189,11 @@ async function findProgram(
   if (folder === null) return { missing: `no ${name}` };
   const manifestPath = join(folder, "package.json");
   const manifest = readManifest(manifestPath);
+  // Ignoring the field would silently run the solution with the wrong arguments.
+  if (hasPartSettings(manifest))
+    throw new OptionError(
+      `${manifestPath}: "glomers.rows" is not supported. Set "args" in ${CONFIG_FILE} instead`,
+    );
   const target = kind === "bin" ? findBin(manifest) : ((await findMainModule(folder))?.path ?? null);
   if (target === null) {
     const isAmbiguous = kind === "bin" && hasSeveralBins(manifest);
@@ -218,18 +202,7 @@ async function findProgram(
   }
   const file = resolve(folder, target);
   if (!isFile(file)) return { missing: `${name} is not built` };
-  try {
-    const { args, open } = readPartSettings(manifest, id, PART_IDS);
-    return {
-      file,
-      open,
-      isDeclared: entry !== undefined,
-      args: args.length > 0 ? args : (entry?.args ?? []),
-    };
-  } catch (error) {
-    if (error instanceof InvalidValue) throw new OptionError(`${manifestPath}: ${error.message}`);
-    throw error;
-  }
+  return { file, args: entry?.args ?? [] };
 }
 
 /** The nearest package wins, as in Node's search for `node_modules`. */

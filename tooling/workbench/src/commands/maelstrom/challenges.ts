@@ -72,7 +72,7 @@ Exit codes:
   0 every part met its limits and targets   1 a part failed
   2 a part was not judged, because the machine was too busy for it twice
   254 bad arguments, or Maelstrom or Java is missing   130, 143 interrupted`,
-  read: ({ operands, values }) => ({ ...selectParts(operands), ...values }),
+  read: ({ operands, values }) => ({ ids: selectParts(operands), ...values }),
   async run(options, context) {
     const { output, interruption, directory } = context;
     const parts = PARTS.filter(({ id }) => options.ids.includes(id));
@@ -88,7 +88,7 @@ Exit codes:
     }
     const jsonFile = prepareOutputFile("--json", options.json, directory);
     const summaryFile = prepareOutputFile("--summary", options.summary, directory);
-    const table = await findSolutions(parts.map(withoutVirtualTargets), "bin", options.isExplicit, context);
+    const table = await findSolutions(parts.map(withoutVirtualTargets), "bin", context);
     const solutions: MaelstromTask[] = [];
     for (const [part, choice] of table) {
       if (!("subject" in choice)) continue;

@@ -1,7 +1,6 @@
-/** Reads the bin and the per-challenge settings from a solution's package.json. */
+/** Reads a project's or a solution's package.json. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { InvalidValue } from "@gossip-glomers/engine";
 import { readSource } from "../files/source-tree.ts";
 
 /** The JavaScript and TypeScript nodes that `glomers new` writes. */
@@ -45,10 +44,7 @@ export function readTools(text: string): {
   };
 }
 
-/**
- * Whether a package.json contains solution settings or uses our npm scope. Checking the scope lets us
- * recognise a clone of this project, whatever its version.
- */
+/** Whether a package.json has a `glomers` field, or uses our npm scope, as in a clone of this project. */
 export function isSolutionManifest(text: string): boolean {
   const manifest = parseOrNull(text);
   const name = getField(manifest, "name");
@@ -88,47 +84,9 @@ function getUnscopedName(manifest: unknown): string {
   return typeof name === "string" ? name.replace(/^@[^/]*\//, "") : "";
 }
 
-/** Settings that a workspace package may use instead of `glomers.json` entries. */
-export interface PartSettings {
-  readonly args: readonly string[];
-  /** Why the package does not solve this challenge yet, or null if it does. */
-  readonly open: string | null;
-}
-
-/**
- * Reads the settings for one challenge from an entry such as:
- *
- *     "glomers": { "rows": { "3e": { "args": ["--profile", "frugal"] }, "3f": { "open": "too slow" } } }
- *
- * @throws {InvalidValue} if the entry is malformed or has an unknown key. Ignoring a misspelt key would
- *   silently run the challenge with the wrong arguments.
- */
-export function readPartSettings(manifest: unknown, id: string, knownIds: readonly string[]): PartSettings {
-  const config = getField(manifest, "glomers") ?? {};
-  assertKnownKeys(config, "glomers", ["rows"], "settings");
-  const parts = getField(config, "rows") ?? {};
-  assertKnownKeys(parts, "glomers.rows", knownIds, "parts of the challenges");
-  const settings = getField(parts, id) ?? {};
-  assertKnownKeys(settings, `glomers.rows.${id}`, ["args", "open"], "settings");
-  const args = getField(settings, "args") ?? [];
-  if (!Array.isArray(args) || !args.every((arg) => typeof arg === "string")) {
-    throw new InvalidValue(`"glomers.rows.${id}.args" must be a list of strings`);
-  }
-  const open = getField(settings, "open") ?? null;
-  if (open !== null && typeof open !== "string") {
-    throw new InvalidValue(`"glomers.rows.${id}.open" must be a string with the reason`);
-  }
-  return { args, open };
-}
-
-/** @param noun - what the keys are, in the plural, for the error message */
-function assertKnownKeys(value: unknown, path: string, knownKeys: readonly string[], noun: string): void {
-  if (!isObject(value) || Array.isArray(value)) throw new InvalidValue(`"${path}" must be an object`);
-  const unknownKey = Object.keys(value).find((key) => !knownKeys.includes(key));
-  if (unknownKey === undefined) return;
-  throw new InvalidValue(
-    `"${path}" must contain only ${noun} (${knownKeys.join(", ")}), not "${unknownKey}"`,
-  );
+/** Whether a package.json sets arguments under `glomers.rows`, which only `glomers.json` may do. */
+export function hasPartSettings(manifest: unknown): boolean {
+  return getField(getField(manifest, "glomers"), "rows") !== undefined;
 }
 
 function isObject(value: unknown): value is object {
