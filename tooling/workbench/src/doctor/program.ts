@@ -31,7 +31,7 @@ function examineTable(folder: Folder, directory: string): readonly Finding[] {
   const findings = listAssignments(table).map(({ program, parts: own }) => {
     const error = program.entry.build === undefined ? findPathError(program, directory) : null;
     if (error !== null) return failed("program", { what: error.message });
-    return ok("program", `for ${own.map(({ id }) => id).join(", ")}: ${describeProgram(program, true)}`);
+    return ok("program", `for ${own.map(({ id }) => id).join(", ")}: ${describeProgram(program)}`);
   });
   const unclear = listOpenQuestions(table).map(([part]) => part.id);
   if (unclear.length === 0) return findings;

@@ -41,14 +41,10 @@ export function describeEvidence(evidence: Evidence | null, source?: string): st
   }
 }
 
-/**
- * Explains why the program was chosen, and names any implicit build tool or interpreter. May be empty.
- *
- * @param isForJson - uses the older wording, so that the output of `doctor --json` stays stable
- */
-export function explainChoice(program: ChosenProgram, isForJson = false): string {
+/** Explains why the program was chosen, and names any implicit build tool or interpreter. May be empty. */
+export function explainChoice(program: ChosenProgram): string {
   const { origin, configLine, guess, entry, subject, build } = program;
-  const source = entry.kind === "module" && !isForJson ? entry.file : undefined;
+  const source = entry.kind === "module" ? entry.file : undefined;
   const notes: string[] = [];
   if (configLine !== undefined) notes.push(`${CONFIG_FILE}:${configLine}`);
   if (origin === "remembered") notes.push("remembered for this folder");
@@ -60,8 +56,8 @@ export function explainChoice(program: ChosenProgram, isForJson = false): string
   return notes.join("; ");
 }
 
-export function describeProgram(program: ChosenProgram, isForJson = false): string {
-  const explanation = explainChoice(program, isForJson);
+export function describeProgram(program: ChosenProgram): string {
+  const explanation = explainChoice(program);
   return formatSubject(program.entry) + (explanation === "" ? "" : `   (${explanation})`);
 }
 

@@ -54,10 +54,7 @@ function adviseOnMissingFile(file: string, directory: string): string | null {
   return adviseOnCargoBuild(file, directory) ?? adviseOnCommandLine(file, directory);
 }
 
-/**
- * Tells the user to run `cargo build` if `target/release/NAME` is missing. In older releases,
- * `glomers challenges` built that file, and CI jobs may still rely on it.
- */
+/** Tells the user to run `cargo build` if `target/release/NAME` is missing. */
 function adviseOnCargoBuild(file: string, directory: string): string | null {
   const profileFolder = dirname(resolve(directory, file));
   const profile = basename(profileFolder);

@@ -43,7 +43,7 @@ export function identifyProgram(program: string): { language: TemplateName | nul
   return { language: byExtension, folder: null };
 }
 
-const LIBRARY_IMPORT = /\bfrom\s*["'](@gossip-glomers\/protocol|glomers)(\/stdio)?["']/;
+const LIBRARY_IMPORT = /\bfrom\s*["']@gossip-glomers\/protocol(\/stdio)?["']/;
 
 function importsLibrary(program: string): boolean {
   if (!/\.m?[jt]s$/.test(program) || !existsSync(program)) return false;

@@ -9,8 +9,8 @@ import { TEMPLATES } from "../../../new/project.ts";
 import { readSource } from "../../files/source-tree.ts";
 
 /**
- * Matches the title that `glomers new` generates. Every release writes it in the README, and most node files
- * contain it too.
+ * Matches the title that `glomers new` generates. The README contains it, and so do most node
+ * files.
  */
 const TITLE = /A node for Maelstrom's workload `?([\w-]+)/;
 
