@@ -61,6 +61,24 @@ describe("the owner's command", () => {
     expect(choose("3c", { ...programs, ...files })).toBe("--module second");
   });
 
+  it("is trusted if the code has the request only as an enum variant", () => {
+    const files = {
+      "Cargo.toml": '[package]\nname = "node"',
+      "src/main.rs": `enum Request { Echo { echo: Value }, Broadcast { message: u64 } }\n"echo" ${NODE}`,
+      Makefile: `three:\n\tcargo build\n\t${RUN_3C} target/debug/node`,
+    };
+    expect(choose("3c", files)).toBe("--module src/main.rs");
+  });
+
+  it("is outdated if the code solves another challenge, and has the request only as a call or in a word", () => {
+    const files = {
+      "gossip/main.go": `${GO_NODE}\nfunc send(address string) { group.Add(1) }`,
+      "counter/main.go": 'package main\nfunc main() { reply("add_ok") }',
+      "README.md": "maelstrom test -w g-counter --bin ~/go/bin/gossip",
+    };
+    expect(choose("4", files)).toBe("--module counter");
+  });
+
   it("gives its arguments to the program", () => {
     expect(choose("3c", { "a.mjs": NODE, "run.sh": `${RUN_3C} a.mjs -- gossip` })).toBe(
       "--module a.mjs -- gossip",

@@ -6,7 +6,7 @@ import { basename, dirname, join, normalize } from "node:path";
 import { isWithin } from "../../files/project-files.ts";
 import { readSource, type SourceTree } from "../../files/source-tree.ts";
 import { type Candidate, listProjectFolders } from "./candidate.ts";
-import { NO_SIGNS } from "./code-signs.ts";
+import { hasWorkloadSigns, NO_SIGNS } from "./code-signs.ts";
 import type { OwnerCommand } from "./owner-commands.ts";
 
 export interface CommandTarget {
@@ -28,9 +28,7 @@ export function findCommandTargets(
 ): readonly CommandTarget[] {
   // Skip nodes that implement other workloads. A README often keeps an old command after the user has
   // overwritten the code that it tested.
-  const nodes = candidates.filter(
-    ({ isNode, workloads }) => isNode && mayHandle(workloads, command.workload),
-  );
+  const nodes = candidates.filter((candidate) => candidate.isNode && mayHandle(candidate, command.workload));
   const folder = dirname(command.file);
   const nearby = nodes.filter(({ entry }) => isWithin(entry, folder));
   const named = keepBestMatches(candidates, command.bin, ({ entry }) => [entry]).find(({ entry }) =>
@@ -74,12 +72,12 @@ function keepOne(candidates: readonly Candidate[]): readonly Candidate[] {
 }
 
 /**
- * Whether a program may handle `workload`, given the `workloads` detected in its code. Also returns true if
- * detection cannot tell: either `workload` is not from the challenges, or the code mentions no message types.
+ * Whether a program may handle `workload`, judging by its code. Also returns true if detection cannot tell:
+ * either `workload` is not from the challenges, or the code mentions no message types.
  */
-function mayHandle(workloads: readonly string[], workload: string): boolean {
-  const isRecognised = /^(echo|unique-ids|broadcast|g-counter|kafka|txn-rw-register)$/.test(workload);
-  return !isRecognised || workloads.length === 0 || workloads.includes(workload);
+function mayHandle({ workloads, declaredWorkloads }: Candidate, workload: string): boolean {
+  if (!hasWorkloadSigns(workload) || workloads.length === 0) return true;
+  return workloads.includes(workload) || declaredWorkloads.includes(workload);
 }
 
 /**
