@@ -111,9 +111,9 @@ describe("--changed", () => {
     expect((await glomers(folder, "challenges", "1", "--list")).out).toContain(describeStatus("passed"));
   });
 
-  it("does not rely on a pass of an older release, which is still listed", async () => {
+  it("does not rely on a pass without a digest, which is listed as changed", async () => {
     const folder = createRepository({ 1: MODULE }, { "store/passed.json": '{"../echo.mjs":["1"]}' });
-    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain(describeStatus("passed"));
+    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain(describeStatus("changed"));
     expect(await runChanged(folder)).toBe("passed");
   });
 

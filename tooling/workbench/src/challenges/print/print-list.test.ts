@@ -47,7 +47,7 @@ it("a pass of another program is listed with its folder", async () => {
   });
   const { out } = await glomers(folder, "challenges", "1", "--list");
   expect(out).toContain("echo: not run yet");
-  expect(out).toMatch(/^In the folders below:\nPart +Status +Folder\n1 +passed +echo$/m);
+  expect(out).toMatch(/^In the folders below:\nPart +Status +Folder\n1 +changed +echo$/m);
 });
 
 it("a learner is led to the first challenge that has no node", async () => {
