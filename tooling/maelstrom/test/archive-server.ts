@@ -1,11 +1,20 @@
 /** A loopback HTTP server with a scripted response for each request. */
-import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from "node:http";
+import {
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type Server,
+  type ServerResponse,
+} from "node:http";
 import type { AddressInfo } from "node:net";
 
 export type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
 export interface ArchiveServer {
   readonly url: string;
+  /** As in `127.0.0.1:40000`. */
+  readonly host: string;
+  readonly server: Server;
   /** The requests received, in order. */
   readonly requests: { readonly url: string; readonly headers: IncomingHttpHeaders }[];
   close(): Promise<void>;
@@ -24,6 +33,8 @@ export async function archiveServer(...handlers: readonly Handler[]): Promise<Ar
   const { port } = server.address() as AddressInfo;
   return {
     url: `http://127.0.0.1:${port}/maelstrom.tar.bz2`,
+    host: `127.0.0.1:${port}`,
+    server,
     requests,
     close: () =>
       new Promise((resolve) => {
@@ -33,22 +44,9 @@ export async function archiveServer(...handlers: readonly Handler[]): Promise<Ar
   };
 }
 
-/** Serves the archive, honouring `Range`. */
 export function send(archive: Uint8Array): Handler {
-  return (request, response) => {
-    const { range } = request.headers;
-    const start = Number(/^bytes=(\d+)-$/.exec(range ?? "")?.[1] ?? Number.NaN);
-    if (Number.isNaN(start)) {
-      response.writeHead(200, { "content-length": archive.length });
-      response.end(archive);
-    } else if (start >= archive.length) {
-      response.writeHead(416, { "content-range": `bytes */${archive.length}` }).end();
-    } else {
-      const rest = archive.subarray(start);
-      const contentRange = `bytes ${start}-${archive.length - 1}/${archive.length}`;
-      response.writeHead(206, { "content-range": contentRange, "content-length": rest.length });
-      response.end(rest);
-    }
+  return (_, response) => {
+    response.writeHead(200, { "content-length": archive.length }).end(archive);
   };
 }
 

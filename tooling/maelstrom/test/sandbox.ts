@@ -51,6 +51,7 @@ export async function createSandbox(): Promise<Sandbox> {
     signal: new AbortController().signal,
     observer: { note: (text) => notes.push(text), progress: (step) => progress.push(step) },
     pause: async () => {},
+    retryDelayMs: 1,
   };
   return {
     sample,

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -10,21 +10,17 @@ import {
   sendAndDrop,
   sendStatus,
 } from "../../test/archive-server.ts";
-import { download } from "./download.ts";
+import { type DownloadContext, download } from "./download.ts";
 
 const archive = Buffer.from(Array.from({ length: 200_000 }, (_, i) => (i * i) % 251));
 
 let folder: string;
 let part: string;
 let servers: ArchiveServer[];
-let notes: string[];
-let pauses: number[];
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "glomers-download-"));
   part = join(folder, "archive");
   servers = [];
-  notes = [];
-  pauses = [];
 });
 afterEach(async () => {
   for (const server of servers) await server.close();
@@ -37,14 +33,13 @@ async function serve(...handlers: readonly Handler[]): Promise<ArchiveServer> {
   return server;
 }
 
-function fetchFrom(url: string, idleTimeoutMs = 30_000): Promise<void> {
+function fetchFrom(url: string, overrides: Partial<DownloadContext> = {}): Promise<void> {
   return download(new URL(url), part, {
-    observer: { note: (text) => notes.push(text), progress: () => {} },
+    env: {},
+    observer: { note: () => {}, progress: () => {} },
     signal: new AbortController().signal,
-    idleTimeoutMs,
-    pause: async (ms) => {
-      pauses.push(ms);
-    },
+    retryDelayMs: 1,
+    ...overrides,
   });
 }
 
@@ -52,166 +47,77 @@ function expectComplete(): void {
   expect(readFileSync(part).equals(archive)).toBe(true);
 }
 
-it("ignores the Location header of a response that is not a redirect", async () => {
-  const server = await serve((_, response) => response.writeHead(200, { location: "/other" }).end(archive));
-  await fetchFrom(server.url);
-  expectComplete();
-  expect(server.requests).toHaveLength(1);
+/** Starts a proxy that answers every request for a tunnel with `reply`, and closes the connection. */
+async function serveRefusingProxy(reply: string): Promise<ArchiveServer> {
+  const proxy = await serve();
+  proxy.server.on("connect", ({ url = "", headers }, socket) => {
+    proxy.requests.push({ url, headers });
+    socket.on("error", () => {}).end(reply);
+  });
+  return proxy;
+}
+
+async function findClosedHost(): Promise<string> {
+  const server = await archiveServer();
+  await server.close();
+  return server.host;
+}
+
+describe("a download", () => {
+  it("follows redirects", async () => {
+    const target = await serve(send(archive));
+    const site = await serve(sendStatus(302, { location: target.url }));
+    await fetchFrom(site.url);
+    expectComplete();
+  });
+
+  it("retries a busy server", async () => {
+    await fetchFrom((await serve(sendStatus(503), sendStatus(429), send(archive))).url);
+    expectComplete();
+  });
+
+  it("sends the URL's credentials only to its own host, and shows them in no error", async () => {
+    const target = await serve(sendStatus(404));
+    const site = await serve(sendStatus(302, { location: target.url }));
+    await expect(fetchFrom(site.url.replace("//", "//ada:p%40ss@"))).rejects.toThrow(
+      `install: ${site.url} cannot be fetched`,
+    );
+    expect(site.requests[0]?.headers.authorization).toBe(`Basic ${btoa("ada:p@ss")}`);
+    expect(target.requests[0]?.headers.authorization).toBeUndefined();
+  });
+
+  it("throws the system's error if the file cannot be written", async () => {
+    part = join(folder, "missing", "archive");
+    await expect(fetchFrom((await serve(send(archive))).url)).rejects.toMatchObject({ code: "ENOENT" });
+  });
 });
 
-describe("a dropped download", () => {
-  it("is retried if the connection fails in another way than by a reset", async () => {
-    const sendMalformedChunk: Handler = ({ socket }) => {
-      const head = "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n";
-      socket.write(`${head}not a chunk size\r\n`);
-    };
-    const server = await serve(sendMalformedChunk, send(archive));
-    await fetchFrom(server.url);
-    expectComplete();
-  });
-
-  it("resumes with a range request", async () => {
-    const server = await serve(sendAndDrop(archive, 70_000), send(archive));
-    await fetchFrom(server.url);
-    expectComplete();
-    expect(server.requests[1]?.headers).toMatchObject({ range: "bytes=70000-" });
-    expect(notes).toEqual([`${server.url}: the connection broke off; trying again in 0.5 s, from 0.1 MB on`]);
-  });
-
-  it.each<[what: string, handlers: readonly Handler[]]>([
-    ["does not support ranges", [sendAndDrop(archive, 70_000), sendAndDrop(archive, 60_000)]],
+describe("an error names the host behind a redirect that", () => {
+  it.each<[what: string, handler: Handler, problem: string, requestCount: number]>([
+    ["refuses", sendStatus(403), "HOST answered 403; ", 1],
+    ["stays busy", sendStatus(503), "HOST answered 503; ", 4],
+    ["redirects to no URL", sendStatus(302, { location: "http://[bad" }), "HOST redirects to an address", 1],
     [
-      "sends the wrong range",
-      [
-        sendAndDrop(archive, 70_000),
-        (_, response) =>
-          response.writeHead(206, { "content-range": "bytes 5-199999/200000" }).end(archive.subarray(5)),
-      ],
+      "redirects forever",
+      sendStatus(302, { location: "/" }),
+      "the request to HOST failed (redirect count",
+      20,
     ],
-  ])("fails if it makes no progress because the server %s", async (_, handlers) => {
-    const server = await serve(...Array.from({ length: 10 }, () => handlers).flat());
-    await expect(fetchFrom(server.url)).rejects.toThrow(/^install: .* cannot be fetched: /);
-    expect(server.requests.length).toBeLessThan(8);
-  });
-
-  it("restarts if the server does not support ranges", async () => {
-    const server = await serve(sendAndDrop(archive, 70_000), (_, response) => response.end(archive));
-    await fetchFrom(server.url);
-    expectComplete();
-  });
-
-  it("restarts if the server sends the wrong range", async () => {
-    const wrong: Handler = (_, response) => {
-      response
-        .writeHead(206, { "content-range": `bytes 0-9/${archive.length}` })
-        .end(archive.subarray(0, 10));
-    };
-    const server = await serve(sendAndDrop(archive, 70_000), wrong, send(archive));
-    await fetchFrom(server.url);
-    expectComplete();
-    expect(server.requests[2]?.headers.range).toBeUndefined();
-  });
-
-  it("is retried as long as it makes progress, and resumed by the next call", async () => {
-    const drops = Array.from(
-      { length: 10 },
-      (_, i): Handler =>
-        (_request, response) => {
-          const start = i * 10_000;
-          const status = start === 0 ? 200 : 206;
-          const contentRange = `bytes ${start}-${archive.length - 1}/${archive.length}`;
-          const length = { "content-length": archive.length - start };
-          response.writeHead(status, start === 0 ? length : { ...length, "content-range": contentRange });
-          response.write(archive.subarray(start, start + 10_000), () => response.destroy());
-        },
+    ["hangs up", sendAndDrop(archive, 70_000), "the connection to HOST broke off", 1],
+  ])("%s", async (_, handler, problem, requestCount) => {
+    const target = await serve(handler);
+    const site = await serve(sendStatus(302, { location: `${target.url}?signature=secret` }));
+    await expect(fetchFrom(site.url)).rejects.toThrow(
+      `install: ${site.url} cannot be fetched: ${problem.replace("HOST", target.host)}`,
     );
-    const server = await serve(...drops, sendStatus(404), send(archive));
-    await expect(fetchFrom(server.url)).rejects.toThrow(/404/);
-    await fetchFrom(server.url);
-    expectComplete();
-    expect(pauses).toEqual(Array.from({ length: 10 }, () => 500));
-  });
-});
-
-describe("an existing partial file", () => {
-  it("is not downloaded again if it is complete", async () => {
-    writeFileSync(part, archive);
-    const server = await serve(send(archive));
-    await fetchFrom(server.url);
-    expectComplete();
-    expect(server.requests).toHaveLength(1);
+    expect(target.requests).toHaveLength(requestCount);
   });
 
-  it("is downloaded again if it is longer than the archive", async () => {
-    writeFileSync(part, Buffer.concat([archive, archive]));
-    const server = await serve(send(archive));
-    await fetchFrom(server.url);
-    expectComplete();
-  });
-});
-
-describe("download", () => {
-  it("retries a busy server with exponential backoff, and honours Retry-After", async () => {
-    const server = await serve(
-      sendStatus(503),
-      sendStatus(502),
-      sendStatus(429, { "retry-after": "7" }),
-      send(archive),
-    );
-    await fetchFrom(server.url);
-    expectComplete();
-    expect(pauses).toEqual([500, 1000, 7000]);
-  });
-
-  it("gives up after four attempts", async () => {
-    const server = await serve(sendStatus(503));
-    await expect(fetchFrom(server.url)).rejects.toThrow(
-      /cannot be fetched: the server answered 503 \(4 tries\)/,
-    );
-    expect(pauses).toEqual([500, 1000, 2000]);
-  });
-
-  it.each([401, 403, 404, 410])("does not retry after status %i", async (status) => {
-    const server = await serve(sendStatus(status));
-    await expect(fetchFrom(server.url)).rejects.toThrow(
-      new RegExp(`^install: .* answered ${status}.*--from$`),
-    );
-    expect(server.requests).toHaveLength(1);
-  });
-
-  it("times out and retries if the server stalls before or after the headers", async () => {
-    const stall: Handler = (_, response) => {
-      response.writeHead(200, { "content-length": archive.length });
-      response.write(archive.subarray(0, 70_000));
-    };
-    const server = await serve(() => {}, stall, send(archive));
-    await fetchFrom(server.url, 400);
-    expectComplete();
-    expect(notes).toContain(`${server.url}: no response for 0.4 s; trying again in 0.5 s`);
-    expect(notes).toContain(`${server.url}: no response for 0.4 s; trying again in 0.5 s, from 0.1 MB on`);
-  });
-
-  it("follows redirects and keeps the range", async () => {
-    const target = await serve(sendAndDrop(archive, 70_000), send(archive));
-    const server = await serve(sendStatus(302, { location: target.url }));
-    await fetchFrom(server.url);
-    expectComplete();
-    expect(target.requests[1]?.headers).toMatchObject({ range: "bytes=70000-" });
-  });
-
-  it("stops in a redirect loop", async () => {
-    const server = await serve(sendStatus(302, { location: "/again" }));
-    await expect(fetchFrom(server.url)).rejects.toThrow(
-      /redirects more than 10 times; choose another source/,
-    );
-    expect(server.requests).toHaveLength(11);
-  });
-
-  it("lists the offline alternatives if the server is unreachable", async () => {
-    const { port } = await closedPort();
-    const url = `http://127.0.0.1:${port}/maelstrom.tar.bz2`;
-    await expect(fetchFrom(url)).rejects.toThrow(
-      `install: ${url} cannot be fetched: connect ECONNREFUSED 127.0.0.1:${port} (4 tries).
+  it("is unreachable, and lists the offline alternatives", async () => {
+    const host = await findClosedHost();
+    const site = await serve(sendStatus(302, { location: `http://${host}/` }));
+    await expect(fetchFrom(site.url)).rejects.toThrow(
+      `install: ${site.url} cannot be fetched: the request to ${host} failed (connect ECONNREFUSED ${host}).
 Behind a proxy, set HTTPS_PROXY. Without a network, you have three options:
   glomers maelstrom install --from FILE    the archive maelstrom.tar.bz2, downloaded elsewhere
   GLOMERS_MAELSTROM_MIRROR=URL             a mirror of https://github.com/jepsen-io/maelstrom/releases/download
@@ -220,10 +126,73 @@ Behind a proxy, set HTTPS_PROXY. Without a network, you have three options:
   });
 });
 
-/** Returns a port that was free a moment ago. */
-async function closedPort(): Promise<{ port: number }> {
-  const server = await archiveServer();
-  const port = Number(new URL(server.url).port);
-  await server.close();
-  return { port };
-}
+const stall: Handler = (_, response) => {
+  response.writeHead(200, { "content-length": archive.length }).write(archive.subarray(0, 70_000));
+};
+
+it.each([
+  ["before", () => {}],
+  ["after", stall],
+])("an error names the host that stalls %s the headers", async (_, handler) => {
+  const site = await serve(handler);
+  await expect(fetchFrom(site.url, { idleTimeoutMs: 300 })).rejects.toThrow(
+    `${site.host} sent nothing for 0.3 s.`,
+  );
+});
+
+describe("a proxy", () => {
+  it.each(["HTTP_PROXY", "http_proxy", "ALL_PROXY"])("in %s forwards plain HTTP", async (name) => {
+    const site = await serve(sendStatus(403));
+    const proxy = await serve(send(archive));
+    await fetchFrom(site.url, { env: { [name]: proxy.host, HTTPS_PROXY: "socks5://127.0.0.1:1" } });
+    expectComplete();
+    expect(proxy.requests.map(({ url }) => url)).toEqual([site.url]);
+  });
+
+  it("is bypassed for the hosts in NO_PROXY", async () => {
+    const site = await serve(send(archive));
+    const proxy = await serve(sendStatus(403));
+    await fetchFrom(site.url, { env: { HTTP_PROXY: `http://${proxy.host}`, NO_PROXY: "other,127.0.0.1" } });
+    expectComplete();
+  });
+
+  it.each([
+    ["HTTPS_PROXY", 403, "allow that host"],
+    ["ALL_PROXY", 407, "add the proxy's name and password"],
+  ])("in %s that answers %i is named, with the host that it refused", async (name, status, advice) => {
+    const host = await findClosedHost();
+    const site = await serve(sendStatus(302, { location: `https://${host}/` }));
+    const proxy = await serveRefusingProxy(`HTTP/1.1 ${status} No\r\ncontent-length: 0\r\n\r\n`);
+    const env = { [name]: `http://ada:secret@${proxy.host}`, NO_PROXY: site.host };
+    await expect(fetchFrom(site.url, { env })).rejects.toThrow(
+      `cannot be fetched: the proxy ${proxy.host} answered ${status} when asked for ${host}; ${advice}`,
+    );
+    expect(proxy.requests).toMatchObject([
+      { url: host, headers: { "proxy-authorization": `Basic ${btoa("ada:secret")}` } },
+    ]);
+  });
+
+  it("that asks for a password is named for plain HTTP too", async () => {
+    const host = await findClosedHost();
+    const proxy = await serve(sendStatus(407));
+    await expect(fetchFrom(`http://${host}/`, { env: { HTTP_PROXY: proxy.host } })).rejects.toThrow(
+      `the proxy ${proxy.host} answered 407 when asked for ${host}`,
+    );
+  });
+
+  it("that hangs up is named, and is not asked over and over", async () => {
+    const host = await findClosedHost();
+    const proxy = await serveRefusingProxy("");
+    await expect(fetchFrom(`https://${host}/`, { env: { HTTPS_PROXY: proxy.host } })).rejects.toThrow(
+      `the proxy ${proxy.host} closed the connection when asked for ${host}`,
+    );
+    expect(proxy.requests.length).toBeLessThan(3);
+  });
+
+  it("that is not an HTTP proxy is rejected by the variable's name", async () => {
+    const site = await serve(send(archive));
+    await expect(fetchFrom(site.url, { env: { ALL_PROXY: "socks5://127.0.0.1:1" } })).rejects.toThrow(
+      `install: ALL_PROXY, the proxy for ${site.host}, does not have the form http://HOST:PORT`,
+    );
+  });
+});

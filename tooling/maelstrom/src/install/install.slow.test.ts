@@ -12,7 +12,7 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type ArchiveEntry, launcherText, releaseEntries, sha256 } from "../../test/archive.ts";
-import { send, sendAndDrop, sendStatus } from "../../test/archive-server.ts";
+import { send } from "../../test/archive-server.ts";
 import { createSandbox, type Sandbox } from "../../test/sandbox.ts";
 import { InstallError } from "./install-error.ts";
 
@@ -183,22 +183,8 @@ describe("an archive with the wrong checksum", () => {
         `${"0".repeat(64)}. Nothing was unpacked; download it again, or choose another source with --from`,
     );
     expect(sandbox.progress.some(({ step }) => step === "unpacking")).toBe(false);
-    expect(sandbox.cached()).toEqual([".download"]);
+    expect(sandbox.cached()).toEqual([]);
     expect(server.requests).toHaveLength(1);
-  });
-
-  it("is downloaded again from the start if it was resumed", async () => {
-    const other = Buffer.from(sandbox.sample.archive).fill(0, 0, 100);
-    // The file changes between the two requests. Only the checksum reveals that its parts do not match.
-    const server = await sandbox.serve(
-      sendAndDrop(other, 60_000),
-      sendStatus(404),
-      send(sandbox.sample.archive),
-    );
-    await expect(sandbox.install({ from: server.url })).rejects.toThrow(/answered 404/);
-    expect((await sandbox.install({ from: server.url })).kind).toBe("installed");
-    expect(sandbox.notes.at(-1)).toBe("The partial download does not match; starting again.");
-    expect(server.requests.at(-1)?.headers.range).toBeUndefined();
   });
 });
 
@@ -206,12 +192,15 @@ describe("a malformed archive", () => {
   const good = releaseEntries(Buffer.from("jar"));
 
   it.each<[what: string, entries: readonly ArchiveEntry[]]>([
-    ["a path that escapes", [...good, { name: "maelstrom/../../../outside", content: "x" }]],
-    ["a symbolic link that escapes", [{ name: "maelstrom", type: "symlink", linkname: "../.." }, ...good]],
-    ["a hard link that escapes", [...good, { name: "maelstrom/x", type: "link", linkname: "../../outside" }]],
+    ["a path that escapes", [...good, { name: "maelstrom/../../../../outside", content: "x" }]],
+    ["a symbolic link that escapes", [{ name: "maelstrom", type: "symlink", linkname: "../../.." }, ...good]],
+    [
+      "a hard link that escapes",
+      [...good, { name: "maelstrom/x", type: "link", linkname: "../../../outside" }],
+    ],
   ])("with %s writes nothing outside the installation", async (_, entries) => {
     const { from, release } = await sandbox.archiveFile(entries);
-    // The archive is unpacked in <cache>/.unpacking-*, so every escape leads to the parent of the cache.
+    // The archive is unpacked in <cache>/.staging-*/unpacked, so every escape leads to the parent of the cache.
     const parent = dirname(sandbox.cache);
     const outside = join(parent, "outside");
     mkdirSync(parent, { recursive: true });
@@ -221,7 +210,7 @@ describe("a malformed archive", () => {
     expect(readdirSync(parent).sort()).toEqual(["maelstrom", "outside"]);
     expect(readFileSync(outside, "utf8")).toBe("untouched");
     expect(statSync(outside).nlink).toBe(1);
-    expect(sandbox.cached().filter((name) => !["9.9.9", ".download"].includes(name))).toEqual([]);
+    expect(sandbox.cached().filter((name) => name !== "9.9.9")).toEqual([]);
     expect(readdirSync(sandbox.home).sort()).toEqual([".cache", "archive.tar.bz2"]);
   });
 
@@ -236,7 +225,7 @@ describe("a malformed archive", () => {
   ])("with %s installs nothing", async (_, entries, message) => {
     const { from, release } = await sandbox.archiveFile(entries);
     await expect(sandbox.install({ from, release })).rejects.toThrow(message);
-    expect(sandbox.cached()).toEqual([".download"]);
+    expect(sandbox.cached()).toEqual([]);
   });
 
   it("that is not bzip2 installs nothing", async () => {
@@ -244,7 +233,7 @@ describe("a malformed archive", () => {
     writeFileSync(from, "<html>");
     const release = { version: "9.9.9", sha256: sha256(Buffer.from("<html>")), files: null };
     await expect(sandbox.install({ from, release })).rejects.toThrow(/it is broken: No magic number found/);
-    expect(sandbox.cached()).toEqual([".download"]);
+    expect(sandbox.cached()).toEqual([]);
   });
 });
 
@@ -263,14 +252,13 @@ describe("an interrupted installation", () => {
       },
     };
     await expect(sandbox.install({ from: server.url }, context)).rejects.toThrow("Ctrl-C");
-    expect(sandbox.cached()).toEqual([".download"]);
+    expect(sandbox.cached()).toEqual([]);
     expect((await sandbox.install({ from: server.url })).kind).toBe("installed");
     expect(sandbox.cached()).toEqual(["9.9.9"]);
   });
 
   it("has its staging folders removed by the next one", async () => {
-    mkdirSync(join(sandbox.cache, ".unpacking-abc", "maelstrom"), { recursive: true });
-    mkdirSync(join(sandbox.cache, ".replaced-abc", "old"), { recursive: true });
+    mkdirSync(join(sandbox.cache, ".staging-abc", "maelstrom"), { recursive: true });
     const server = await sandbox.serve(send(sandbox.sample.archive));
     await sandbox.install({ from: server.url });
     expect(sandbox.cached()).toEqual(["9.9.9"]);

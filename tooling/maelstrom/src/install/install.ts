@@ -1,20 +1,20 @@
 /**
  * Installs a release of Maelstrom into the user's cache, unless it is already there.
  *
- * The archive is downloaded to `<cache>/.download`, where a later attempt can resume it, and is not opened
- * until its checksum matches. It is unpacked into a staging folder, verified, and moved to
- * `<cache>/<version>` with an atomic rename, so an installation is never partial. Only the holder of the lock
- * touches names that start with a dot, and it removes any that a killed process left behind.
+ * The archive is downloaded to a staging folder, and is not opened until its checksum matches. It is unpacked
+ * there, verified, and moved to `<cache>/<version>` with an atomic rename, so an installation is never partial.
+ * Only the holder of the lock touches names that start with a dot, and it removes any that a killed process
+ * left behind.
  */
-import { createReadStream, existsSync, rmSync } from "node:fs";
-import { copyFile, mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
+import { createReadStream, existsSync } from "node:fs";
+import { copyFile, mkdtemp, readdir, rename, rm, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
 import { extract } from "tar-fs";
 import unbzip2 from "unbzip2-stream";
 import { type Release, releaseUrl } from "../release.ts";
-import { type DownloadContext, download, fileSize, mirrorVariable, redactUrl } from "./download.ts";
+import { type DownloadContext, download, mirrorVariable, redactUrl } from "./download.ts";
 import { errorCode, errorMessage, InstallError } from "./install-error.ts";
 import { finishInstallation, hashFile, verifyInstallation } from "./installed.ts";
 import {
@@ -25,7 +25,7 @@ import {
   installationVariable,
   locateMaelstrom,
 } from "./locate.ts";
-import { STALE_LOCK_MS, withLock } from "./lock.ts";
+import { LOCK_NAME, type LockOptions, STALE_LOCK_MS, withLock } from "./lock.ts";
 
 export interface InstallRequest {
   readonly release: Release;
@@ -35,7 +35,7 @@ export interface InstallRequest {
   readonly force: boolean;
 }
 
-export interface InstallContext extends HostEnvironment, DownloadContext {}
+export interface InstallContext extends HostEnvironment, DownloadContext, Pick<LockOptions, "pause"> {}
 
 export interface InstallOutcome {
   /**
@@ -71,17 +71,21 @@ export async function installMaelstrom(
     const existing = await findIntact(cache, release);
     if (existing !== null && !force) return { kind: "present", installation: existing };
     const outcome = await withLock(cache, locking, async (lockSignal): Promise<InstallOutcome> => {
-      // Remove the staging folders of processes that were killed while unpacking.
+      // Remove the staging folders of processes that were killed.
       for (const name of await readdir(cache))
-        if (/^\.(unpacking|replaced)-/.test(name)) await rm(join(cache, name), { recursive: true });
+        if (name.startsWith(".") && name !== LOCK_NAME) await rm(join(cache, name), { recursive: true });
       // The previous holder of the lock may have installed it in the meantime.
       const concurrent = await findIntact(cache, release, (problem) => observer.note(problem));
       if (concurrent !== null && !force) return { kind: "present", installation: concurrent };
       const locked = { ...context, signal: lockSignal };
-      const archive = join(cache, ".download", `${release.sha256}.part`);
-      await fetchAndVerify(source, archive, release, locked);
-      await unpackInto(join(cache, release.version), archive, release, locked, source);
-      await rm(join(cache, ".download"), { recursive: true });
+      const staging = await mkdtemp(join(cache, ".staging-"));
+      try {
+        const archive = join(staging, "maelstrom.tar.bz2");
+        await fetchAndVerify(source, archive, release, locked);
+        await unpackInto(join(cache, release.version), archive, release, locked, source);
+      } finally {
+        await rm(staging, { recursive: true, force: true });
+      }
       const installation = await findIntact(cache, release);
       if (installation !== null) return { kind: "installed", installation };
       throw new InstallError(`${join(cache, release.version)} has been removed; run the command again`);
@@ -139,29 +143,17 @@ async function fetchAndVerify(
   context: DownloadContext,
 ): Promise<void> {
   const { observer, signal } = context;
-  await mkdir(join(archive, ".."), { recursive: true });
-  const fetchAndHash = async (): Promise<string> => {
-    if (typeof source !== "string") await download(source, archive, context);
-    else
-      await copyFile(source, archive).catch((error: unknown) => {
-        throw new InstallError(
-          `${source} cannot be read: ${errorMessage(error)}; pass the archive maelstrom.tar.bz2 with --from`,
-        );
-      });
-    signal.throwIfAborted();
-    observer.progress({ step: "checking", done: 0, total: null });
-    return hashFile(archive, signal);
-  };
-  const bytesKept = fileSize(archive);
-  let actualSha256 = await fetchAndHash();
-  if (actualSha256 !== sha256 && bytesKept > 0 && typeof source !== "string") {
-    // The resumed part may be from another archive, or have been corrupted by a power failure.
-    observer.note("The partial download does not match; starting again.");
-    await rm(archive);
-    actualSha256 = await fetchAndHash();
-  }
+  if (typeof source !== "string") await download(source, archive, context);
+  else
+    await copyFile(source, archive).catch((error: unknown) => {
+      throw new InstallError(
+        `${source} cannot be read: ${errorMessage(error)}; pass the archive maelstrom.tar.bz2 with --from`,
+      );
+    });
+  signal.throwIfAborted();
+  observer.progress({ step: "checking", done: 0, total: null });
+  const actualSha256 = await hashFile(archive, signal);
   if (actualSha256 === sha256) return;
-  await rm(archive);
   throw new InstallError(
     `${describeSource(source)} is not the archive of Maelstrom ${version}: its SHA-256 is ${actualSha256} and must be ` +
       `${sha256}. Nothing was unpacked; download it again, or choose another source with --from`,
@@ -176,34 +168,28 @@ async function unpackInto(
   { observer, signal }: DownloadContext,
   source: Source,
 ): Promise<void> {
-  const staging = await mkdtemp(join(target, "..", ".unpacking-"));
-  const reject = async (problem: string): Promise<never> => {
-    await rm(archive);
-    throw new InstallError(
+  const staging = join(archive, "..", "unpacked");
+  const createError = (problem: string): InstallError =>
+    new InstallError(
       `${describeSource(source)} does not contain a usable Maelstrom: ${problem}. ` +
         "Nothing was installed; choose another source with --from",
     );
-  };
-  try {
-    const packed = createReadStream(archive);
-    const total = fileSize(archive);
-    packed.on("data", () => observer.progress({ step: "unpacking", done: packed.bytesRead, total }));
-    const files = extract(staging, { dmode: 0o755, fmode: 0o644 });
-    await pipeline(packed, unbzip2(), files, { signal }).catch((error: unknown) => {
-      // System errors have a code. Errors of the bzip2 and tar decoders, which mean corrupt data, do not.
-      if (signal.aborted || errorCode(error) !== "") throw error;
-      return reject(`it is broken: ${errorMessage(error)}`);
-    });
-    // The archive has a single top-level folder.
-    const unpacked = join(staging, "maelstrom");
-    const problem = await finishInstallation(unpacked, release, signal);
-    if (problem !== null) await reject(problem);
-    // `rename` cannot replace a folder that is not empty.
-    if (existsSync(target)) await rename(target, join(staging, "replaced"));
-    await rename(unpacked, target);
-  } finally {
-    await rm(staging, { recursive: true, force: true });
-  }
+  const { size: total } = await stat(archive);
+  const packed = createReadStream(archive);
+  packed.on("data", () => observer.progress({ step: "unpacking", done: packed.bytesRead, total }));
+  const files = extract(staging, { dmode: 0o755, fmode: 0o644 });
+  await pipeline(packed, unbzip2(), files, { signal }).catch((error: unknown) => {
+    // System errors have a code. Errors of the bzip2 and tar decoders, which mean corrupt data, do not.
+    if (signal.aborted || errorCode(error) !== "") throw error;
+    throw createError(`it is broken: ${errorMessage(error)}`);
+  });
+  // The archive has a single top-level folder.
+  const unpacked = join(staging, "maelstrom");
+  const problem = await finishInstallation(unpacked, release, signal);
+  if (problem !== null) throw createError(problem);
+  // `rename` cannot replace a folder that is not empty.
+  if (existsSync(target)) await rename(target, join(archive, "..", "replaced"));
+  await rename(unpacked, target);
 }
 
 /** Returns the release's installation if it exists and is intact. */
@@ -223,8 +209,6 @@ async function findIntact(
 
 function diskError(error: unknown, folder: string): InstallError {
   const isFull = ["ENOSPC", "EDQUOT"].includes(errorCode(error));
-  // On a full disk, freeing the space matters more than resuming the download.
-  if (isFull) rmSync(join(folder, ".download"), { recursive: true, force: true });
   const advice = isFull
     ? "about 150 MB are needed while installing and half of that afterwards: free some"
     : "make it writable for you";

@@ -11,6 +11,7 @@ import { errorCode, InstallError } from "./install-error.ts";
 
 /** Decoding one bzip2 block can delay the heartbeat by half a second. This timeout is far longer. */
 export const STALE_LOCK_MS = 20_000;
+export const LOCK_NAME = ".lock";
 const HEARTBEAT_INTERVAL_MS = 4_000;
 const POLL_INTERVAL_MS = 250;
 
@@ -35,7 +36,7 @@ export async function withLock<T>(
   await mkdir(folder, { recursive: true });
   const lost = new AbortController();
   const options = {
-    lockfilePath: join(folder, ".lock"),
+    lockfilePath: join(folder, LOCK_NAME),
     stale: STALE_LOCK_MS,
     update: HEARTBEAT_INTERVAL_MS,
     // For example, another process took the lock over while this one was suspended.

@@ -113,32 +113,25 @@ describe("glomers maelstrom install", () => {
   it.each([
     ["SIGINT", 130],
     ["SIGTERM", 143],
-  ] as const)(
-    "installs nothing if interrupted by %s, and resumes the download the next time",
-    async (signal, code) => {
-      const ranges: (string | undefined)[] = [];
-      const { address, running } = await startStalledInstall(ranges);
-      running.kill(signal);
-      const finished = await running.finished;
-      expect(finished.code).toBe(code);
-      expect(finished.err).toMatch(toPattern(describeInterruption(ANY_TEXT)));
-      expect(finished.err).toContain(signal);
-      expect(cached()).toEqual([".download"]);
-      expectInstalled(await install(address));
-      expect(ranges).toEqual([undefined, `bytes=${half}-`]);
-    },
-  );
+  ] as const)("installs nothing if interrupted by %s, and succeeds the next time", async (signal, code) => {
+    const { address, running } = await startStalledInstall();
+    running.kill(signal);
+    const finished = await running.finished;
+    expect(finished.code).toBe(code);
+    expect(finished.err).toMatch(toPattern(describeInterruption(ANY_TEXT)));
+    expect(finished.err).toContain(signal);
+    expect(cached()).toEqual([]);
+    expectInstalled(await install(address));
+  });
 
   it("installs nothing if killed, and takes over the stale lock the next time", async () => {
-    const ranges: (string | undefined)[] = [];
-    const { address, running } = await startStalledInstall(ranges);
+    const { address, running } = await startStalledInstall();
     running.kill("SIGKILL");
     await running.finished;
-    expect(cached()).toEqual([".download", ".lock"]);
+    expect(cached()).toEqual([".lock", expect.stringMatching(/^\.staging-/)]);
     // Backdate the lock, which would otherwise take twenty seconds to become stale.
     utimesSync(join(cache(), ".lock"), 0, 0);
     expectInstalled(await install(address));
-    expect(ranges).toEqual([undefined, `bytes=${half}-`]);
   });
 
   it("uses the proxy", async () => {
@@ -158,7 +151,7 @@ describe("glomers maelstrom install", () => {
     await new Promise((resolve) => server?.close(resolve));
     const { code, err } = await install(address);
     expect(code).toBe(1);
-    expect(err).toMatch(/^install: .* ECONNREFUSED .*\b4\b/m);
+    expect(err).toMatch(/^install: .* ECONNREFUSED /m);
     for (const alternative of ["--from FILE", "GLOMERS_MAELSTROM_MIRROR=URL", "GLOMERS_MAELSTROM=FOLDER"]) {
       expect(err).toContain(alternative);
     }
@@ -168,36 +161,23 @@ describe("glomers maelstrom install", () => {
     const { code, err } = await install(fixture("echo.py"));
     expect(code).toBe(1);
     expect(err).toMatch(/^install: .*echo\.py .* 9\.9\.9\b.* [0-9a-f]{64}/);
-    expect(cached()).toEqual([".download"]);
+    expect(cached()).toEqual([]);
   });
 
-  /** Starts an installation whose download stalls halfway. A later range request gets the rest. */
-  async function startStalledInstall(
-    ranges: (string | undefined)[],
-  ): Promise<{ address: string; running: RunningCli }> {
-    const address = await listen((request, response) => {
-      const { range } = request.headers;
-      ranges.push(range);
-      const start = range === undefined ? 0 : half;
-      const rest = { "content-length": archive.length - start };
-      const contentRange = `bytes ${start}-${archive.length - 1}/${archive.length}`;
-      if (range === undefined) response.writeHead(200, rest).write(archive.subarray(0, half));
-      else response.writeHead(206, { ...rest, "content-range": contentRange }).end(archive.subarray(half));
+  /** Starts an installation whose download stalls halfway. A later request gets the whole archive. */
+  async function startStalledInstall(): Promise<{ address: string; running: RunningCli }> {
+    let requests = 0;
+    const address = await listen((_, response) => {
+      requests += 1;
+      response.writeHead(200, { "content-length": archive.length });
+      if (requests === 1) response.write(archive.subarray(0, half));
+      else response.end(archive);
     });
     const running = startInstall(address);
-    const part = join(cache(), ".download", `${checksum}.part`);
-    await expect.poll(() => readFileSize(part)).toBe(half);
+    await expect.poll(() => requests).toBe(1);
     return { address, running };
   }
 });
-
-function readFileSize(path: string): number {
-  try {
-    return readFileSync(path).length;
-  } catch {
-    return 0;
-  }
-}
 
 describe("doctor", () => {
   it("reports Maelstrom as missing before the installation, and as ok after it", async () => {

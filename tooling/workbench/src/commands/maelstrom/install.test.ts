@@ -13,8 +13,8 @@ test.each([
   );
 });
 
-test("an interruption says that nothing was installed, and how to go on", () => {
+test("an interruption says that nothing was installed", () => {
   expect(describeInterruption("interrupted by SIGTERM")).toBe(
-    "install: interrupted by SIGTERM; nothing was installed. To resume the download, run the command again",
+    "install: interrupted by SIGTERM; nothing was installed",
   );
 });

@@ -21,8 +21,8 @@ import { throttleProgress } from "../../run/progress.ts";
 export const install = defineCommand({
   description:
     "Downloads a release of Maelstrom, verifies its checksum, and unpacks it to your " +
-    "cache, which all projects share. Does nothing if the release is already installed and intact. Resumes interrupted " +
-    "downloads. Supports HTTPS_PROXY, HTTP_PROXY and NO_PROXY.",
+    "cache, which all projects share. Does nothing if the release is already installed and intact. " +
+    "Supports HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY.",
   options: {
     from: option({
       flags: "--from <source>",
@@ -122,7 +122,7 @@ export function describeOutcome({
 }
 
 export function describeInterruption(reason: string): string {
-  return `install: ${reason}; nothing was installed. To resume the download, run the command again`;
+  return `install: ${reason}; nothing was installed`;
 }
 
 /** For example: `Downloading  43 % of 67.2 MB`. */
