@@ -58,15 +58,6 @@ describe("locateMaelstrom, in the cache", () => {
     expect(locate({ GLOMERS_MAELSTROM: "" })).toEqual({ found: true, installation });
   });
 
-  it("prefers XDG_CACHE_HOME on macOS, but still finds an installation in ~/Library/Caches", () => {
-    const env = { XDG_CACHE_HOME: join(home, "xdg") };
-    const mac: HostEnvironment = { env, platform: "darwin", home, directory: home };
-    const older = install("Library/Caches/glomers/maelstrom/0.2.4");
-    expect(locateMaelstrom(mac)).toMatchObject({ installation: { launcher: older.launcher } });
-    const newer = install("xdg/glomers/maelstrom/0.2.4");
-    expect(locateMaelstrom(mac)).toMatchObject({ installation: { launcher: newer.launcher } });
-  });
-
   it("finds nothing if the cache is a file", () => {
     writeFileSync(join(home, ".cache"), "");
     expect(locate()).toMatchObject({ found: false, reason: "absent" });
@@ -160,6 +151,11 @@ describe("cacheFolder", () => {
       "macOS",
       { env: {}, platform: "darwin", home: "/Users/ada" },
       "/Users/ada/Library/Caches/glomers/maelstrom",
+    ],
+    [
+      "XDG_CACHE_HOME on macOS",
+      { env: { XDG_CACHE_HOME: "/big/disk" }, platform: "darwin", home: "/Users/ada" },
+      "/big/disk/glomers/maelstrom",
     ],
     ["Windows", { ...windows, env: { LOCALAPPDATA: "D:\\Local" } }, "D:\\Local\\glomers\\maelstrom"],
     ["Windows without LOCALAPPDATA", windows, "C:\\Users\\Ada\\AppData\\Local\\glomers\\maelstrom"],

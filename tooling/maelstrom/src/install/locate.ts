@@ -80,13 +80,9 @@ export function locateMaelstrom(host: HostEnvironment): Location {
   const named = host.env[installationVariable];
   if (named !== undefined && named !== "") return locateNamed(named, host.directory);
   const cache = cacheFolder(host);
-  // Older releases ignore XDG_CACHE_HOME on macOS, so they have installed into the default folder.
-  const folders = host.platform === "darwin" ? [cache, cacheFolder({ ...host, env: {} })] : [cache];
-  for (const folder of folders) {
-    for (const version of listInstalledVersions(folder)) {
-      const installation = findInstallation(join(folder, version), "cache", version);
-      if (installation !== null) return { found: true, installation };
-    }
+  for (const version of listInstalledVersions(cache)) {
+    const installation = findInstallation(join(cache, version), "cache", version);
+    if (installation !== null) return { found: true, installation };
   }
   const what = `Maelstrom is not installed in ${cache}`;
   return {

@@ -1,8 +1,7 @@
-import { homedir } from "node:os";
-import { isAbsolute, join } from "node:path";
+import { dirname, join } from "node:path";
+import { cacheFolder, homeFolder } from "@gossip-glomers/maelstrom";
 
+/** Returns the folder for built executables, which is beside Maelstrom's in the user's cache. */
 export function locateBuildCache(env: NodeJS.ProcessEnv): string {
-  // The XDG Base Directory Specification says to ignore a relative path.
-  const configured = env.XDG_CACHE_HOME ?? "";
-  return join(isAbsolute(configured) ? configured : join(homedir(), ".cache"), "glomers", "programs");
+  return join(dirname(cacheFolder({ env, platform: process.platform, home: homeFolder() })), "programs");
 }
