@@ -75,7 +75,7 @@ export function realMachine(host: HostEnvironment): Machine {
   };
 }
 
-async function which(program: string, path: string, directory: string): Promise<string | null> {
+export async function which(program: string, path: string, directory: string): Promise<string | null> {
   for (const folder of path.split(delimiter)) {
     // An empty entry means the working directory.
     const candidate = join(resolve(directory, folder), program);

@@ -9,6 +9,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { withUtf8Java } from "./utf8-java.ts";
 
 export interface ProcessGroups {
   /** Registers the group to be killed when this process exits. */
@@ -47,7 +48,11 @@ export class LaunchError extends Error {
 const DEFAULT_GRACE_PERIOD_MS = 5_000;
 
 /** @throws {LaunchError} if the launcher cannot be started, or the output file cannot be opened */
-export async function launch(request: LaunchRequest): Promise<LaunchExit> {
+export function launch(request: LaunchRequest): Promise<LaunchExit> {
+  return withUtf8Java(request.env, request.directory, (env) => runLauncher({ ...request, env }));
+}
+
+async function runLauncher(request: LaunchRequest): Promise<LaunchExit> {
   const { launcher, argv, directory, env, outputFile, groups, signal } = request;
   if (signal.aborted) return { kind: "killed", signal: "SIGTERM" };
   const output = openOutput(outputFile);
