@@ -93,6 +93,32 @@ describe("FressianReader", () => {
   });
 });
 
+describe("the body of a wrong node's message", () => {
+  const typeKey = [0xcd, 0xca, 0xf7, 0xcd, ...text("type")];
+
+  test.each<[FressianValue, ...number[]]>([
+    [{ kind: "ok" }, 0xc0, 0xe6, ...text("kind"), ...text("ok")],
+    [["ok"], 0xe5, ...text("ok")],
+    [64, 0x50, 0x40],
+    [new Float(2), 0xfa, 0x40, 0, 0, 0, 0, 0, 0, 0],
+  ])("may have the type %o, which Maelstrom caches", (type, ...bytes) => {
+    const first = [0xc0, 0xed, ...typeKey, 0xcd, ...bytes, 0xfd];
+    const second = [0xc0, 0xed, 0x80, 0x82, 0xfd];
+    expect(readAll(Uint8Array.from([...first, ...second]))).toStrictEqual([{ type }, { type }]);
+  });
+
+  test('may be the list ["ok"], of which Maelstrom keeps a nil key and a character', () => {
+    expect(read(0xc0, 0xed, 0xf7, 0xef, ...text("char"), 1, 0x50, 0x6b, 0xfd)).toStrictEqual({ "": "k" });
+  });
+
+  test("may be nested as deeply as Maelstrom's parser allows", () => {
+    const json = `${'{"a":'.repeat(1_000)}1${"}".repeat(1_000)}`;
+    const writer = new FressianWriter();
+    writer.struct("ev", 1, () => writer.struct("msg", 1, () => writer.datum(JSON.parse(json))));
+    expect(JSON.stringify(new FressianReader(writer.bytes).read())).toContain(json);
+  });
+});
+
 describe("malformed Fressian", () => {
   test.each<[string, ...number[]]>([
     ["byte 0: the file ends within a value"],
@@ -109,13 +135,13 @@ describe("malformed Fressian", () => {
     ["byte 0: malformed", 0xe2, 0x01, 0x61, 0x00],
     ["byte 0: malformed", 0x80],
     ["byte 0: malformed", 0xa0],
-    ["byte 0: malformed", 0xcd, 0xe4],
+    ["byte 5: malformed", 0xe6, 0xcd, 0xe4, 0xcd, 0xe6, 0x80, 0x80],
     ["byte 3: malformed", 0xcd, 0xca, 0xf7, 0x80],
     ["byte 0: malformed", 0xca, 0xf7, 0x01],
     ["byte 0: malformed", 0xef, 0x01, 0x00],
     ["byte 1: malformed", 0xe5, 0xef, ...text("p"), 0],
     ["byte 1: malformed", 0xec, 0xff],
-    ["byte 500: values are nested more than 500 deep", ...Array<number>(501).fill(0xe5)],
+    ["byte 1010: values are nested more than 1010 deep", ...Array<number>(1011).fill(0xe5)],
   ])("is rejected at %s", (message, ...bytes) => {
     const reader = new FressianReader(Uint8Array.from(bytes));
     expect(() => reader.read()).toThrow(`Fressian, ${message}`);

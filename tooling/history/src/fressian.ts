@@ -6,8 +6,9 @@
  * Values are decoded to the JSON that was on the wire: a keyword becomes its name, and a set becomes an
  * array. UUIDs, dates and similar types are errors, because no message contains them.
  *
- * The input is untrusted, so time and memory must stay linear in its size. Declared lengths are never
- * allocated up front, nesting is bounded, and only strings can be cached.
+ * A journal contains whatever the nodes sent, even if they were wrong. The input is untrusted, so time and
+ * memory must stay linear in its size. Declared lengths are never allocated up front, nesting is bounded, and a
+ * cached value can refer only to cached strings.
  */
 import { Float, setOwn } from "./datum.ts";
 import type { ExactJson } from "./exact-json.ts";
@@ -46,8 +47,8 @@ interface StructType {
 /** Converts a range of bytes to text, or returns null if they are malformed. */
 type ChunkDecoder = (bytes: Uint8Array, start: number, end: number) => string | null;
 
-/** Deep enough for any message that Maelstrom can read, and shallow enough to prevent a stack overflow. */
-const MAX_DEPTH = 500;
+/** Maelstrom's JSON parser accepts 1,000 levels, and an event adds a few. More could overflow the stack. */
+const MAX_DEPTH = 1_010;
 
 // The first byte of a value is its type code. Each `PACKED_…` constant starts a range of codes that embed a
 // small length or index. For example, `PACKED_LIST + 3` is a list of three items.
@@ -98,14 +99,15 @@ const END_COLLECTION = 0xfd;
 const RESET_CACHES = 0xfe;
 const MINUS_ONE = 0xff;
 
-/** Reads consecutive values. Later values may refer to the strings and struct types of earlier ones. */
+/** Reads consecutive values. Later values may refer to the cached values and struct types of earlier ones. */
 export class FressianReader {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
   #offset = 0;
   #depth = 0;
-  /** A slot is null while its value is being read. Referencing such a slot is an error. */
-  #cache: (string | null)[] = [];
+  /** A slot is undefined while its value is being read. Referencing such a slot is an error. */
+  #cache: (ExactJson | undefined)[] = [];
+  #isInCachedValue = false;
   #structTypes: StructType[] = [];
 
   constructor(bytes: Uint8Array) {
@@ -142,7 +144,7 @@ export class FressianReader {
     if (code >= PACKED_STRING && code < PACKED_LIST) {
       return this.#readChunks(code, PACKED_STRING, start, decodeCesu8);
     }
-    if (code >= PACKED_LIST && code < LIST) return this.#readItems(code - PACKED_LIST);
+    if (code >= PACKED_LIST && code <= OPEN_LIST) return this.#readList(code, start);
     switch (code) {
       case NULL:
         return null;
@@ -168,14 +170,9 @@ export class FressianReader {
       case MAP:
         return this.#readMap(start);
       case SET:
-        return this.#readList(start);
-      case LIST:
-        return this.#readItems(this.#readCount());
-      case CLOSED_LIST:
-      case OPEN_LIST:
-        return this.#readItemsUntilEnd(code === OPEN_LIST);
+        return this.#readList(this.#readByte(), start);
       case PUT_CACHED:
-        return this.#readAndCache(start);
+        return this.#readAndCache();
       case GET_CACHED:
         return this.#getCached(this.#readCount(), start);
       case STRUCT_TYPE: {
@@ -283,21 +280,23 @@ export class FressianReader {
 
   /** A map is a list of alternating keys and values. */
   #readMap(start: number): ExactJson {
-    const items = this.#readList(start);
+    const items = this.#readList(this.#readByte(), start);
     if (items.length % 2 !== 0) throw new FressianError(start);
     const record: { [name: string]: ExactJson } = {};
     for (let i = 0; i < items.length; i += 2) {
       const key = items[i];
-      if (typeof key === "object") throw new FressianError(start);
-      setOwn(record, String(key), items[i + 1] ?? null);
+      if (typeof key === "object" && key !== null) throw new FressianError(start);
+      // Maelstrom makes a nil key out of a body that is a list (MAELSTROM.md 4.3).
+      setOwn(record, String(key ?? ""), items[i + 1] ?? null);
     }
     return record;
   }
 
-  #readList(start: number): readonly ExactJson[] {
-    const list = this.read();
-    if (!Array.isArray(list)) throw new FressianError(start);
-    return list;
+  #readList(code: number, start: number): readonly ExactJson[] {
+    if (code >= PACKED_LIST && code < LIST) return this.#readItems(code - PACKED_LIST);
+    if (code === LIST) return this.#readItems(this.#readCount());
+    if (code === CLOSED_LIST || code === OPEN_LIST) return this.#readItemsUntilEnd(code === OPEN_LIST);
+    throw new FressianError(start);
   }
 
   #readItems(count: number): readonly ExactJson[] {
@@ -328,24 +327,31 @@ export class FressianReader {
    * Reserves the cache slot before reading the value, so that our slot numbers match the writer's. For
    * example, a keyword gets its slot before its name string does.
    */
-  #readAndCache(start: number): string {
+  #readAndCache(): ExactJson {
     const slot = this.#cache.length;
-    this.#cache.push(null);
-    const value = this.read();
-    if (typeof value !== "string") throw new FressianError(start);
+    this.#cache.push(undefined);
+    const wasInCachedValue = this.#isInCachedValue;
+    this.#isInCachedValue = true;
+    const value = this.#readJson();
+    this.#isInCachedValue = wasInCachedValue;
     this.#cache[slot] = value;
     return value;
   }
 
-  #getCached(slot: number, start: number): string {
-    const value = this.#cache[slot] ?? null;
-    if (value === null) throw new FressianError(start);
+  #getCached(slot: number, start: number): ExactJson {
+    const value = this.#cache[slot];
+    // Cached lists that refer to each other could double in size with every few bytes.
+    if (value === undefined || (this.#isInCachedValue && typeof value !== "string")) {
+      throw new FressianError(start);
+    }
     return value;
   }
 
-  #readStruct(typeIndex: number, start: number): Struct {
+  /** Clojure writes a character as a struct, which becomes a string. */
+  #readStruct(typeIndex: number, start: number): Struct | string {
     const type = this.#structTypes[typeIndex];
     if (type === undefined) throw new FressianError(start);
+    if (type.tag === "char" && type.fieldCount === 1) return String.fromCharCode(this.#readCount());
     const fields: FressianValue[] = [];
     for (let i = 0; i < type.fieldCount; i++) fields.push(this.read());
     return new Struct(type.tag, fields);
