@@ -137,7 +137,7 @@ describe("examineMaelstrom", () => {
       fakeMachine({ locateMaelstrom: () => ({ found: true, installation }), inspect }),
     );
     expect(findings.map(({ state }) => state)).toEqual(["ok", "ok"]);
-    expect(findings[1]?.what).toBe(`of unknown version, ${nix}, whose files cannot be verified`);
+    expect(findings[1]?.what).toBe(`not a known release, ${nix}, whose files cannot be verified`);
   });
 });
 

@@ -31,7 +31,7 @@ async function checkMaelstrom(machine: Machine): Promise<Finding> {
     return failed("Maelstrom", { what: location.what, remedies });
   }
   const { installation } = location;
-  const name = `${installation.version ?? "of unknown version"}, ${installation.launcher}`;
+  const name = `${installation.version ?? "not a known release"}, ${installation.launcher}`;
   const { problem, checked } = await machine.inspect(installation);
   if (problem === null)
     return ok("Maelstrom", checked ? `${name}, intact` : `${name}, whose files cannot be verified`);

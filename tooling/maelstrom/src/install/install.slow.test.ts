@@ -14,7 +14,9 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type ArchiveEntry, launcherText, releaseEntries, sha256 } from "../../test/archive.ts";
 import { send } from "../../test/archive-server.ts";
 import { createSandbox, type Sandbox } from "../../test/sandbox.ts";
+import { defaultRelease } from "../release.ts";
 import { InstallError } from "./install-error.ts";
+import { locateMaelstrom } from "./locate.ts";
 
 let sandbox: Sandbox;
 beforeEach(async () => {
@@ -135,9 +137,9 @@ describe("an existing installation", () => {
     });
     const server = await sandbox.serve(send(sandbox.sample.archive));
     expect((await sandbox.install({ from: server.url }, context)).kind).toBe("installed");
-    expect(sandbox.notes).toEqual([
-      `GLOMERS_MAELSTROM names ${join(own, "maelstrom")}, which takes precedence over this installation.`,
-    ]);
+    expect((await sandbox.install({ from: server.url }, context)).kind).toBe("present");
+    const note = `GLOMERS_MAELSTROM names ${join(own, "maelstrom")}, which takes precedence over this installation.`;
+    expect(sandbox.notes).toEqual([note, note]);
   });
 
   it("that the environment misnames is an error, not a reason to install", async () => {
@@ -145,6 +147,14 @@ describe("an existing installation", () => {
       sandbox.install({}, { ...sandbox.context, env: { GLOMERS_MAELSTROM: "gone" } }),
     ).rejects.toThrow(/^install: GLOMERS_MAELSTROM=gone does not exist: .*unset it/);
   });
+});
+
+it("selects the release that was last asked for, even if that was already installed", async () => {
+  const { from, release } = await sandbox.archiveFile(releaseEntries(Buffer.from("jar")));
+  for (const version of [defaultRelease.version, "9.9.9", "0.0.1", "9.9.9", defaultRelease.version]) {
+    await sandbox.install({ from, release: { ...release, version } });
+    expect(locateMaelstrom(sandbox.context)).toMatchObject({ installation: { version } });
+  }
 });
 
 describe("two concurrent installations", () => {

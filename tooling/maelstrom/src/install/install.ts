@@ -1,5 +1,6 @@
 /**
- * Installs a release of Maelstrom into the user's cache, unless it is already there.
+ * Installs a release of Maelstrom into the user's cache, unless it is already there, and selects it as the
+ * one that runs.
  *
  * The archive is downloaded to a staging folder, and is not opened until its checksum matches. It is unpacked
  * there, verified, and moved to `<cache>/<version>` with an atomic rename, so an installation is never partial.
@@ -24,6 +25,7 @@ import {
   type Installation,
   installationVariable,
   locateMaelstrom,
+  selectVersion,
 } from "./locate.ts";
 import { LOCK_NAME, type LockOptions, STALE_LOCK_MS, withLock } from "./lock.ts";
 
@@ -50,9 +52,10 @@ export interface InstallOutcome {
  * @throws the signal's reason if that was aborted
  */
 export async function installMaelstrom(
-  { release, from, force }: InstallRequest,
+  request: InstallRequest,
   context: InstallContext,
 ): Promise<InstallOutcome> {
+  const { release, from, force } = request;
   const { observer, signal } = context;
   const named = findNamedInstallation(context);
   if (named !== null && from === null && !force && (named.version ?? release.version) === release.version) {
@@ -60,36 +63,13 @@ export async function installMaelstrom(
   }
   const source = resolveSource(release, from, context);
   const cache = cacheFolder(context);
-  const locking = {
-    ...context,
-    onWait: () =>
-      observer.note(
-        `Waiting for another installation. If it was killed, this one continues within ${STALE_LOCK_MS / 1000} s.`,
-      ),
-  };
   try {
-    const existing = await findIntact(cache, release);
-    if (existing !== null && !force) return { kind: "present", installation: existing };
-    const outcome = await withLock(cache, locking, async (lockSignal): Promise<InstallOutcome> => {
-      // Remove the staging folders of processes that were killed.
-      for (const name of await readdir(cache))
-        if (name.startsWith(".") && name !== LOCK_NAME) await rm(join(cache, name), { recursive: true });
-      // The previous holder of the lock may have installed it in the meantime.
-      const concurrent = await findIntact(cache, release, (problem) => observer.note(problem));
-      if (concurrent !== null && !force) return { kind: "present", installation: concurrent };
-      const locked = { ...context, signal: lockSignal };
-      const staging = await mkdtemp(join(cache, ".staging-"));
-      try {
-        const archive = join(staging, "maelstrom.tar.bz2");
-        await fetchAndVerify(source, archive, release, locked);
-        await unpackInto(join(cache, release.version), archive, release, locked, source);
-      } finally {
-        await rm(staging, { recursive: true, force: true });
-      }
-      const installation = await findIntact(cache, release);
-      if (installation !== null) return { kind: "installed", installation };
-      throw new InstallError(`${join(cache, release.version)} has been removed; run the command again`);
-    });
+    const existing = force ? null : await findIntact(cache, release);
+    const outcome: InstallOutcome =
+      existing === null
+        ? await installWithLock(request, source, context)
+        : { kind: "present", installation: existing };
+    selectVersion(cache, release.version);
     if (named !== null)
       observer.note(
         `${installationVariable} names ${named.launcher}, which takes precedence over this installation.`,
@@ -99,6 +79,39 @@ export async function installMaelstrom(
     signal.throwIfAborted();
     throw error instanceof InstallError || errorCode(error) === "" ? error : diskError(error, cache);
   }
+}
+
+function installWithLock(
+  { release, force }: InstallRequest,
+  source: Source,
+  context: InstallContext,
+): Promise<InstallOutcome> {
+  const { observer } = context;
+  const cache = cacheFolder(context);
+  const onWait = (): void =>
+    observer.note(
+      `Waiting for another installation. If it was killed, this one continues within ${STALE_LOCK_MS / 1000} s.`,
+    );
+  return withLock(cache, { ...context, onWait }, async (lockSignal): Promise<InstallOutcome> => {
+    // Remove the staging folders of processes that were killed.
+    for (const name of await readdir(cache))
+      if (name.startsWith(".") && name !== LOCK_NAME) await rm(join(cache, name), { recursive: true });
+    // The previous holder of the lock may have installed it in the meantime.
+    const concurrent = await findIntact(cache, release, (problem) => observer.note(problem));
+    if (concurrent !== null && !force) return { kind: "present", installation: concurrent };
+    const locked = { ...context, signal: lockSignal };
+    const staging = await mkdtemp(join(cache, ".staging-"));
+    try {
+      const archive = join(staging, "maelstrom.tar.bz2");
+      await fetchAndVerify(source, archive, release, locked);
+      await unpackInto(join(cache, release.version), archive, release, locked, source);
+    } finally {
+      await rm(staging, { recursive: true, force: true });
+    }
+    const installation = await findIntact(cache, release);
+    if (installation !== null) return { kind: "installed", installation };
+    throw new InstallError(`${join(cache, release.version)} has been removed; run the command again`);
+  });
 }
 
 /** @throws {InstallError} if the environment variable is set but does not name an installation */

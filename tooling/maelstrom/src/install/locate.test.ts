@@ -1,4 +1,6 @@
+import { createHash } from "node:crypto";
 import {
+  chmodSync,
   mkdirSync,
   mkdtempSync,
   realpathSync,
@@ -10,6 +12,8 @@ import {
 import { homedir, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { defaultRelease } from "../release.ts";
+import { inspect } from "./installed.ts";
 import { cacheFolder, type HostEnvironment, homeFolder, locateMaelstrom } from "./locate.ts";
 
 let home: string;
@@ -77,6 +81,22 @@ describe("locateMaelstrom, named by the environment", () => {
     for (const named of [root, join(home, "tools"), "tools/maelstrom", launcher]) {
       expect(locate({ GLOMERS_MAELSTROM: named })).toEqual({ found: true, installation });
     }
+  });
+
+  it("identifies a release only if its jar matches too, and calls no other build damaged", async () => {
+    const { launcher, jar, root } = install("built");
+    chmodSync(launcher, 0o755);
+    const emptyFile = createHash("sha256").digest("hex");
+    const releases = [{ ...defaultRelease, files: { launcher: emptyFile, jar: emptyFile } }];
+    const host = { env: { GLOMERS_MAELSTROM: root }, platform: "linux", home, directory: home } as const;
+    expect(locateMaelstrom(host, releases)).toMatchObject({
+      installation: { version: defaultRelease.version },
+    });
+
+    writeFileSync(jar, "another build");
+    const installation = { launcher, jar, version: null, origin: "environment" } as const;
+    expect(locateMaelstrom(host, releases)).toEqual({ found: true, installation });
+    expect(await inspect(installation)).toEqual({ problem: null, checked: false });
   });
 
   it("follows a symbolic link to the launcher", () => {

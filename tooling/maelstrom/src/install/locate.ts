@@ -5,11 +5,11 @@
  * results from a different Maelstrom than the user intended.
  */
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { homedir, userInfo } from "node:os";
 import { dirname, isAbsolute, join, parse, posix, resolve, win32 } from "node:path";
 import { disk } from "@gossip-glomers/history/store";
-import { defaultRelease, knownReleases } from "../release.ts";
+import { defaultRelease, knownReleases, type Release } from "../release.ts";
 
 /** The environment variable that names an installation: its folder, or its launcher. */
 export const installationVariable = "GLOMERS_MAELSTROM";
@@ -19,7 +19,7 @@ export interface Installation {
   readonly launcher: string;
   /** Null if the launcher is a custom wrapper, such as Nix's, whose jar is elsewhere. */
   readonly jar: string | null;
-  /** Null if the launcher does not match a known release. */
+  /** Null if the environment names an installation that is not a known release. */
   readonly version: string | null;
   readonly origin: "environment" | "cache";
 }
@@ -75,10 +75,21 @@ export function cacheFolder({ env, platform, home }: Omit<HostEnvironment, "dire
   return posix.join(posix.isAbsolute(xdg) ? xdg : defaultCache, "glomers", "maelstrom");
 }
 
-/** Finds the installation to use. Does not verify its checksums, which would read 70 MB on every call. */
-export function locateMaelstrom(host: HostEnvironment): Location {
+/** Finds the installation to use. Does not verify that one in the cache is intact. */
+export function locateMaelstrom(
+  host: HostEnvironment,
+  releases: readonly Release[] = knownReleases,
+): Location {
   const named = host.env[installationVariable];
-  if (named !== undefined && named !== "") return locateNamed(named, host.directory);
+  if (named !== undefined && named !== "") {
+    const location = locateNamed(named, host.directory);
+    if (!location.found) return location;
+    const { installation } = location;
+    return {
+      found: true,
+      installation: { ...installation, version: identifyVersion(installation, releases) },
+    };
+  }
   const cache = cacheFolder(host);
   for (const version of listInstalledVersions(cache)) {
     const installation = findInstallation(join(cache, version), "cache", version);
@@ -93,12 +104,23 @@ export function locateMaelstrom(host: HostEnvironment): Location {
   };
 }
 
-/** Lists the cached versions in order of preference: the default, then from newest to oldest. */
+/** The file in the cache that contains the version which `install` was last asked for. */
+const SELECTION_FILE = "selected";
+
+/** Makes `locateMaelstrom` prefer an installed version. Writes nothing if it already does. */
+export function selectVersion(cache: string, version: string): void {
+  if (listInstalledVersions(cache)[0] !== version) writeFileSync(join(cache, SELECTION_FILE), version);
+}
+
+/** Lists the cached versions in order of preference: the selected one, the default, then the newest. */
 function listInstalledVersions(cache: string): readonly string[] {
+  const selectionFile = join(cache, SELECTION_FILE);
+  const selected = disk.isFile(selectionFile) ? readFileSync(selectionFile, "utf8") : null;
   return (disk.list(cache) ?? [])
     .filter((name) => /^\d/.test(name))
     .sort((a, b) => b.localeCompare(a, "en", { numeric: true }))
-    .sort((a, b) => Number(b === defaultRelease.version) - Number(a === defaultRelease.version));
+    .sort((a, b) => Number(b === defaultRelease.version) - Number(a === defaultRelease.version))
+    .sort((a, b) => Number(b === selected) - Number(a === selected));
 }
 
 /** Returns the installation in `folder`, or null if the launcher or the jar is missing. */
@@ -127,7 +149,7 @@ function locateNamed(named: string, directory: string): Location {
   if (disk.list(path) === null) return misnamed("is neither a folder nor a program");
   // The archive unpacks to a folder `maelstrom`, so users often name that folder's parent.
   for (const folder of [path, join(path, "maelstrom")]) {
-    const installation = findInstallation(folder, "environment", identifyVersion(join(folder, "maelstrom")));
+    const installation = findInstallation(folder, "environment", null);
     if (installation !== null) return { found: true, installation };
   }
   // The layout of Nix and similar package managers.
@@ -147,14 +169,19 @@ function resolveLauncher(path: string): Installation {
   return {
     launcher: jar === null ? path : launcher,
     jar,
-    version: identifyVersion(launcher),
+    version: null,
     origin: "environment",
   };
 }
 
-/** Identifies a release by its launcher, which is small and differs between most releases. */
-function identifyVersion(launcher: string): string | null {
-  if (!disk.isFile(launcher)) return null;
-  const hash = createHash("sha256").update(readFileSync(launcher)).digest("hex");
-  return knownReleases.find(({ files }) => files?.launcher === hash)?.version ?? null;
+/**
+ * Identifies a release by both of its files, because a build from Maelstrom's repository has the launcher of
+ * the last release. The large jar is read only if the launcher matches.
+ */
+function identifyVersion({ launcher, jar }: Installation, releases: readonly Release[]): string | null {
+  if (jar === null) return null;
+  const hash = (path: string): string => createHash("sha256").update(readFileSync(path)).digest("hex");
+  const launcherHash = hash(launcher);
+  const release = releases.find(({ files }) => files?.launcher === launcherHash && files.jar === hash(jar));
+  return release?.version ?? null;
 }

@@ -21,7 +21,7 @@ import { throttleProgress } from "../../run/progress.ts";
 export const install = defineCommand({
   description:
     "Downloads a release of Maelstrom, verifies its checksum, and unpacks it to your " +
-    "cache, which all projects share. Does nothing if the release is already installed and intact. " +
+    "cache, which all projects share. Downloads nothing if the release is already installed and intact. The other commands then run this release. " +
     "Supports HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY.",
   options: {
     from: option({
