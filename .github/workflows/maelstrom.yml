@@ -73,6 +73,8 @@ jobs:
           bash .github/actions/maelstrom/maelstrom.sh packages
           node tooling/workbench/dist/bin.js maelstrom install
       - name: Run the challenges
+        # A step that times out fails, so its runs are uploaded. A job that times out is cancelled.
+        timeout-minutes: 25
         env:
           # Nightly and manual runs ignore the cache: Maelstrom chooses other faults every time.
           TURBO_FORCE: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}

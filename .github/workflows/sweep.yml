@@ -37,6 +37,8 @@ jobs:
       - run: pnpm install --frozen-lockfile
       - run: pnpm exec turbo run build --filter=glomers
       - name: Run the sweep
+        # A step that times out fails, which leaves time for the steps below. A job that times out is cancelled.
+        timeout-minutes: 50
         env:
           CHALLENGE: ${{ matrix.challenge }}
           PART: ${{ matrix.part }}
@@ -49,7 +51,7 @@ jobs:
           pnpm glomers sweep -w "${workload[@]}" --module "packages/$CHALLENGE" \
             --seeds "$SEEDS" --from "$((NIGHT * SEEDS))" --shard "$PART/2"
       - name: Upload the failed runs
-        if: failure()
+        if: failure() || cancelled()
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: sweep-${{ matrix.challenge }}-${{ matrix.part }}
@@ -80,4 +82,4 @@ jobs:
           pattern: sweep-*
           path: found
       - name: Summarise the failures
-        run: pnpm --silent glomers failures found | tee -a "$GITHUB_STEP_SUMMARY"
+        run: bash .github/actions/sweep/summarise.sh tooling/workbench/dist/bin.js found

@@ -23,13 +23,21 @@ runs:
   using: composite
   steps:
     - name: Run the sweep
+      id: sweep
       shell: bash
       env:
         ARGS: ${{ inputs.args }}
         SHARD: ${{ inputs.shard }}
       run: bash "$GITHUB_ACTION_PATH/sweep.sh"
+    # A job that times out counts as cancelled, not as failed.
+    - name: Summarise the failures
+      if: (failure() || cancelled()) && steps.sweep.outputs.workbench != ''
+      shell: bash
+      env:
+        WORKBENCH: ${{ steps.sweep.outputs.workbench }}
+      run: bash "$GITHUB_ACTION_PATH/summarise.sh" "$WORKBENCH" store
     - name: Upload the failed runs
-      if: failure()
+      if: failure() || cancelled()
       uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
       with:
         name: ${{ inputs.artifact }}

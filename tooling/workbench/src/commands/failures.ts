@@ -15,7 +15,8 @@ export const failures = defineCommand({
   run(store: string, { output, directory }) {
     const sections = summarizeFailures(resolve(directory, store), directory);
     if (sections.length === 0) {
-      output.print("No failures found.");
+      // A sweep that passed and one that never ran leave the same store, so say no more than this.
+      output.print(`No failures are stored in ${store}.`);
       return exitCode.valid;
     }
     for (const section of sections) output.print(section);

@@ -250,6 +250,11 @@ describe("failures", () => {
     expect(out).toMatch(/^- \D*1\D*`store\/lin-kv\/.*`\n- \D*2, 3\D*$/m);
   });
 
+  it("says only that none are stored if no sweep has run", async () => {
+    const { code, out } = await glomers(createDirectory().path, "failures", "found");
+    expect([code, out]).toEqual([exitCode.valid, "No failures are stored in found.\n"]);
+  });
+
   it("lists a run that crashed, and keeps the node's text from becoming HTML", async () => {
     const { path } = createDirectory();
     writeFileSync(join(path, "throws.mjs"), 'export function server() { throw new Error("<b>oops"); }');
