@@ -34,7 +34,7 @@ export {
 export { HistorySyntaxError } from "./history-file/errors.ts";
 export { operationDatum, toName } from "./history-file/operation-datum.ts";
 export { parseHistory } from "./history-file/parse-history.ts";
-export { startsLikeHistory } from "./history-file/sniff.ts";
+export { isNamedLikeHistory, startsLikeHistory } from "./history-file/sniff.ts";
 export { JsonPool } from "./json-pool.ts";
 export { measureJson } from "./measure-json.ts";
 export {

@@ -1,5 +1,11 @@
 /** Finds the runs among uploaded files. */
-import { createMemoryFiles, isAbortedRun, isRun, startsLikeHistory } from "@gossip-glomers/history";
+import {
+  createMemoryFiles,
+  isAbortedRun,
+  isNamedLikeHistory,
+  isRun,
+  startsLikeHistory,
+} from "@gossip-glomers/history";
 
 /** File contents by path, such as `store/latest/history.edn`. "Uploaded" files never leave the browser. */
 export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
@@ -13,7 +19,10 @@ export function listRuns(files: UploadedFiles): readonly string[] {
   const paths = [...files.keys()];
   const runFolders = [...new Set(paths.map(getDirName))].filter((folder) => isRun(folder, fileSystem));
   const abortedFolders = runFolders.filter((folder) => isAbortedRun(folder, fileSystem));
-  const historyFiles = abortedFolders.length < runFolders.length ? [] : paths.filter(mayBeHistory);
+  const historyFiles =
+    abortedFolders.length < runFolders.length
+      ? []
+      : paths.filter((path) => isNamedLikeHistory(getBaseName(path)));
   // If there is no run folder, offer even the files without operations, so that the user learns what is wrong
   // with them.
   const found = [
@@ -30,10 +39,6 @@ export function listRuns(files: UploadedFiles): readonly string[] {
   const runs = withoutLinks.length > 0 ? withoutLinks : candidates;
   // A run's folder is named after its start time.
   return runs.sort((a, b) => (getBaseName(a) < getBaseName(b) ? -1 : 1));
-}
-
-function mayBeHistory(path: string): boolean {
-  return /\.(edn|json)$/.test(path) && getBaseName(path) !== "results.edn";
 }
 
 function hasOperations(path: string, files: UploadedFiles): boolean {

@@ -547,6 +547,20 @@ describe("unreadable input gets a one-line error", () => {
     expect(err.split("\n")).toHaveLength(1);
   });
 
+  const operation = "{:type :info, :f :read, :value nil, :process 0}";
+
+  test.each([
+    [".", "results.edn", `{:example ${operation}, :valid? false}`],
+    ["results.edn", "results.edn", `{:example ${operation}, :valid? false}`],
+    [".", "analysis.json", '{"valid?": false, "op": {"type": "invoke", "f": "read", "process": 0}}'],
+  ])("for %s with only the results in %s, which quote an operation", async (path, name, text) => {
+    writeFileSync(join(store, name), text);
+    expect(await check([path], {}, false, store)).toMatchObject({
+      code: exitCode.badArguments,
+      err: expect.stringMatching(/contains no run: /),
+    });
+  });
+
   test("for a folder that is empty or does not exist", async () => {
     expect(await check(["."], {}, true, store)).toMatchObject({
       code: exitCode.badArguments,

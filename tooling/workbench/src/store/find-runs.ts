@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
-import { startsLikeHistory } from "@gossip-glomers/history";
+import { isNamedLikeHistory, startsLikeHistory } from "@gossip-glomers/history";
 import { disk, findRuns, isAbortedRun, isFile, isRun, readInChunks } from "@gossip-glomers/history/store";
 
 /**
@@ -66,13 +66,13 @@ export function findCurrentRun(store: string): string | null {
 
 /**
  * Returns the runs in a folder. If no run has a history, also returns any standalone history files. If `link`
- * is a file, treats it as a history.
+ * is a file, treats it as a history, except that results.edn stands for its folder.
  *
  * @throws {OptionError} if there is nothing to check
  */
 export function findRunsOrHistories(link: string): readonly string[] {
   const path = replaceMissingLink(link);
-  if (isFile(path)) return [path];
+  if (isFile(path)) return basename(path) === "results.edn" ? findRunsOrHistories(dirname(path)) : [path];
   const runs = findRuns(path);
   if (!runs.every(isAbortedRun)) return runs;
   const histories = findHistoryFiles(path);
@@ -87,7 +87,7 @@ export function findRunsOrHistories(link: string): readonly string[] {
 
 function findHistoryFiles(folder: string): readonly string[] {
   return listPaths(folder)
-    .filter((path) => /\.(edn|json)$/.test(path))
+    .filter((path) => isNamedLikeHistory(basename(path)))
     .filter((path) => isFile(path) && hasOperations(path))
     .sort();
 }
