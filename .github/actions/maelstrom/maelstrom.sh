@@ -67,13 +67,10 @@ check_node() {
 
 # Prints the path of the workbench's bin.js.
 find_workbench() {
-  if [[ $INPUT_WORKBENCH == *.js ]]; then
+  if [[ -n $INPUT_WORKBENCH ]]; then
     [[ -f $INPUT_WORKBENCH ]] || fail "workbench $INPUT_WORKBENCH is not there: build it first"
     (cd "$(dirname "$INPUT_WORKBENCH")" && printf '%s/%s' "$PWD" "$(basename "$INPUT_WORKBENCH")")
     return
-  fi
-  if [[ -n $INPUT_WORKBENCH ]]; then
-    printf '::warning::Maelstrom action: workbench is not a path to a bin.js, so it is built from the commit of this action\n' >&2
   fi
   bash "$repository/.github/actions/build-workbench.sh"
 }

@@ -12,9 +12,6 @@ inputs:
   shard:
     description: Part of the seeds to run, such as 2/4, to share them between jobs.
     default: 1/1
-  version:
-    description: Has no effect.
-    deprecationMessage: The action builds glomers from its own commit. Remove this input.
   artifact:
     description: Name of the artifact for failing runs. Must be unique for each job.
     default: sweep

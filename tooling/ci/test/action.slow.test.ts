@@ -129,9 +129,8 @@ test("an installation that the environment names is neither cached nor installed
   expect(readCalls()).toEqual([["maelstrom", "doctor"]]);
 });
 
-test("a version of the workbench is not fetched from a registry: the action warns and uses its own", async () => {
-  const result = await runStep("prepare", { INPUT_ROWS: "1", INPUT_WORKBENCH: "1.2.3" });
-  expect(result.output).toContain("::warning::Maelstrom action: workbench is not a path");
+test("by default, the action uses the workbench of its own checkout", async () => {
+  await runStep("prepare", { INPUT_ROWS: "1", INPUT_WORKBENCH: "" });
   expect(readOutputs().workbench).toBe(join(root, "tooling/workbench/dist/bin.js"));
 });
 
