@@ -131,7 +131,13 @@ export {
   viewReceivedBody,
   viewReceivedField,
 } from "./received-message.ts";
-export { flagValue, shellQuote, splitQuotedCommand, splitShellWords } from "./run-store/argv.ts";
+export {
+  flagValue,
+  shellQuote,
+  splitAtUnquotedSpaces,
+  splitQuotedCommand,
+  splitShellWords,
+} from "./run-store/argv.ts";
 export { type Files, joinPath, readText } from "./run-store/files.ts";
 export { createMemoryFiles } from "./run-store/memory-files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";

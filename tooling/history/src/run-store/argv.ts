@@ -10,6 +10,11 @@ export function splitShellWords(line: string): readonly string[] {
   return Array.from(line.matchAll(WORD), ([word]) => word.replace(QUOTED_PART, unquote));
 }
 
+/** Splits a text that contains a command, and keeps its quotes, even an unmatched one. */
+export function splitAtUnquotedSpaces(text: string): readonly string[] {
+  return text.match(new RegExp(String.raw`(?:${QUOTED_PART.source}|\S)+`, "g")) ?? [];
+}
+
 /** Splits a command whose words `shellQuote` has quoted. Each `"$NAME"` becomes a reference again. */
 export function splitQuotedCommand(line: string): readonly string[] {
   const restoreReference = (part: string): string => {

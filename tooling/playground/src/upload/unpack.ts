@@ -20,7 +20,7 @@ export async function unpackFiles(files: readonly NamedFile[]): Promise<Uploaded
   for (const { path, file } of files) {
     const unpacked = new Map<string, Uint8Array>();
     try {
-      addFile(unpacked, path, new Uint8Array(await file.arrayBuffer()));
+      await addFile(unpacked, path, new Uint8Array(await file.arrayBuffer()));
     } catch (error) {
       throw new Error(`${path} cannot be read: ${describeFailure(error)}.`);
     }
@@ -34,24 +34,24 @@ export async function unpackFiles(files: readonly NamedFile[]): Promise<Uploaded
   return new Map([...contents].map(([path, bytes]) => [`run/${path}`, bytes]));
 }
 
-function addFile(contents: Map<string, Uint8Array>, path: string, bytes: Uint8Array): void {
+async function addFile(contents: Map<string, Uint8Array>, path: string, bytes: Uint8Array): Promise<void> {
   if (IGNORED_PATH.test(path)) return;
   if (UNSUPPORTED_ARCHIVE.test(path)) throw new Error("only .zip, .tar and .tar.gz archives are supported");
-  if (path.endsWith(".zip")) addZip(contents, bytes);
-  else if (path.endsWith(".tar")) addTar(contents, bytes);
-  else if (path.endsWith(".tgz") || path.endsWith(".tar.gz")) addTar(contents, gunzip(bytes));
+  if (path.endsWith(".zip")) await addZip(contents, bytes);
+  else if (path.endsWith(".tar")) await addTar(contents, bytes);
+  else if (path.endsWith(".tgz") || path.endsWith(".tar.gz")) await addTar(contents, await gunzip(bytes));
   // `trace.jsonl.gz` keeps its name. The engine expects `Files.read` to decompress it.
-  else if (path.endsWith(".gz")) contents.set(path, gunzip(bytes));
+  else if (path.endsWith(".gz")) contents.set(path, await gunzip(bytes));
   else contents.set(path, bytes);
 }
 
-function addZip(contents: Map<string, Uint8Array>, archive: Uint8Array): void {
+async function addZip(contents: Map<string, Uint8Array>, archive: Uint8Array): Promise<void> {
   for (const [path, bytes] of Object.entries(unzipSync(archive))) {
-    if (!path.endsWith("/")) addFile(contents, stripDotSlash(path), bytes.slice());
+    if (!path.endsWith("/")) await addFile(contents, stripDotSlash(path), bytes.slice());
   }
 }
 
-function addTar(contents: Map<string, Uint8Array>, archive: Uint8Array): void {
+async function addTar(contents: Map<string, Uint8Array>, archive: Uint8Array): Promise<void> {
   const entries = parseTar(archive);
   const link = entries.find(({ type }) => type === "symbolicLink");
   if (link !== undefined && !entries.some(({ type }) => type === "file")) {
@@ -60,7 +60,7 @@ function addTar(contents: Map<string, Uint8Array>, archive: Uint8Array): void {
     );
   }
   for (const { name, type, data } of entries) {
-    if (type === "file" && data !== undefined) addFile(contents, stripDotSlash(name), data.slice());
+    if (type === "file" && data !== undefined) await addFile(contents, stripDotSlash(name), data.slice());
   }
 }
 
@@ -70,16 +70,10 @@ function stripDotSlash(path: string): string {
 }
 
 /** A long trace has several gzip members. The browser's `DecompressionStream` would read only the first. */
-function gunzip(compressed: Uint8Array): Uint8Array {
-  const chunks: Uint8Array[] = [];
+async function gunzip(compressed: Uint8Array): Promise<Uint8Array> {
+  const chunks: BlobPart[] = [];
   new Gunzip((chunk) => chunks.push(chunk.slice())).push(compressed, true);
-  const output = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-  let offset = 0;
-  for (const chunk of chunks) {
-    output.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return output;
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
 
 /** On a damaged archive, fflate throws an error with a numeric code, and nanotar reads past the end. */

@@ -1,18 +1,7 @@
 import { splitShellWords } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import wrapAnsi from "wrap-ansi";
 import { alignColumns, countRows, wrapCommand, wrapText } from "./text.ts";
-
-test("the fast path for simple text wraps exactly like wrap-ansi", () => {
-  const word = fc.string({ unit: fc.constantFrom("a", "-", "(a\u00a0b)"), maxLength: 45 });
-  fc.assert(
-    fc.property(fc.array(word, { maxLength: 12 }), fc.integer({ min: 20, max: 60 }), (words, width) => {
-      const text = words.join(" ");
-      expect(wrapText(text, width).join("\n")).toBe(wrapAnsi(text, width, { hard: true }));
-    }),
-  );
-});
 
 test("an infinite width keeps any text on one line", () => {
   const text = "word ".repeat(1_000).trim();
@@ -35,6 +24,10 @@ test("alignColumns ignores colour codes when it measures cells", () => {
       ["\u001b[1mstore/echo\u001b[22m", "VALID"],
     ]),
   ).toBe("run         ours\n\u001b[1mstore/echo\u001b[22m  VALID");
+});
+
+test("wrapping keeps a word in double quotes whole, and loses no unmatched quote", () => {
+  expect(wrapCommand(`echo "a b" it's`, 8)).toStrictEqual(["echo \\", '"a b" \\', "it's"]);
 });
 
 test("a command is wrapped only between its words, and stays the same command", () => {

@@ -1,13 +1,11 @@
 /** Lays out text for a terminal: wrapping, labelled lines and tables. */
 import { stripVTControlCharacters } from "node:util";
+import { splitAtUnquotedSpaces } from "@gossip-glomers/history";
 // wrap-ansi stays at version 8. Later versions load emoji tables, which add 50 ms to every start.
 import wrapAnsi from "wrap-ansi";
 import { escapeControls } from "./escape.ts";
 
 const MIN_WRAP_COLUMNS = 20;
-
-/** Matches a text in which every character takes exactly one column. */
-const SINGLE_WIDTH_TEXT = /^[ -~\u00a0…]*$/;
 
 /** Wraps a text at spaces, into at least one line. A word that is longer than a line is broken, between values if possible. */
 export function wrapText(text: string, columns: number): readonly string[] {
@@ -17,16 +15,11 @@ export function wrapText(text: string, columns: number): readonly string[] {
 }
 
 function wrapAtSpaces(text: string, columns: number): readonly string[] {
-  // The patterns below need a finite width, and no character takes more than two columns.
-  const width = Math.max(Number.isFinite(columns) ? columns : 2 * text.length, MIN_WRAP_COLUMNS);
-  const overlongWord = new RegExp(`[^ ]{${width + 1}}`);
-  if (!SINGLE_WIDTH_TEXT.test(text) || overlongWord.test(text)) {
-    const broken = text.replace(/[^ \n]+/g, (word) => breakWord(word, width));
-    return wrapAnsi(broken, width, { hard: true }).split("\n");
-  }
-  // Wrap simple text with a regex, because the first call of wrap-ansi is slow. Each match is one output
-  // line.
-  return text.match(new RegExp(`[^ ](?:.{0,${width - 2}}[^ ])?(?= |$)`, "g")) ?? [""];
+  // wrap-ansi measures the whole line again after each word, which is too slow for an unlimited line.
+  if (!Number.isFinite(columns)) return text.split("\n").map((line) => line.trim());
+  const width = Math.max(columns, MIN_WRAP_COLUMNS);
+  const broken = text.replace(/[^ \n]+/g, (word) => breakWord(word, width));
+  return wrapAnsi(broken, width, { hard: true }).split("\n");
 }
 
 const AFTER_COMMA = /(?<=,)/;
@@ -79,8 +72,6 @@ export function renderField(label: string, text: string, columns: number = Numbe
   return hangLines(label, FIELD_LABEL_WIDTH, wrapText(escapeControls(text), columns - FIELD_LABEL_WIDTH));
 }
 
-/** Matches a shell word, whose quoted parts may contain spaces. */
-const SHELL_WORD = /(?:\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|\S)+/g;
 const CONTINUATION = " \\";
 
 /**
@@ -93,7 +84,7 @@ export function wrapCommand(command: string, columns: number): readonly string[]
   if (command.length <= columns) return [command];
   const lines: string[] = [];
   let line = "";
-  for (const word of command.match(SHELL_WORD) ?? []) {
+  for (const word of splitAtUnquotedSpaces(command)) {
     const longer = line === "" ? word : `${line} ${word}`;
     const overflows = line !== "" && longer.length + CONTINUATION.length > columns;
     if (overflows) lines.push(line + CONTINUATION);
