@@ -140,7 +140,7 @@ describe.skipIf(!hasIterators)("with the packages maps and slices", () => {
     expect(await listFindings(program, variant)).toEqual([]);
   });
 
-  test("checking a sort draws no random numbers, so a seed keeps its run", async () => {
+  test("checking a sort draws no random numbers, so the check does not change the run", async () => {
     async function listLogLines(variant: string): Promise<string[]> {
       const { events } = await runVariant(program, variant);
       return events.filter((event) => event.kind === "log").map(({ line }) => line);

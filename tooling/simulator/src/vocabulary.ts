@@ -17,13 +17,11 @@ export function milliseconds(count: number): Nanoseconds {
 }
 
 /**
- * The day on which the wall clock starts in virtual time. It has three constraints:
+ * The day on which the wall clock starts in virtual time. It has two constraints:
  *
  * - It is in the future, because a Snowflake id counts from an epoch of its author's choice, such as today.
  * - It is not far ahead, because timestamps overflow: 28 bits of seconds since 2023 in July 2031, 31 bits of
  *   seconds since 1970 in 2038, and 41 bits of milliseconds in 2039.
- * - It is a multiple of 7 × 11 × 13 days after the date of older releases. Rounds that are aligned with the wall
- *   clock, such as one every 1,300 ms, then keep their phase, and a seed keeps its schedule.
  */
 export const DEFAULT_START_DATE = "2031-06-26";
 

@@ -6,8 +6,8 @@
  *
  * The story shows the execution that threw. It does not claim that the exception caused a failure.
  *
- * In virtual time, the library passes each exception to the host as structured data. For a real process, or
- * an older library release, this module parses callback errors from the log instead.
+ * In virtual time, the library passes each exception to the host as structured data. For a real process,
+ * this module parses callback errors from the log instead.
  */
 import {
   groupBy,

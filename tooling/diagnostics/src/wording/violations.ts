@@ -2,8 +2,8 @@
  * Describes a schema violation in plain words: "`echo` is missing".
  *
  * Our library's error replies and the trace both store a violation as text, such as "/echo must be present".
- * The text is a JSON Pointer followed by the validator's message. We must parse this format, because released
- * nodes and stored runs use it.
+ * The text is a JSON Pointer followed by the validator's message. We must parse this format, because messages
+ * and stored runs contain only the text.
  */
 import type { Violation } from "@gossip-glomers/protocol";
 import { withArticle } from "./english.ts";

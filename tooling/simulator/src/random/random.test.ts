@@ -16,7 +16,7 @@ describe("test vectors", () => {
     ]);
   });
 
-  // This vector is our own. It pins the streams, so that recorded seeds keep replaying.
+  // This vector is our own. It pins the streams, so that the commands of stored runs repeat them.
   test("the streams of seed 42", () => {
     const root = Random.fromSeed(42);
     expect(take(3, () => root.integer(1000))).toMatchInlineSnapshot(`

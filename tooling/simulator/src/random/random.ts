@@ -3,8 +3,7 @@
  *
  * A run draws numbers for its workload, latencies, faults and nodes. With a single stream, one extra draw by
  * a node would change all later latencies, and a failing run could not be shrunk. So each purpose gets its
- * own stream, which depends only on the seed and the stream's name. Renaming a stream therefore changes the
- * run for every seed.
+ * own stream, which depends only on the seed and the stream's name.
  *
  *     const seed = Random.fromSeed(42);
  *     const latency = seed.split("latency");

@@ -45,7 +45,6 @@ export class Nemesis {
   #isPartitioned = false;
 
   constructor({ network, nodes, random, impairment }: NemesisConfig, cluster: Cluster) {
-    // The stream names determine the draws, so renaming one would change the run for every seed.
     const partitionStream = random.split("partitions");
     const oneWayStream = random.split("one-way cuts");
     const pauseStream = random.split("pauses");

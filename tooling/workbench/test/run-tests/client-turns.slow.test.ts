@@ -51,17 +51,6 @@ describe("a run of a release whose clients took even turns", () => {
   });
 });
 
-test("a sweep with --even-turns makes the run that its seed had in an older release", async () => {
-  const race = join(STORED_RUNS, "swept-run/race.mjs");
-  const { path } = createDirectory();
-  const args = splitShellWords("-w g-counter --from 3 --seeds 1 --budget 0 --even-turns");
-  expect((await glomers(path, "sweep", "--module", race, ...args)).code).toBe(exitCode.invalid);
-  // After 8 s, that release drew a partition that cuts no link.
-  const readHistory = (run: string) =>
-    [...readTrace(run).events].filter(({ kind, at }) => kind === "op" && at < 8e9);
-  expect(readHistory(join(path, "store/latest"))).toEqual(readHistory(join(race, "..")));
-});
-
 test("challenges passes --even-turns on to its runs", async () => {
   const { path } = createDirectory();
   const args = ["challenges", "3b", "--module", fixture("one-slot-outbox.mjs"), "--maelstrom-compat"];

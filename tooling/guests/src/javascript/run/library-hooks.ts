@@ -1,7 +1,6 @@
 /**
  * Installs hooks that let our library report exceptions from a standalone program. The library requests
- * these hooks at startup (see `stdio/host.ts` in `protocol`). Older library releases ignore the hooks, and
- * print exceptions to stderr.
+ * these hooks at startup (see `stdio/host.ts` in `protocol`).
  */
 import type { Runtime } from "@gossip-glomers/protocol";
 import { toExceptionLog } from "@gossip-glomers/simulator/host";

@@ -7,7 +7,7 @@ import "reflect"
 
 // ChangeMap is WriteMap for a function of the library.
 func (s *Site) ChangeMap(line int, expression string, contents any) {
-	s.note(access{target: contents, line: line, expression: expression, isMap: true, isWrite: true, isUnsampled: true})
+	s.note(access{target: contents, line: line, expression: expression, isMap: true, isWrite: true})
 }
 
 // ReadElements notes that the statement reads all elements of the slice.
@@ -65,7 +65,7 @@ func (s *Site) SortFunc(line int, expression string, slice any, isLess func(i, j
 }
 
 // OrderBy adapts a comparison function for SortFunc. We must not call it through reflection, because that draws
-// random numbers from the runtime, and so changes the order of the node's maps in the run of a saved seed.
+// random numbers from the runtime, and so would change the order of the node's maps.
 func OrderBy[Slice ~[]Element, Element any](slice Slice, compare func(a, b Element) int) func(i, j int) bool {
 	return func(i, j int) bool { return compare(slice[i], slice[j]) < 0 }
 }
@@ -96,7 +96,7 @@ func isLessByValue(a, b reflect.Value) bool {
 }
 
 func (s *Site) writeElements(line int, expression string, slice any, from, to int) {
-	s.noteElements(access{target: slice, line: line, expression: expression, isWrite: true, isUnsampled: true}, from, to)
+	s.noteElements(access{target: slice, line: line, expression: expression, isWrite: true}, from, to)
 }
 
 // WatchIterator returns an iterator that checks its map against the preempted goroutine when it is consumed,

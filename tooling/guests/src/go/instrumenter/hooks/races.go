@@ -21,8 +21,6 @@ type access struct {
 	// The package of the standard library that reads for the author's line, if any. There is no expression then.
 	reader    string
 	goroutine *goroutine
-	// Keeps a write from attracting pauses (sharing.go), which would change the run of a saved seed.
-	isUnsampled bool
 }
 
 func (a *access) conflictsWith(other *access) bool {
@@ -118,7 +116,7 @@ func (s *Site) note(a access) {
 func (s *Site) record(a access) {
 	a.file = s.File
 	a.goroutine = s.visitor
-	if a.isWrite && !a.isUnsampled {
+	if a.isWrite {
 		rememberWrite(a)
 	}
 	if preempted == nil {
