@@ -1,4 +1,6 @@
 import { library } from "@gossip-glomers/config/tsup";
 import { defineConfig } from "tsup";
 
-export default defineConfig(library({ index: "src/index.ts", store: "src/store.ts" }));
+export default defineConfig(
+  library({ index: "src/index.ts", "file-system": "src/file-system.ts", store: "src/store.ts" }),
+);

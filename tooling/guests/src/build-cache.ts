@@ -4,18 +4,9 @@
  * An entry appears or is replaced atomically, so concurrent commands need no lock. The cache only saves
  * time: if it cannot be read or written, the program is built again.
  */
-import { randomUUID } from "node:crypto";
-import {
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  utimesSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { writeAtomically } from "@gossip-glomers/history/file-system";
 import { cacheFolder, homeFolder } from "@gossip-glomers/maelstrom";
 
 /** Enough for about 50 builds. */
@@ -58,13 +49,11 @@ export class BuildCache {
       for (const [key, content] of contentsByKey) {
         // Skip an entry that cannot fit, because it would evict all the others.
         if (content.length > this.#capacityBytes) continue;
-        const temporary = join(this.#folder, `${randomUUID()}.partial`);
-        writeFileSync(temporary, content);
-        renameSync(temporary, join(this.#folder, key));
+        writeAtomically(join(this.#folder, key), content);
       }
       this.#evictLeastRecentlyUsed();
     } catch {
-      // Ignore a full or read-only disk. Normal eviction will remove any leftover `.partial` file.
+      // Ignore a full or read-only disk.
     }
   }
 

@@ -1,19 +1,11 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
-import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/history";
+import { isFolder } from "@gossip-glomers/history/file-system";
 
-/** Reads the first bytes of a file, as UTF-8. */
-export function readHead(path: string, maxBytes: number): string {
-  const file = openSync(path, "r");
-  try {
-    const buffer = Buffer.alloc(maxBytes);
-    return buffer.toString("utf8", 0, readSync(file, buffer));
-  } finally {
-    closeSync(file);
-  }
-}
+export { readHead } from "@gossip-glomers/history/file-system";
 
 /**
  * Reads a program's source file or manifest as Node does: as UTF-8, without its byte order mark. Invalid bytes
@@ -21,15 +13,6 @@ export function readHead(path: string, maxBytes: number): string {
  */
 export function readProgramFile(path: string): string {
   return new TextDecoder().decode(readFileSync(path));
-}
-
-/** A folder that cannot be examined counts as missing. */
-export function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
 }
 
 /** Returns the path that reports show, relative to the user's directory. */

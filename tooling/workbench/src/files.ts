@@ -1,22 +1,13 @@
 /** File and path helpers that several commands share. */
 
-import {
-  accessSync,
-  closeSync,
-  constants,
-  existsSync,
-  openSync,
-  readFileSync,
-  readSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { accessSync, constants, existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, relative, resolve, sep } from "node:path";
 import { InvalidValue, OptionError } from "@gossip-glomers/engine/data";
 import { decodeText, InvalidTextError } from "@gossip-glomers/history";
+import { listAncestors, readBytes, writeAtomically } from "@gossip-glomers/history/file-system";
 import { makeFolder } from "@gossip-glomers/history/store";
+
+export { listAncestors, readHead } from "@gossip-glomers/history/file-system";
 
 /**
  * Reads the text file that an option such as `--script` names.
@@ -60,14 +51,8 @@ export function prepareOutputFile(flag: string, value: string | null, directory:
  * @throws {OptionError} if the file is not writable
  */
 export function writeOutputFile(file: OutputFile, content: string): void {
-  const temporary = `${file.path}.${process.pid}.new`;
   try {
-    try {
-      writeFileSync(temporary, content);
-      renameSync(temporary, file.path);
-    } finally {
-      rmSync(temporary, { force: true });
-    }
+    writeAtomically(file.path, content);
   } catch (cause) {
     throw notWritableError(`${file.flag} ${file.path}`, "file", cause);
   }
@@ -88,12 +73,6 @@ function notWritableError(option: string, kind: "file" | "folder", cause: unknow
   return new OptionError(`${option} is not writable: ${reason}; choose another ${kind}`);
 }
 
-/** Lists a directory, its parent, and so on up to the root. */
-export function listAncestors(directory: string): readonly string[] {
-  const parent = dirname(directory);
-  return parent === directory ? [directory] : [directory, ...listAncestors(parent)];
-}
-
 /** Returns the path if it exists, and otherwise its nearest ancestor that does. */
 export function findNearestExisting(path: string): string {
   return listAncestors(path).find((folder) => existsSync(folder)) ?? path;
@@ -106,23 +85,7 @@ export function displayPath(path: string, directory: string): string {
   return isInside ? relativePath : path;
 }
 
-/** Reads the first bytes of a file, as UTF-8. */
-export function readHead(path: string, maxBytes: number): string {
-  return readRange(path, 0, maxBytes);
-}
-
 /** Reads the last bytes of a file, as UTF-8. */
 export function readTail(path: string, maxBytes: number): string {
-  return readRange(path, Math.max(statSync(path).size - maxBytes, 0), maxBytes);
-}
-
-function readRange(path: string, start: number, maxBytes: number): string {
-  const file = openSync(path, "r");
-  try {
-    const buffer = Buffer.alloc(maxBytes);
-    const length = readSync(file, buffer, 0, maxBytes, start);
-    return buffer.toString("utf8", 0, length);
-  } finally {
-    closeSync(file);
-  }
+  return readBytes(path, maxBytes, Math.max(statSync(path).size - maxBytes, 0)).toString();
 }

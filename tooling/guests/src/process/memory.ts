@@ -2,7 +2,7 @@
  * Measures the memory of node processes for the watchdog. Reports 0 outside Linux, because other systems have
  * no cheap way to measure it.
  */
-import { readFileSync } from "node:fs";
+import { readIfPresent } from "@gossip-glomers/history/file-system";
 
 /** Each node's memory size when it was forked, by PID. That part is shared with the fork server. */
 const initialMegabytes = new Map<number, number>();
@@ -24,10 +24,6 @@ export function sumTrackedMegabytes(): number {
 
 /** Returns the anonymous resident memory, or 0 if there is no such process. */
 export function readProcessMegabytes(pid: number): number {
-  try {
-    const status = readFileSync(`/proc/${pid}/status`, "utf8");
-    return Number(/^RssAnon:\s*(\d+) kB/m.exec(status)?.[1] ?? 0) / 1024;
-  } catch {
-    return 0;
-  }
+  const status = readIfPresent(`/proc/${pid}/status`);
+  return Number(/^RssAnon:\s*(\d+) kB/m.exec(status)?.[1] ?? 0) / 1024;
 }

@@ -5,9 +5,9 @@
  * requests from `await kv.update(…)` also map to that call. A reply is sent after its handler returns, so it
  * maps to the handler's first line.
  */
-import { readFileSync } from "node:fs";
 import { isAbsolute, relative, sep } from "node:path";
 import { isExactRecord, parseStack, type SourceLocation } from "@gossip-glomers/history";
+import { readIfPresent } from "@gossip-glomers/history/file-system";
 import type { Contract, Definition, Message, Node } from "@gossip-glomers/protocol";
 import type { SenderLocator } from "@gossip-glomers/simulator";
 import type { Envelope } from "@gossip-glomers/simulator/host";
@@ -123,7 +123,9 @@ function findAuthorsFrame(stack: string, root: SourceRoot): Frame | undefined {
  * location.
  */
 function findProperty({ path, location }: Frame, name: string): SourceLocation | undefined {
-  const lines = readLines(path).slice(location.line - 1);
+  const lines = readIfPresent(path)
+    .split("\n")
+    .slice(location.line - 1);
   const [first = ""] = lines;
   const indentation = first.search(/\S/);
   // Lines that are indented further belong to the body of a handler.
@@ -137,13 +139,4 @@ function findProperty({ path, location }: Frame, name: string): SourceLocation |
     if (PROPERTY_NAME.exec(text)?.[1] === name) return { file: location.file, line: location.line + offset };
   }
   return undefined;
-}
-
-function readLines(path: string): readonly string[] {
-  try {
-    return readFileSync(path, "utf8").split("\n");
-  } catch {
-    // A source map may name a file that does not exist.
-    return [];
-  }
 }

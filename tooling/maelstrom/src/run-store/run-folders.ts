@@ -2,8 +2,8 @@
  * Maelstrom stores each run in `<store>/<workload>/<time>`. The links `latest` and `current` are ignored:
  * early releases set them only at the end of a run, and after a crash they may point to another run.
  */
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { listEntries } from "@gossip-glomers/history/file-system";
 
 /** Lists the runs of a store by workload, oldest first. A missing store has none. */
 export function listRunFolders(store: string): readonly string[] {
@@ -13,12 +13,8 @@ export function listRunFolders(store: string): readonly string[] {
 }
 
 function listSubfolders(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map(({ name }) => name)
-      .sort();
-  } catch {
-    return [];
-  }
+  return listEntries(folder)
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
+    .sort();
 }

@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { readIfPresent } from "@gossip-glomers/history/file-system";
 
 const FILE_NAME = "build-id.txt";
 
@@ -29,9 +30,5 @@ export function writeBuildId(folder: string): void {
 
 /** Returns undefined if the folder has no build id. */
 export function readBuildId(folder: string): string | undefined {
-  try {
-    return readFileSync(join(folder, FILE_NAME), "utf8").trim();
-  } catch {
-    return undefined;
-  }
+  return readIfPresent(join(folder, FILE_NAME)).trim() || undefined;
 }

@@ -12,10 +12,11 @@
  * A candidate counts only if it resolves to the running script, because another `glomers` may be older.
  */
 
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { findRepeatSubcommand, shellQuote } from "@gossip-glomers/engine/data";
 import { splitQuotedCommand } from "@gossip-glomers/history";
+import { readIfPresent } from "@gossip-glomers/history/file-system";
 import { listAncestors } from "../files.ts";
 import type { Context } from "./context.ts";
 
@@ -119,7 +120,7 @@ function resolvesTo(bin: string, entryPoint: string): boolean {
   const isEntryPoint = (path: string) => skipCloneBin(realpathSync(path)) === skipCloneBin(entryPoint);
   try {
     if (isEntryPoint(bin)) return true;
-    const shim = /^# cmd-shim-target=(.+)$|"\$basedir\/([^"]+\.js)"/m.exec(readOrEmpty(bin));
+    const shim = /^# cmd-shim-target=(.+)$|"\$basedir\/([^"]+\.js)"/m.exec(readIfPresent(bin));
     const target = shim?.[1] ?? shim?.[2];
     return target !== undefined && isEntryPoint(resolve(dirname(bin), target));
   } catch {
@@ -139,15 +140,7 @@ function skipCloneBin(script: string): string {
 function findNpxSpec(entryPoint: string): string | null {
   const cache = /^.*[\\/]_npx[\\/][^\\/]+/.exec(entryPoint)?.[0];
   if (cache === undefined) return null;
-  const manifest = readOrEmpty(join(cache, "package.json"));
+  const manifest = readIfPresent(join(cache, "package.json"));
   const quotedSpec = /"packages":\s*\[\s*("(?:[^"\\]|\\.)+")/.exec(manifest)?.[1];
   return quotedSpec === undefined ? null : String(JSON.parse(quotedSpec));
-}
-
-function readOrEmpty(file: string): string {
-  try {
-    return readFileSync(file, "utf8");
-  } catch {
-    return "";
-  }
 }

@@ -1,6 +1,6 @@
 /** Finds the file that a trace, a stack trace or a compiler names. */
-import { statSync } from "node:fs";
 import { isAbsolute, join, resolve } from "node:path";
+import { isRegularFile } from "@gossip-glomers/history/file-system";
 import type { ResolveLocation } from "@gossip-glomers/report/terminal";
 import { displayPath, listAncestors } from "../files.ts";
 
@@ -25,18 +25,9 @@ export function createLocationResolver(program: string, directory: string): Reso
     const segments = file.split("/");
     for (const start of segments.keys()) {
       const name = segments.slice(start).join("/");
-      const path = folders.map((folder) => join(folder, name)).find(isFile);
+      const path = folders.map((folder) => join(folder, name)).find(isRegularFile);
       if (path !== undefined) return { file: displayPath(path, directory), line };
     }
     return null;
   };
-}
-
-/** Catches errors, because the name comes from a node and may be too long or otherwise invalid. */
-function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
 }

@@ -5,9 +5,10 @@
  * A new cluster reads a state file, but only writes a log. We detect the read from the file's access time.
  * Even under `relatime`, the first read after a write updates that time.
  */
-import { closeSync, fstatSync, lstatSync, openSync, readdirSync } from "node:fs";
+import { closeSync, fstatSync, lstatSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { ifAccessible, listEntries } from "@gossip-glomers/history/file-system";
 import { TOOL_FOLDERS } from "./folder-view.ts";
 
 /**
@@ -49,7 +50,7 @@ export function listCandidateFiles({
   const found = new Set<string>();
 
   function search(folder: string, depth: number, isNodeFolder: boolean): void {
-    for (const entry of tryOrNull(() => readdirSync(folder, { withFileTypes: true })) ?? []) {
+    for (const entry of listEntries(folder)) {
       const path = join(folder, entry.name);
       if (path === store || entry.name.startsWith(OWN_PREFIX) || TOOL_FOLDERS.includes(entry.name)) continue;
       const namesNode = isNodeFolder || entry.name.split(/[\W_]/).some((word) => nodes.includes(word));
@@ -65,8 +66,8 @@ export function listCandidateFiles({
 
 /** Whether the file was both read and written since `sinceMs`. See `Search.isFirstRun`. */
 export function mayCarryState(path: string, sinceMs: number, isFirstRun: boolean): boolean {
-  const stats = tryOrNull(() => lstatSync(path));
-  if (stats === null || (isFirstRun && stats.birthtimeMs > sinceMs)) return false;
+  const stats = ifAccessible(() => lstatSync(path));
+  if (stats === undefined || (isFirstRun && stats.birthtimeMs > sinceMs)) return false;
   return Math.min(stats.atimeMs, stats.mtimeMs, stats.ctimeMs) > sinceMs;
 }
 
@@ -79,7 +80,7 @@ export async function findCarriedFile(
   candidates: readonly string[],
   probe: () => Promise<boolean>,
 ): Promise<string | null> {
-  const files = candidates.flatMap((path) => tryOrNull(() => openFile(path)) ?? []);
+  const files = candidates.flatMap((path) => ifAccessible(() => openFile(path)) ?? []);
   if (files.length === 0) return null;
   try {
     const startedAtMs = performance.now();
@@ -106,14 +107,5 @@ function openFile(path: string) {
 }
 
 function readWriteTime(path: string): number {
-  return tryOrNull(() => lstatSync(path).mtimeMs) ?? 0;
-}
-
-/** Returns null for a missing or unreadable file, which the nodes cannot use either. */
-function tryOrNull<Result>(access: () => Result): Result | null {
-  try {
-    return access();
-  } catch {
-    return null;
-  }
+  return ifAccessible(() => lstatSync(path).mtimeMs) ?? 0;
 }

@@ -3,18 +3,9 @@
  * sparse file of the same size. Directory listings look unchanged. The placeholder's access time tells us
  * whether a node read it.
  */
-import {
-  closeSync,
-  linkSync,
-  openSync,
-  readFileSync,
-  readSync,
-  statSync,
-  truncateSync,
-  utimesSync,
-  writeFileSync,
-} from "node:fs";
+import { linkSync, readFileSync, statSync, truncateSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { readBytes } from "@gossip-glomers/history/file-system";
 import { RunFolders } from "@gossip-glomers/simulator/node";
 
 /**
@@ -37,7 +28,10 @@ export class Placeholders {
       readFileSync(`${probe}-link`);
       this.#recordsReads = wasRead(probe);
       for (const [file, size] of sizesByFile)
-        this.#pathsByFile.set(file, this.#create(String(this.#pathsByFile.size), readHead(file), size));
+        this.#pathsByFile.set(
+          file,
+          this.#create(String(this.#pathsByFile.size), readBytes(file, HEAD_BYTES), size),
+        );
     } catch {
       // A file is unreadable, or the file system lacks hard links. `findUse` returns "unknown" for the
       // remaining files.
@@ -72,14 +66,4 @@ export class Placeholders {
 
 function wasRead(path: string): boolean {
   return statSync(path).atimeMs > 0;
-}
-
-function readHead(file: string): Buffer {
-  const head = Buffer.alloc(HEAD_BYTES);
-  const descriptor = openSync(file, "r");
-  try {
-    return head.subarray(0, readSync(descriptor, head));
-  } finally {
-    closeSync(descriptor);
-  }
 }

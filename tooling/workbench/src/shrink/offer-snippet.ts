@@ -1,8 +1,10 @@
 /** Stores a shrunk failure of a `server` module as a test for the project's own test runner. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { hasOperations, type RunOutcome } from "@gossip-glomers/engine";
+import { readProgramFile } from "@gossip-glomers/guests/node";
 import { listCrashes } from "@gossip-glomers/history";
+import { ifAccessible } from "@gossip-glomers/history/file-system";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
 import { readTools } from "../program/find/package-manifest.ts";
@@ -57,7 +59,8 @@ export async function offerSnippet(
       : { options: found.options, seeds: chooseSeeds(found) },
   };
   const file = join(folder, SNIPPET_FILE);
-  writeFileSync(file, renderSnippet(snippet, chooseTestRunner(readManifest(directory))));
+  const manifest = ifAccessible(() => readProgramFile(join(directory, "package.json"))) ?? "";
+  writeFileSync(file, renderSnippet(snippet, chooseTestRunner(manifest)));
   return [`To keep the test, paste this into a test file: ${displayPath(file, directory)}`];
 }
 
@@ -79,12 +82,4 @@ function chooseTestRunner(manifest: string): TestRunner {
   const usesNodeTest = scripts.some((script) => script.split(" ").includes("--test"));
   // A project without a test runner gets the one that the manual uses.
   return usesNodeTest ? "node:test" : "vitest";
-}
-
-function readManifest(directory: string): string {
-  try {
-    return readFileSync(join(directory, "package.json"), "utf8");
-  } catch {
-    return "";
-  }
 }

@@ -1,10 +1,11 @@
 /** Writes the HTML report of a run into the run's folder. */
 
-import { existsSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
 import { hasFormerDefaults, printTrace, readJudgedRun, readStoredPart } from "@gossip-glomers/engine/stored";
+import { writeAtomically } from "@gossip-glomers/history/file-system";
 import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
 import {
   buildPageData,
@@ -60,8 +61,7 @@ export function renderRunPage(runPath: string, judged: JudgedRun): string {
 export function writePage(runPath: string, judged: JudgedRun): string | null {
   const path = isFile(runPath) ? `${runPath}.html` : join(runPath, PAGE_FILE);
   try {
-    writeFileSync(`${path}.new`, renderRunPage(runPath, judged));
-    renameSync(`${path}.new`, path);
+    writeAtomically(path, renderRunPage(runPath, judged));
     return toBrowserUrl(path);
   } catch {
     return null;

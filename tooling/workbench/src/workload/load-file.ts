@@ -5,7 +5,6 @@
  * node_modules, as under `npx glomers`. So we resolve and compile each file like a node's source, convert it
  * to strict-mode CommonJS, and supply our own `require`.
  */
-import { statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { resolve } from "node:path";
 import { compileFunction } from "node:vm";
@@ -30,6 +29,7 @@ import {
   isTypeScript,
   searchSpecifier,
 } from "@gossip-glomers/guests/typescript";
+import { isRegularFile } from "@gossip-glomers/history/file-system";
 import { transform } from "sucrase";
 import { type EndlessLoopHandler, watchWorkloads } from "../process/watchdog.ts";
 import { Sources } from "./sources.ts";
@@ -45,7 +45,7 @@ export function loadWorkloadFile(
   onEndlessLoop: EndlessLoopHandler | null,
 ): Workload {
   const path = resolve(directory, file);
-  if (!isFile(path)) {
+  if (!isRegularFile(path)) {
     throw new OptionError(`Failed to validate "-w ${file}": Must be a file that exists, and ${path} is not`);
   }
   if (onEndlessLoop !== null) watchWorkloads(readGuestLimits(process.env).stepSeconds, onEndlessLoop);
@@ -176,8 +176,4 @@ function isAuthorsModule(path: string, specifier: string, importer: string): boo
   if (isTypeScript(path)) return true;
   if (!/\.[cm]?js$/.test(path)) return false;
   return specifier.startsWith(".") || findProgramFolder(path) === findProgramFolder(importer);
-}
-
-function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { ifAccessible } from "@gossip-glomers/history/file-system";
 import { type GoPackage, type GoProject, listInputFiles } from "./project.ts";
 import { BUILD_SETTINGS } from "./toolchain.ts";
 
@@ -17,17 +18,9 @@ export function hashPackages(
   const settings = BUILD_SETTINGS.map((name) => toolchain.settings[name]);
   hash.update(JSON.stringify([settings, packages, otherInputs]));
   for (const file of packages.flatMap(listInputFiles)) {
-    const content = readIfPresent(file);
+    // A missing file counts as empty, because some editors briefly delete a file while saving.
+    const content = ifAccessible(() => readFileSync(file)) ?? new Uint8Array(0);
     hash.update(`${content.length}\n`).update(content);
   }
   return hash.digest("hex");
-}
-
-/** Treats a missing file as empty, because some editors briefly delete a file while saving. */
-function readIfPresent(path: string): Uint8Array {
-  try {
-    return readFileSync(path);
-  } catch {
-    return new Uint8Array(0);
-  }
 }

@@ -4,10 +4,10 @@
  * would then be meaningless.
  */
 import { resolve } from "node:path";
+import { isRegularFile } from "@gossip-glomers/history/file-system";
 import { locateOffset } from "../../compile-error.ts";
 import { createUnsupportedError } from "../../unsupported.ts";
 import type { JavaScriptProgram, OtherRuntime } from "../run/program.ts";
-import { isFile } from "./resolve.ts";
 
 /** Captures the relative path. */
 const FILE_READ = /\b(?:readFile|readFileSync|existsSync)\(\s*["']([^"'/][^"']*)["']/g;
@@ -20,7 +20,7 @@ export function checkReadFiles(
 ): void {
   for (const { file, text } of sources.values()) {
     for (const { 1: path = "", index } of text.matchAll(FILE_READ)) {
-      if (!isFile(resolve(directory, path))) continue;
+      if (!isRegularFile(resolve(directory, path))) continue;
       const { line } = locateOffset(text, index);
       throw createUnsupportedError(`${file}:${line} reads "${path}", which virtual time leaves to ${name}.`);
     }

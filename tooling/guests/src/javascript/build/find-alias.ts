@@ -4,10 +4,9 @@
  */
 
 import { join, resolve } from "node:path";
-import { readProgramFile } from "../../files.ts";
 import { isInstalled } from "../compile/file-kinds.ts";
 import type { JavaScriptProgram } from "../run/program.ts";
-import { findFolderWith, findProgramFolder } from "./program-folder.ts";
+import { findFolderWith, readManifest } from "./program-folder.ts";
 
 /** Matches the name of the package in a specifier, with its scope. */
 const PACKAGE_NAME = /^(@[^/]+\/)?[^/]*/;
@@ -42,17 +41,9 @@ export async function findAliasedImport(
  * emitted it yet.
  */
 function isLeftToManifest(importer: string, specifier: string): boolean {
-  const { name, imports, exports } = readManifest(findProgramFolder(importer));
+  const { name, imports, exports } = readManifest(importer);
   if (specifier.startsWith("#")) return imports !== undefined;
   const [packageName = ""] = PACKAGE_NAME.exec(specifier) ?? [];
   if (packageName === name && exports !== undefined) return true;
   return findFolderWith(join("node_modules", packageName, "package.json"), importer) !== null;
-}
-
-function readManifest(folder: string): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(readProgramFile(join(folder, "package.json"))));
-  } catch {
-    return {};
-  }
 }

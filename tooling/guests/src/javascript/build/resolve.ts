@@ -2,10 +2,11 @@
  * Resolves import specifiers. The full resolver is loaded lazily, because most nodes only import files by
  * their exact names.
  */
-import { realpathSync, statSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { isRegularFile } from "@gossip-glomers/history/file-system";
 import { prefersTypeScript } from "../compile/file-kinds.ts";
 import { resolveWithLoaders } from "./node-loaders.ts";
 import type { Condition } from "./node-resolver.ts";
@@ -49,7 +50,7 @@ export async function searchFile(
     const candidates = source === importer || source === path ? [path] : [source, path];
     // CommonJS packages omit the extension in most imports, and the full resolver is far slower.
     if (!prefersTypeScript(importer) && WITHOUT_EXTENSION.test(specifier)) candidates.push(`${path}.js`);
-    const file = candidates.find(isFile);
+    const file = candidates.find(isRegularFile);
     if (file !== undefined) return realpathSync(file);
   }
   const { searchSpecifier } = await import("./node-resolver.ts");
@@ -67,13 +68,4 @@ export async function resolveUrl(importer: string, specifier: string): Promise<s
   const file = await resolveSpecifier(importer, specifier, "import");
   if (file === null) return resolveWithLoaders(importer, specifier, "import")?.href ?? null;
   return (hasQuery ? new URL(specifier, pathToFileURL(importer)) : pathToFileURL(file)).href;
-}
-
-/** Never throws, because a specifier may not be a valid path. */
-export function isFile(path: string): boolean {
-  try {
-    return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-  } catch {
-    return false;
-  }
 }

@@ -9,6 +9,7 @@ import { SourceMap, type SourceMapPayload } from "node:module";
 import { dirname, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { getOrAdd } from "@gossip-glomers/history";
+import { ifAccessible } from "@gossip-glomers/history/file-system";
 import { parse, type Token, tokTypes } from "acorn";
 import { findProgramFolder } from "../build/program-folder.ts";
 import type { Origin } from "../run/program.ts";
@@ -91,7 +92,9 @@ function followMap(code: string, payload: SourceMapPayload, mapPath: string): Ma
   function readSource(name: string): Source {
     const file = locateSource(name, payload, mapPath);
     if (FOREIGN_SOURCE.test(relative(dirname(mapPath), file))) return { file, lines: undefined };
-    const text = payload.sourcesContent?.[payload.sources.indexOf(name)] ?? readIfPresent(file);
+    const text =
+      payload.sourcesContent?.[payload.sources.indexOf(name)] ??
+      ifAccessible(() => readFileSync(file, "utf8"));
     if (text === undefined) return { file, lines: undefined };
     texts.set(file, text);
     return { file, lines: splitLines(text) };
@@ -107,14 +110,6 @@ function locateSource(name: string, { sourceRoot }: SourceMapPayload, mapPath: s
   const [, inPackage] = /^webpack:\/\/.*?\/(\.\.?\/.*)/.exec(name) ?? [];
   if (inPackage !== undefined) return resolve(findProgramFolder(mapPath), inPackage);
   return resolve(dirname(mapPath), sourceRoot ?? "", name);
-}
-
-function readIfPresent(path: string): string | undefined {
-  try {
-    return readFileSync(path, "utf8");
-  } catch {
-    return undefined;
-  }
 }
 
 function splitLines(text: string): readonly string[] {

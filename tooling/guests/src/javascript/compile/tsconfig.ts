@@ -9,9 +9,10 @@ import { existsSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
+import { isFolder, listAncestors } from "@gossip-glomers/history/file-system";
 import { createFilesMatcher, createPathsMatcher, type TsConfigJson } from "get-tsconfig";
 import { parse } from "jsonc-parser";
-import { isFolder, readProgramFile } from "../../files.ts";
+import { readProgramFile } from "../../files.ts";
 import { isInstalled } from "./file-kinds.ts";
 
 const FILE_NAME = "tsconfig.json";
@@ -156,10 +157,7 @@ function findOwner(file: string, cache: TsconfigCache): Config | undefined {
 
 /** Yields each `tsconfig.json` above a file, the nearest first. */
 function* listCandidates(file: string, cache: TsconfigCache): Generator<Config> {
-  for (let folder = dirname(file); ; folder = dirname(folder)) {
-    yield* getOrAdd(cache, folder, () => readFolder(folder));
-    if (folder === dirname(folder)) return;
-  }
+  for (const folder of listAncestors(dirname(file))) yield* getOrAdd(cache, folder, () => readFolder(folder));
 }
 
 function readFolder(folder: string): readonly Config[] {

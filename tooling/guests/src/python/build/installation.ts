@@ -1,7 +1,7 @@
 /** Detects changes to a Python installation, which invalidate anything it has loaded or compiled. */
 import { createHash } from "node:crypto";
-import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { listNames, statIfPresent } from "@gossip-glomers/history/file-system";
 
 export interface Installation {
   readonly executable: string;
@@ -29,20 +29,12 @@ export function digestInstallation({
 
 /** Lists `path` and its children. Returns only `path` for a zip file or a missing directory. */
 function listEntries(path: string): readonly string[] {
-  try {
-    const names = readdirSync(path).filter((name) => name !== "__pycache__");
-    return [path, ...names.map((name) => join(path, name))];
-  } catch {
-    return [path];
-  }
+  const names = listNames(path).filter((name) => name !== "__pycache__");
+  return [path, ...names.map((name) => join(path, name))];
 }
 
 /** Fingerprints a file. Uses ctime, because installers can preserve mtime. */
 function stampFile(path: string): string {
-  try {
-    const { ino, size, ctimeMs } = statSync(path);
-    return `${path} ${ino} ${size} ${ctimeMs}`;
-  } catch {
-    return path;
-  }
+  const stats = statIfPresent(path);
+  return stats === undefined ? path : `${path} ${stats.ino} ${stats.size} ${stats.ctimeMs}`;
 }

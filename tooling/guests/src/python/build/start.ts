@@ -1,8 +1,8 @@
 /**
  * Detects Python programs, and plans how to start them as processes. Virtual time uses the same interpreter.
  */
-import { statSync } from "node:fs";
 import { dirname, extname, join, resolve } from "node:path";
+import { hasExecuteBit, ifAccessible, isRegularFile } from "@gossip-glomers/history/file-system";
 import { readHead } from "../../files.ts";
 
 /** How much of a file to scan for imports, which come at the top. */
@@ -32,7 +32,7 @@ export function isPythonProgram(path: string): boolean {
 export function planPythonStart(file: string, directory: string): PythonStart {
   const path = resolve(directory, file);
   const environment = extname(file) === ".py" ? findVirtualEnvironment(file, directory) : null;
-  if (environment === null && isExecutable(path) && readShebang(path) !== "")
+  if (environment === null && hasExecuteBit(path) && readShebang(path) !== "")
     return { interpreter: null, moduleName: null };
   // Python allows a relative import only in a file that was started as a module.
   const isModule = !/^(\.\.)?\//.test(file) && /^from \./m.test(readIfPresent(path, HEAD_BYTES));
@@ -49,26 +49,14 @@ function findVirtualEnvironment(file: string, directory: string): string | null 
   for (let folder = file; folder !== dirname(folder); ) {
     folder = dirname(folder);
     const interpreters = ENVIRONMENT_FOLDERS.map((name) => join(folder, name, "bin", "python"));
-    const found = interpreters.find((interpreter) => isExecutable(resolve(directory, interpreter)));
+    const found = interpreters.find((interpreter) => hasExecuteBit(resolve(directory, interpreter)));
     if (found !== undefined) return found;
   }
   return null;
 }
 
-function isExecutable(path: string): boolean {
-  try {
-    const stats = statSync(path);
-    return stats.isFile() && (stats.mode & 0o111) !== 0;
-  } catch {
-    return false;
-  }
-}
-
 /** Returns "" for anything but a regular file, because reading a FIFO would block. */
 function readIfPresent(path: string, maxBytes: number): string {
-  try {
-    return statSync(path).isFile() ? readHead(path, maxBytes) : "";
-  } catch {
-    return "";
-  }
+  if (!isRegularFile(path)) return "";
+  return ifAccessible(() => readHead(path, maxBytes)) ?? "";
 }

@@ -6,8 +6,8 @@
  * receives the signal, and it then kills the nodes.
  */
 import { randomUUID } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
+import { listNames, readIfPresent } from "@gossip-glomers/history/file-system";
 
 const liveGroups = new Set<number>();
 let isExitHookInstalled = false;
@@ -115,20 +115,10 @@ function findMarkedPids(marker: string): readonly number[] {
 }
 
 function listPids(): readonly number[] {
-  try {
-    return readdirSync("/proc")
-      .filter((name) => /^\d+$/.test(name))
-      .map(Number);
-  } catch {
-    return [];
-  }
+  return listNames("/proc").map(Number).filter(Number.isInteger);
 }
 
 /** Returns no variables for a zombie, another user's process, or a process that has exited. */
 function readEnvironment(pid: number): readonly string[] {
-  try {
-    return readFileSync(`/proc/${pid}/environ`, "utf8").split("\0");
-  } catch {
-    return [];
-  }
+  return readIfPresent(`/proc/${pid}/environ`).split("\0");
 }

@@ -3,10 +3,11 @@
  * whether the program or its interpreter is missing.
  */
 import { constants } from "node:fs";
-import { access, open, realpath, stat } from "node:fs/promises";
+import { access, realpath, stat } from "node:fs/promises";
 import { constants as osConstants } from "node:os";
 import { extname } from "node:path";
 import { shellQuote } from "@gossip-glomers/history";
+import { ifAccessible, readBytes } from "@gossip-glomers/history/file-system";
 
 /** A program that can be started. */
 export interface ResolvedProgram {
@@ -32,9 +33,9 @@ export async function resolveProgram(bin: string): Promise<ResolvedProgram> {
     throw createStartError(bin, `it is not executable; ${adviseHowToStart(path)}`);
   });
   if (stats.size === 0) throw createStartError(bin, "it is empty; build it again");
-  const head = await readHead(path);
+  const head = ifAccessible(() => readBytes(path, HEAD_BYTES).toString("latin1"));
   // A binary may be executable without being readable. Nothing more can be checked then.
-  if (head === null) return { path, programWarning: null };
+  if (head === undefined) return { path, programWarning: null };
   if (head.startsWith("#!")) await checkInterpreter(bin, path, head.split("\n")[0] ?? "");
   return { path, programWarning: findWarning(path, head) };
 }
@@ -137,15 +138,3 @@ const BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
 /** Linux reads no more than this of a script's first line. */
 const HEAD_BYTES = 256;
-
-/** Reads the first bytes of a file as Latin-1. Returns null if the file is not readable. */
-async function readHead(path: string): Promise<string | null> {
-  const file = await open(path).catch(() => null);
-  if (file === null) return null;
-  try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD_BYTES), 0, HEAD_BYTES, 0);
-    return buffer.toString("latin1", 0, bytesRead);
-  } finally {
-    await file.close();
-  }
-}

@@ -8,20 +8,11 @@
  * All start empty, so that no node reads the files of an earlier run. The working directory is shared, as on
  * Maelstrom, where nodes may rely on that.
  */
-import {
-  type Dirent,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  statSync,
-} from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, isAbsolute, join } from "node:path";
 import { nodeFolderName, type SavedFile } from "@gossip-glomers/history";
+import { listEntries } from "@gossip-glomers/history/file-system";
 
 const DATA_FOLDER = "data";
 const WORKING_FOLDER = "working-directory";
@@ -127,15 +118,6 @@ function mayUseSystemTempFiles(program: string, args: readonly string[]): boolea
   if (realpathSync(dirname(program)) === realpathSync(tmpdir())) return true;
   const values = args.map((arg) => arg.replace(/^--?[\w-]+=/, ""));
   return values.some((value) => value !== "" && !isAbsolute(value) && existsSync(join(tmpdir(), value)));
-}
-
-/** Treats a missing or unreadable folder as empty. */
-function listEntries(folder: string): Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [];
-  }
 }
 
 /** Returns null if the file is unreadable or too large. */

@@ -2,9 +2,9 @@
 import { basename, dirname, join } from "node:path";
 import { InvalidValue, shellQuote } from "@gossip-glomers/engine";
 import { isGoProgram } from "@gossip-glomers/guests/node";
+import { isFolder, isRegularFile } from "@gossip-glomers/history/file-system";
 import { displayPath, listAncestors } from "../../files.ts";
 import { isWithin, listEntries, listProjectFiles } from "../files/project-files.ts";
-import { statIfPresent } from "../files/stat.ts";
 import { hasJavaScriptNode } from "../find/package-manifest.ts";
 import { type CargoBinary, hasManifest, listBinaries, MANIFEST } from "./crate.ts";
 
@@ -69,13 +69,5 @@ function listCrateBinaries(folder: string): readonly CargoBinary[] {
   const inBinFolder = listEntries(binFolder).map(({ name }) =>
     name.endsWith(".rs") ? join(binFolder, name) : join(binFolder, name, "main.rs"),
   );
-  return listBinaries(folder, [join(folder, "src/main.rs"), ...inBinFolder].filter(isFile));
-}
-
-function isFolder(path: string): boolean {
-  return statIfPresent(path)?.isDirectory() === true;
-}
-
-function isFile(path: string): boolean {
-  return statIfPresent(path)?.isFile() === true;
+  return listBinaries(folder, [join(folder, "src/main.rs"), ...inBinFolder].filter(isRegularFile));
 }

@@ -2,19 +2,11 @@
  * Keeps a target folder for each workspace in the user's cache. In a shared folder, Cargo would confuse
  * crates with the same name.
  */
-import { createHash, randomUUID } from "node:crypto";
-import {
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  utimesSync,
-  writeFileSync,
-} from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { findCacheFolder } from "@gossip-glomers/guests/node";
+import { writeAtomically } from "@gossip-glomers/history/file-system";
 import { listEntries } from "../files/project-files.ts";
 import { statIfPresent } from "../files/stat.ts";
 import type { CargoBinary } from "./crate.ts";
@@ -88,12 +80,6 @@ function listVersions(binary: NamedBinary): readonly string[] {
 
 function locateVersions(binary: NamedBinary): string {
   return join(locateTargetFolder(binary), "versions", binary.name);
-}
-
-export function writeAtomically(path: string, content: string | Buffer, mode = 0o644): void {
-  const temporary = `${path}.${randomUUID()}`;
-  writeFileSync(temporary, content, { mode });
-  renameSync(temporary, path);
 }
 
 function hash(content: string | Buffer): string {

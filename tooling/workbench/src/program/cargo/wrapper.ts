@@ -8,10 +8,11 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { readProgramFile } from "@gossip-glomers/guests/node";
+import { writeAtomically } from "@gossip-glomers/history/file-system";
 import { parse } from "smol-toml";
 import { listAncestors } from "../../files.ts";
 import type { CargoBinary, Table } from "./crate.ts";
-import { locateTargetFolder, writeAtomically } from "./target-folder.ts";
+import { locateTargetFolder } from "./target-folder.ts";
 
 /** If a folder has both, Cargo reads the first. */
 const CONFIG_NAMES = ["config", "config.toml"];

@@ -1,6 +1,9 @@
 /** Classifies a project's files as sources, manifests or executables. */
 import { readFileSync, statSync } from "node:fs";
 import { basename, extname, join } from "node:path";
+import { hasExecuteBit } from "@gossip-glomers/history/file-system";
+
+export { hasExecuteBit } from "@gossip-glomers/history/file-system";
 
 const SOURCE_EXTENSIONS: ReadonlySet<string> = new Set(
   [
@@ -53,15 +56,6 @@ export function isManifest(path: string): boolean {
 function isExecutable(path: string): boolean {
   if (TOOLS.test(basename(path))) return false;
   return path.endsWith(".jar") || (extname(path) === "" && hasExecuteBit(path));
-}
-
-export function hasExecuteBit(path: string): boolean {
-  try {
-    const stats = statSync(path);
-    return stats.isFile() && (stats.mode & 0o111) !== 0;
-  } catch {
-    return false;
-  }
 }
 
 /** Returns "" if the path is not a readable file, or exceeds `MAX_SOURCE_BYTES`. */

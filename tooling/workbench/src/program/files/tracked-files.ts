@@ -1,7 +1,7 @@
 /** Lists the files that Git tracks. `.gitignore` does not apply to tracked files. */
 import { spawnSync } from "node:child_process";
-import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { statIfPresent } from "@gossip-glomers/history/file-system";
 
 const TIMEOUT_MS = 10_000;
 
@@ -36,9 +36,5 @@ export function listTrackedPaths(folder: string, repository: string): ReadonlySe
 
 /** Returns null in a linked worktree, where `.git` is a file. */
 function readIndexTime(repository: string): number | null {
-  try {
-    return statSync(join(repository, ".git", "index")).mtimeMs;
-  } catch {
-    return null;
-  }
+  return statIfPresent(join(repository, ".git", "index"))?.mtimeMs ?? null;
 }

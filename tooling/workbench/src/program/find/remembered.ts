@@ -5,11 +5,12 @@
  * Directory Specification). If they were stored in the project, a cloned repository could supply its own.
  */
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { hideSecrets, type Secret } from "@gossip-glomers/history";
+import { writeAtomically } from "@gossip-glomers/history/file-system";
 import { listSecrets } from "@gossip-glomers/history/store";
 import type { Context } from "../../cli/context.ts";
 import { isInOurSolution } from "./our-solutions.ts";
@@ -80,11 +81,9 @@ export function addToRecord(
 export function rememberPrograms(added: readonly RememberedProgram[], place: Place): void {
   const programs = addToRecord(added, readRecord(place));
   const path = locateRecord(place);
-  const temporary = `${path}.${process.pid}.new`;
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   const record = { folder: place.directory, programs };
-  writeFileSync(temporary, `${JSON.stringify(record, null, 2)}\n`);
-  renameSync(temporary, path);
+  writeAtomically(path, `${JSON.stringify(record, null, 2)}\n`);
 }
 
 export function locateRecord({ directory, env }: Place): string {

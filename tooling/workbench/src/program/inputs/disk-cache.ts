@@ -3,6 +3,7 @@ import { readFileSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { TsconfigCache } from "@gossip-glomers/guests/node";
 import { getOrAdd } from "@gossip-glomers/history";
+import { ifAccessible } from "@gossip-glomers/history/file-system";
 import { listCodeFiles, selectLiveFiles } from "../files/code-files.ts";
 import { listEntries, listProjectFiles } from "../files/project-files.ts";
 import { createSourceTree, readSource } from "../files/source-tree.ts";
@@ -106,11 +107,7 @@ export class DiskCache {
 }
 
 function resolveLinks(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path;
-  }
+  return ifAccessible(() => realpathSync(path)) ?? path;
 }
 
 export function hashFile(path: string): string {

@@ -2,9 +2,9 @@
  * Reads Linux's CPU time statistics. See proc(5), and the kernel's documents sched-stats and sched-bwc.
  * Threads and processes may end at any moment, so a file that cannot be read counts as empty.
  */
-import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { NS_PER_MS } from "@gossip-glomers/history";
+import { listNames, readIfPresent } from "@gossip-glomers/history/file-system";
 
 export interface ThreadTimes {
   readonly ranMs: number;
@@ -62,8 +62,11 @@ export class Scheduler {
   /** @param root - the folder that contains `proc` and `sys` */
   constructor(root = "/") {
     this.#proc = join(root, "proc");
-    this.#processorNames = parseAllowedProcessors(readText(`${this.#proc}/self/status`));
-    this.#quotaFiles = listQuotaFiles(readText(`${this.#proc}/self/cgroup`), join(root, "sys/fs/cgroup"));
+    this.#processorNames = parseAllowedProcessors(readIfPresent(`${this.#proc}/self/status`));
+    this.#quotaFiles = listQuotaFiles(
+      readIfPresent(`${this.#proc}/self/cgroup`),
+      join(root, "sys/fs/cgroup"),
+    );
   }
 
   /**
@@ -79,7 +82,7 @@ export class Scheduler {
     return {
       processors: this.#processorNames.size,
       idleMs: this.#readIdleMs(),
-      throttledMs: this.#quotaFiles.reduce((sum, file) => sum + parseThrottledMs(readText(file)), 0),
+      throttledMs: this.#quotaFiles.reduce((sum, file) => sum + parseThrottledMs(readIfPresent(file)), 0),
       ownThread,
       trees,
     };
@@ -93,11 +96,11 @@ export class Scheduler {
     // Clear `#strangers` when a leader is added, because the set may contain the new leader's processes.
     if (leaders.length !== this.#leaderCount) this.#strangers = new Set();
     this.#leaderCount = leaders.length;
-    const pids = listFolder(this.#proc).map(Number).filter(Number.isInteger);
+    const pids = listNames(this.#proc).map(Number).filter(Number.isInteger);
     const statuses = new Map<number, ProcessStatus>();
     for (const pid of pids) {
       if (this.#strangers.has(pid)) continue;
-      const status = parseStatus(readText(`${this.#proc}/${pid}/stat`));
+      const status = parseStatus(readIfPresent(`${this.#proc}/${pid}/stat`));
       if (status !== null) statuses.set(pid, status);
     }
 
@@ -121,7 +124,7 @@ export class Scheduler {
     for (const [pid, status] of members) {
       ranMs += status.ranMs;
       isProxy ||= PROXY_NAMES.has(status.name);
-      for (const id of listFolder(`${this.#proc}/${pid}/task`)) {
+      for (const id of listNames(`${this.#proc}/${pid}/task`)) {
         const times = readThread(`${this.#proc}/${pid}/task/${id}`);
         if (times !== null) threads.set(id, times);
       }
@@ -132,7 +135,7 @@ export class Scheduler {
   /** Counts I/O wait as idle time, but not time stolen by a hypervisor. */
   #readIdleMs(): number {
     let ticks = 0;
-    for (const line of readText(`${this.#proc}/stat`).split("\n")) {
+    for (const line of readIfPresent(`${this.#proc}/stat`).split("\n")) {
       const [name = "", _user, _nice, _system, idle, ioWait] = line.split(" ");
       if (this.#processorNames.has(name)) ticks += Number(idle) + Number(ioWait);
     }
@@ -142,7 +145,7 @@ export class Scheduler {
 
 /** A kernel without these statistics has no such file, or reports zeros. */
 function readThread(folder: string): ThreadTimes | null {
-  const [ranNs = 0, waitedNs = 0, turns = 0] = readText(`${folder}/schedstat`).split(" ").map(Number);
+  const [ranNs = 0, waitedNs = 0, turns = 0] = readIfPresent(`${folder}/schedstat`).split(" ").map(Number);
   return turns > 0 ? { ranMs: ranNs / NS_PER_MS, waitedMs: waitedNs / NS_PER_MS } : null;
 }
 
@@ -187,27 +190,11 @@ function listQuotaFiles(memberships: string, mount: string): readonly string[] {
       files.push(join(hierarchy, group, "cpu.stat"));
     files.push(join(hierarchy, "cpu.stat"));
   }
-  return files.filter((file) => readText(file).includes("throttled"));
+  return files.filter((file) => readIfPresent(file).includes("throttled"));
 }
 
 /** Version 2 of cgroups counts microseconds, and version 1 nanoseconds. */
 function parseThrottledMs(statistics: string): number {
   const [, unit, amount = 0] = /^throttled_(usec|time) (\d+)$/m.exec(statistics) ?? [];
   return Number(amount) / (unit === "usec" ? 1e3 : NS_PER_MS);
-}
-
-function readText(path: string): string {
-  try {
-    return readFileSync(path, "utf8");
-  } catch {
-    return "";
-  }
-}
-
-function listFolder(path: string): readonly string[] {
-  try {
-    return readdirSync(path);
-  } catch {
-    return [];
-  }
 }

@@ -1,7 +1,8 @@
 /** Finds the programs under a folder, and the user's commands that refer to them. Only reads files. */
-import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
+import { listNames } from "@gossip-glomers/history/file-system";
 import { locateBuildCache } from "../../build-cache.ts";
 import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../files/code-files.ts";
 import { listGlomersPaths } from "../../files/glomers-paths.ts";
@@ -78,7 +79,10 @@ function readContents(
 
   // Include `tests` folders here, because test scripts refer to the nodes.
   const ownFiles = files.filter((path) => !/(^|\/)(vendor|third_party|deps)\//.test(path));
-  const commandFiles = listCommandFiles({ ...tree, files: ownFiles }, listWorkflows(folder));
+  const commandFiles = listCommandFiles(
+    { ...tree, files: ownFiles },
+    listNames(join(folder, ".github", "workflows")),
+  );
   const commands = commandFiles.flatMap((file) => parseOwnerCommands(file, readSource(tree, file)));
   let taskNames: readonly string[] | undefined;
   const found = [...listed, ...findIgnoredExecutables(commands, listed, tree)];
@@ -184,12 +188,4 @@ function indexTemplates(root: string, candidates: readonly Candidate[]): Readonl
 function isInside({ root }: SourceTree, entry: string): boolean {
   const path = join(root, entry);
   return existsSync(path) && isWithin(realpathSync(path), realpathSync(root));
-}
-
-function listWorkflows(root: string): readonly string[] {
-  try {
-    return readdirSync(join(root, ".github", "workflows"));
-  } catch {
-    return [];
-  }
 }
