@@ -9,7 +9,7 @@ import type { World } from "./world.ts";
  */
 export function listMissingServices(world: World, senders: ReadonlySet<string>): readonly string[] {
   return Object.keys(serviceContracts).filter(
-    (name) => !world.isAttached(name) && !senders.has(name) && world.sent.some(({ dest }) => dest === name),
+    (name) => !world.isAttached(name) && !senders.has(name) && world.isAddressed(name),
   );
 }
 

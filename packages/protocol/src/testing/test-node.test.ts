@@ -28,3 +28,47 @@ test("a request with a definition rejects with the node's error, as rpc does", a
   const node = await probe(server);
   await expect(node.request("c1", gCounter.add, { delta: 0 })).rejects.toMatchObject({ code: 14 });
 });
+
+test("parallel requests get their own replies without searching the messages sent", async () => {
+  const node = await probe(server);
+  const clients = Array.from({ length: 200 }, (_, index) => `c${index}`);
+  const replies = clients.flatMap((client) => [
+    node.request(client, { type: "add", delta: 1, msg_id: 1 }),
+    node.request(client, { type: "read", msg_id: 2 }),
+  ]);
+  const refusals = clients.map((client) => node.request(client, gCounter.add, { delta: 0 }));
+  let inspections = 0;
+  for (const message of [...node.sent, ...node.world.sent]) {
+    const { dest } = message;
+    Object.defineProperty(message, "dest", {
+      get() {
+        inspections++;
+        return dest;
+      },
+    });
+  }
+  await Promise.allSettled(refusals);
+  const reads = (await Promise.all(replies)).filter(({ type }) => type === "read_ok");
+  expect(reads.map(({ value }) => value)).toEqual(clients.map((_, index) => index + 1));
+  // The network reads each destination once, to deliver the message.
+  expect(inspections).toBeLessThanOrEqual(node.sent.length);
+});
+
+test("a request that repeats a msg_id gets a new reply", async () => {
+  const node = await probe(server);
+  expect(await node.request("c1", { type: "read", msg_id: 7 })).toMatchObject({ value: 0 });
+  await node.request("c1", gCounter.add, { delta: 2 });
+  expect(await node.request("c1", { type: "read", msg_id: 7 })).toMatchObject({ value: 2 });
+});
+
+test("a timeout quotes only the end of a long log", async () => {
+  const node = await probe((node) => {
+    node.on(gCounter.read, () => {
+      for (let line = 1; line <= 1_000; line++) node.log.info(`line ${line}.`);
+      return new Promise<never>(() => {});
+    });
+  });
+  const problem = await node.request("c1", gCounter.read, {}).catch(String);
+  expect(problem).toContain("line 1000.");
+  expect(problem).not.toContain("line 1.");
+});
