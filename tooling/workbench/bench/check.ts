@@ -17,27 +17,15 @@
  * clients and many `:info` operations.
  */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { HISTORY_KINDS, type HistoryKind, writeHistory } from "./generate-history.ts";
-
-interface Usage {
-  readonly cpuSeconds: number;
-  readonly peakMegabytes: number;
-}
+import { formatUsage, REPORT_USAGE, readUsage, type Usage } from "./measure-usage.ts";
 
 const OWN_BIN = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
-
-/** Preloaded into the measured process and any child of it. Each appends its own usage to a file. */
-const REPORT_USAGE = `data:text/javascript,${encodeURIComponent(`
-  import { appendFileSync } from "node:fs";
-  import { isMainThread } from "node:worker_threads";
-  const report = () => appendFileSync(process.env.USAGE_FILE, JSON.stringify(process.resourceUsage()) + " ");
-  if (isMainThread) process.on("exit", report);
-`)}`;
 
 function measureCheck(bin: string, workload: string, path: string): Usage {
   const argv = ["--import", REPORT_USAGE, bin, "check", "-w", workload, path];
@@ -48,15 +36,10 @@ function measureCheck(bin: string, workload: string, path: string): Usage {
     env: { ...process.env, USAGE_FILE: usageFile },
     encoding: "utf8",
   });
-  if (status !== 0) throw new Error(`${bin} exited with ${status} on the valid history ${path}:\n${stdout}`);
-  let cpuSeconds = 0;
-  let peakMegabytes = 0;
-  for (const report of readFileSync(usageFile, "utf8").trimEnd().split(" ")) {
-    const usage: NodeJS.ResourceUsage = JSON.parse(report);
-    cpuSeconds += (usage.userCPUTime + usage.systemCPUTime) / 1e6;
-    peakMegabytes += (usage.maxRSS * 1024) / 1e6;
-  }
-  return { cpuSeconds, peakMegabytes };
+  const usage = readUsage(usageFile);
+  if (status !== 0 || usage === null)
+    throw new Error(`${bin} exited with ${status} on the valid history ${path}:\n${stdout}`);
+  return usage;
 }
 
 /** Returns each build's fastest round. The builds take turns, so that other load slows them equally. */
@@ -70,10 +53,6 @@ function measureBuilds(bins: readonly string[], workload: string, path: string, 
     }
   }
   return fastest;
-}
-
-function formatUsage({ cpuSeconds, peakMegabytes }: Usage): string {
-  return `${cpuSeconds.toFixed(2).padStart(6)} s ${peakMegabytes.toFixed(0).padStart(5)} MB`;
 }
 
 function parseKind(name: string): HistoryKind {

@@ -8,18 +8,18 @@
 import { closeSync, openSync, writeFileSync } from "node:fs";
 
 /** Returns a random integer from 0 to `bound` - 1. */
-type RandomInt = (bound: number) => number;
+export type RandomInt = (bound: number) => number;
 
 /** An operation that a client has chosen. Values are EDN text. */
-interface Request {
+export interface Request {
   readonly f: string;
   readonly value: string;
   /** Applies the operation to the database. */
   execute(): Completion;
 }
 
-interface Completion {
-  readonly type: "ok" | "fail";
+export interface Completion {
+  readonly type: "ok" | "fail" | "info";
   readonly value: string;
 }
 
@@ -92,7 +92,7 @@ interface MicroOp {
 }
 
 /** Transactions of reads and appends, as in Elle's `list-append`. A full list is replaced by a new key. */
-function createLists(randomInt: RandomInt): () => Request {
+export function createLists(randomInt: RandomInt): () => Request {
   const activeLists = new Map<number, List>();
   let nextKey = 0;
 
@@ -136,6 +136,8 @@ function* generateLines(kind: HistoryKind, operationCount: number): Iterable<str
   const randomInt = createRandomInt(operationCount);
   const chooseRequest = kind.createDatabase(randomInt);
   const inFlight = new Map<number, { readonly request: Request; completion: Completion | null }>();
+  // As in Jepsen, a client continues as a new process after an operation whose outcome is unknown.
+  const processes = Array.from({ length: kind.processCount }, (_, client) => client);
   let invocationCount = 0;
   let index = 0;
   let time = 0;
@@ -144,10 +146,11 @@ function* generateLines(kind: HistoryKind, operationCount: number): Iterable<str
     return `{:index ${index++}, :time ${time}, :type :${type}, :process ${process}, :f :${f}, :value ${value}}\n`;
   }
 
-  // Each step advances one random process: it invokes, takes effect, or completes.
+  // Each step advances one random client: it invokes, takes effect, or completes.
   while (invocationCount < operationCount || inFlight.size > 0) {
     time += 1 + randomInt(MAX_STEP_NS);
-    const process = randomInt(kind.processCount);
+    const client = randomInt(kind.processCount);
+    const process = processes[client] ?? client;
     const call = inFlight.get(process);
     if (call === undefined) {
       if (invocationCount === operationCount) continue;
@@ -159,6 +162,7 @@ function* generateLines(kind: HistoryKind, operationCount: number): Iterable<str
       call.completion = call.request.execute();
     } else {
       inFlight.delete(process);
+      if (call.completion.type === "info") processes[client] = process + kind.processCount;
       yield printLine(call.completion.type, process, call.request.f, call.completion.value);
     }
   }
