@@ -2,7 +2,15 @@
  * Parses a history into transactions: it pairs each invocation with its completion, and splits the value into
  * micro-operations. Malformed input is rejected here, so later stages can rely on the types.
  */
-import { type Datum, followCalls, isVector, itemsOf, Keyword, type Operation } from "@gossip-glomers/history";
+import {
+  type Datum,
+  followCalls,
+  getOrAdd,
+  isVector,
+  itemsOf,
+  Keyword,
+  type Operation,
+} from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../datum/identity.ts";
 import { MalformedOperationError } from "../run/malformed-operation.ts";
 
@@ -77,6 +85,45 @@ export function lastWrite(
   { keyIdentity }: MicroOperation,
 ): MicroOperation | undefined {
   return steps.findLast((step) => isWrite(step) && step.keyIdentity === keyIdentity);
+}
+
+/** Maps each key that `steps` write to its last write. */
+export function indexLastWrites(steps: readonly MicroOperation[]): Map<Identity, MicroOperation> {
+  const lastWrites = new Map<Identity, MicroOperation>();
+  for (const step of steps) {
+    if (isWrite(step)) lastWrites.set(step.keyIdentity, step);
+  }
+  return lastWrites;
+}
+
+/** A read that returned a value which its own transaction writes only later. */
+interface FutureRead {
+  readonly read: MicroOperation;
+  /** The first such write, and its position among the steps. */
+  readonly write: MicroOperation;
+  readonly writePosition: number;
+}
+
+/** Lists the future reads in `steps`, in order. */
+export function listFutureReads(steps: readonly MicroOperation[]): readonly FutureRead[] {
+  const futureReads: FutureRead[] = [];
+  // By key and value, the position of the first write that follows the current step.
+  const laterWrites = new Map<Identity, Map<Identity, number>>();
+  for (const [position, step] of [...steps.entries()].reverse()) {
+    if (isWrite(step)) {
+      getOrAdd(laterWrites, step.keyIdentity, () => new Map()).set(identityOf(step.value), position);
+      continue;
+    }
+    const positions = laterWrites.get(step.keyIdentity);
+    if (positions === undefined) continue;
+    let writePosition = steps.length;
+    for (const value of isVector(step.value) ? step.value : [step.value]) {
+      writePosition = Math.min(writePosition, positions.get(identityOf(value)) ?? writePosition);
+    }
+    const write = steps[writePosition];
+    if (write !== undefined) futureReads.push({ read: step, write, writePosition });
+  }
+  return futureReads.reverse();
 }
 
 /** Whether `a` was over before `b` was invoked. An indeterminate transaction is never over. */

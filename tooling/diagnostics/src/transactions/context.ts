@@ -5,7 +5,6 @@ import {
   type Identity,
   identityOf,
   isWrite,
-  lastWrite,
   type MicroOperation,
   precedes,
   type Transaction,
@@ -64,9 +63,10 @@ function listCommittedReads(transactions: readonly Transaction[]): CommittedRead
   const reads: CommittedRead[] = [];
   for (const transaction of transactions) {
     if (transaction.status !== "ok") continue;
-    for (const [index, step] of transaction.steps.entries()) {
-      if (isWrite(step)) continue;
-      reads.push({ transaction, step, ownWrite: lastWrite(transaction.steps.slice(0, index), step) });
+    const ownWrites = new Map<Identity, MicroOperation>();
+    for (const step of transaction.steps) {
+      if (isWrite(step)) ownWrites.set(step.keyIdentity, step);
+      else reads.push({ transaction, step, ownWrite: ownWrites.get(step.keyIdentity) });
     }
   }
   return reads;

@@ -3,6 +3,7 @@ import type { Transaction, Witness } from "@gossip-glomers/checkers";
 import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
 import { stateCause } from "../finding/cause.ts";
+import { MAX_STEPS } from "../steps/arrange.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { Anomaly } from "./anomaly.ts";
@@ -108,7 +109,8 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
   const steps = listWitnessSteps(context.run, {
     operations: [
       describeTransaction(victim, keys, { isWrong: true }),
-      ...others.map((txn) => describeTransaction(txn, keys)),
+      // A cycle can be as long as the history, but a story has room for only a few transactions.
+      ...others.slice(0, MAX_STEPS).map((txn) => describeTransaction(txn, keys)),
     ],
     cause,
     rootCause: findCarrierOfPart(context, anomaly),

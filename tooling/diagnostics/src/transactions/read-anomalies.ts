@@ -22,16 +22,19 @@ import {
   findAlteredStep,
   formatValue,
   hasValue,
+  type Identity,
+  identityOf,
   isSameDatum,
   isWrite,
   lastWrite,
+  listFutureReads,
   type MicroOperation,
   type MissedWrite,
   type Transaction,
   type TransactionAccess,
   type WitnessOfKind,
 } from "@gossip-glomers/checkers";
-import type { Datum } from "@gossip-glomers/history";
+import { type Datum, isVector } from "@gossip-glomers/history";
 import { phrase } from "../wording/phrase.ts";
 import type { QuotedMicroOp } from "../wording/phrases/transactions.ts";
 import { toReadResult } from "../wording/read-result.ts";
@@ -41,6 +44,11 @@ import type { TransactionContext } from "./context.ts";
 /** The params that most headlines share: the node that executed a read, and the key. */
 function nameRead(context: TransactionContext, reader: Transaction, step: MicroOperation) {
   return { node: context.nameNode(reader), key: formatValue(step.key) };
+}
+
+/** The values and list elements in `steps`, as a set, because a list can be as long as the history. */
+function collectValues(steps: readonly MicroOperation[]): ReadonlySet<Identity> {
+  return new Set(steps.flatMap(({ value }) => (isVector(value) ? value : [value])).map(identityOf));
 }
 
 export function describeAbortedRead(
@@ -172,7 +180,8 @@ function findMissedAppend(
   { transaction: reader, step: read }: TransactionAccess,
   otherRead: MicroOperation,
 ): Miss | undefined {
-  const absent = elementsOf(otherRead.value).find((element) => !hasValue(read, element));
+  const seen = collectValues([read]);
+  const absent = elementsOf(otherRead.value).find((element) => !seen.has(identityOf(element)));
   const append = absent === undefined ? undefined : context.findWrite(read, absent);
   if (append?.transaction.status !== "ok" || append.transaction === reader) return undefined;
   return { from: reader, fromStep: read, to: append.transaction, toStep: append.step };
@@ -212,7 +221,8 @@ export function describeInternalAnomaly(
   // A list keeps all appends, but a register only the last write.
   const ownWrites = earlierSteps.filter(isWrite);
   const expectedWrites = context.isList ? ownWrites : ownWrites.slice(-1);
-  const unseen = expectedWrites.findLast(({ value }) => !hasValue(read, value));
+  const seen = collectValues([read]);
+  const unseen = expectedWrites.findLast(({ value }) => !seen.has(identityOf(value)));
   if (unseen !== undefined) {
     return {
       phenomenon: "internal",
@@ -246,34 +256,24 @@ function findIntruder(
   read: MicroOperation,
   earlierSteps: readonly MicroOperation[],
 ): Transaction | undefined {
-  const value = elementsOf(read.value).findLast(
-    (element) => !earlierSteps.some((step) => hasValue(step, element)),
-  );
+  const known = collectValues(earlierSteps);
+  const value = elementsOf(read.value).findLast((element) => !known.has(identityOf(element)));
   const writer = value === undefined ? undefined : context.findWrite(read, value)?.transaction;
   return writer === reader ? undefined : writer;
 }
 
 /** Finds a read that returned a value which its own transaction writes only later. */
 export function findFutureRead(context: TransactionContext, txn: Transaction): Anomaly | undefined {
-  if (txn.status !== "ok") return undefined;
-  for (const [index, read] of txn.steps.entries()) {
-    if (isWrite(read)) continue;
-    const isWriteInResult = (step: MicroOperation) =>
-      isWrite(step) && step.keyIdentity === read.keyIdentity && hasValue(read, step.value);
-    const write = txn.steps.slice(index).find(isWriteInResult);
-    if (write === undefined) continue;
-    return {
-      phenomenon: "future-read",
-      headline: phrase("txn-future-read", {
-        ...nameRead(context, txn, read),
-        value: formatValue(write.value),
-      }),
-      victim: txn,
-      others: [],
-      microOps: [read],
-    };
-  }
-  return undefined;
+  const [first] = txn.status === "ok" ? listFutureReads(txn.steps) : [];
+  if (first === undefined) return undefined;
+  const { read, write } = first;
+  return {
+    phenomenon: "future-read",
+    headline: phrase("txn-future-read", { ...nameRead(context, txn, read), value: formatValue(write.value) }),
+    victim: txn,
+    others: [],
+    microOps: [read],
+  };
 }
 
 /** Finds a step that the reply changed or left out. */

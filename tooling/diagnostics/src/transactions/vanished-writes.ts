@@ -21,9 +21,9 @@ import {
   completedBefore,
   formatValue,
   type Identity,
-  isSameDatum,
-  isWrite,
-  lastWrite,
+  identityOf,
+  indexLastWrites,
+  type Transaction,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
 import { countBefore, getOrAdd, groupBy, Journal, listCrashes, type Run } from "@gossip-glomers/history";
@@ -48,6 +48,8 @@ interface Register {
    * node's state.
    */
   readonly reads: TransactionAccess[];
+  /** For each value in `reads`, the reader that completed last. */
+  readonly lastReaders: Map<Identity, Transaction>;
 }
 
 interface MissedWrite {
@@ -83,18 +85,27 @@ function listRegisters(context: TransactionContext): readonly Register[] {
     const node = findAskedNode(context.run, transaction.completion);
     if (node === undefined) return undefined;
     const registers = getOrAdd(registersByNode, node, () => new Map<Identity, Register>());
-    return getOrAdd(registers, step.keyIdentity, () => ({ node, writes: [], reads: [] }));
+    return getOrAdd(registers, step.keyIdentity, () => ({
+      node,
+      writes: [],
+      reads: [],
+      lastReaders: new Map(),
+    }));
   }
 
   const committed = context.transactions.filter(({ status }) => status === "ok");
   for (const transaction of committed.sort((a, b) => a.completion.index - b.completion.index)) {
-    for (const step of transaction.steps) {
-      const isFinalWrite = isWrite(step) && lastWrite(transaction.steps, step) === step;
-      if (isFinalWrite) findRegister({ transaction, step })?.writes.push({ transaction, step });
+    for (const step of indexLastWrites(transaction.steps).values()) {
+      findRegister({ transaction, step })?.writes.push({ transaction, step });
     }
   }
   for (const read of context.listReads()) {
-    if (read.ownWrite === undefined) findRegister(read)?.reads.push(read);
+    const register = read.ownWrite === undefined ? findRegister(read) : undefined;
+    if (register === undefined) continue;
+    register.reads.push(read);
+    const value = identityOf(read.step.value);
+    const lastIndex = register.lastReaders.get(value)?.completion.index ?? -1;
+    if (read.transaction.completion.index > lastIndex) register.lastReaders.set(value, read.transaction);
   }
   return [...registersByNode.values()].flatMap((registers) => [...registers.values()]);
 }
@@ -123,10 +134,8 @@ function wasForwarded(run: Run, { transaction }: TransactionAccess): boolean {
 }
 
 function showsUpLater({ register, read, write }: MissedWrite): boolean {
-  return register.reads.some(
-    ({ transaction, step }) =>
-      isSameDatum(step.value, write.step.value) && !completedBefore(transaction, read.transaction),
-  );
+  const lastReader = register.lastReaders.get(identityOf(write.step.value));
+  return lastReader !== undefined && !completedBefore(lastReader, read.transaction);
 }
 
 function explainMissedWrite(context: TransactionContext, miss: MissedWrite): FindingCase {

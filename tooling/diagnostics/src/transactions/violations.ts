@@ -19,7 +19,7 @@ import {
 import { isVector } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
-import { selectSteps } from "../steps/arrange.ts";
+import { MAX_STEPS, selectSteps } from "../steps/arrange.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { TransactionContext } from "./context.ts";
@@ -116,7 +116,7 @@ function explainOrder(context: TransactionContext, violation: OrderViolation, mo
   const keys = new Set(collectDataDependencies(cycle).map(({ toStep }) => toStep.keyIdentity));
   // If the diagram has no room for all transactions, those of the main cycle matter most.
   const byRelevance = new Set([...cycle.map(({ from }) => from), ...transactions]);
-  const operations = [...byRelevance].map((txn) => describeTransaction(txn, keys));
+  const operations = [...byRelevance].slice(0, MAX_STEPS).map((txn) => describeTransaction(txn, keys));
   const allSteps = listWitnessSteps(context.run, { operations });
   const dependencies = cycle.map((dependency) => describeDependency(context, dependency));
   return {

@@ -7,9 +7,15 @@
  */
 import { type Datum, keyword } from "@gossip-glomers/history";
 import { isWrite, type MicroOperation, type Transaction } from "../transaction.ts";
-import type { ExplainDependency } from "./cycle-records.ts";
+import type { DependencyExplanation, ExplainDependency } from "./cycle-records.ts";
 import type { GraphBuilder } from "./graph/graph.ts";
 import { RW, relationNames, WR, WW } from "./graph/relation.ts";
+
+/**
+ * A version's rw edges go through a hub (graph.ts) if it has more readers than this, and more overwriters too.
+ * Plain edges are faster to search, and up to this limit their number is linear.
+ */
+const MAX_PLAIN_FAN = 16;
 
 export interface Version {
   readonly key: Datum;
@@ -50,35 +56,59 @@ export function addDataEdges(
 
   for (const { writers, readers, successors } of versions) {
     linkAll(writers, readers, WR);
-    for (const successor of successors) {
-      linkAll(writers, successor.writers, WW);
-      linkAll(readers, successor.writers, RW);
+    if (successors.length === 0) continue;
+    const overwriters = distinct(distinct(successors).flatMap((successor) => successor.writers));
+    const distinctReaders = distinct(readers);
+    linkAll(writers, overwriters, WW);
+    if (Math.min(distinctReaders.length, overwriters.length) > MAX_PLAIN_FAN) {
+      graph.linkThroughHub(idsOf(distinctReaders), idsOf(overwriters));
+    } else {
+      linkAll(distinctReaders, overwriters, RW);
     }
   }
 }
 
-/** @param versionOf returns the version read or written by a micro-operation */
+function distinct<T>(items: readonly T[]): readonly T[] {
+  return items.length < 2 ? items : [...new Set(items)];
+}
+
+function idsOf(transactions: readonly Transaction[]): readonly number[] {
+  return transactions.map(({ id }) => id);
+}
+
+/**
+ * Explains a dependency by the earliest step of `to` that has one, and then by the earliest step of `from`.
+ *
+ * @param versionOf returns the version read or written by a micro-operation
+ */
 export function createExplainer(versionOf: (step: MicroOperation) => Version | undefined): ExplainDependency {
+  /** Maps each version that the transaction wrote, or else read, to the position of its first such step. */
+  function indexVersions({ steps }: Transaction, isWritten: boolean): ReadonlyMap<Version, number> {
+    const positions = new Map<Version, number>();
+    for (const [position, step] of steps.entries()) {
+      const version = isWrite(step) === isWritten ? versionOf(step) : undefined;
+      if (version !== undefined && !positions.has(version)) positions.set(version, position);
+    }
+    return positions;
+  }
+
   return (relation, from, to) => {
     const type = keyword(relationNames(relation).join());
-    const beginsAtWrite = relation !== RW;
-    const endsAtWrite = relation !== WR;
-    for (const toStep of to.steps) {
-      const toVersion = isWrite(toStep) === endsAtWrite ? versionOf(toStep) : undefined;
-      if (toVersion === undefined) continue;
-      for (const fromStep of from.steps) {
-        if (fromStep.keyIdentity !== toStep.keyIdentity || isWrite(fromStep) !== beginsAtWrite) continue;
-        const fromVersion = versionOf(fromStep);
-        if (fromVersion === undefined) continue;
-        const { key, value, successors } = fromVersion;
-        if (relation === WR && fromVersion === toVersion) {
-          return { record: { type, key, value }, fromStep, toStep };
-        }
-        if (relation !== WR && successors.includes(toVersion)) {
-          return { record: { type, key, value, "value'": toStep.value }, fromStep, toStep };
-        }
+    const toPositions = indexVersions(to, relation !== WR);
+    let earliest: DependencyExplanation | undefined;
+    let earliestPosition = to.steps.length;
+    for (const [fromVersion, fromPosition] of indexVersions(from, relation !== RW)) {
+      const { key, value, successors } = fromVersion;
+      const fromStep = from.steps[fromPosition];
+      for (const toVersion of relation === WR ? [fromVersion] : successors) {
+        const toPosition = toPositions.get(toVersion) ?? earliestPosition;
+        const toStep = to.steps[toPosition];
+        if (toPosition >= earliestPosition || fromStep === undefined || toStep === undefined) continue;
+        const record = relation === WR ? { type, key, value } : { type, key, value, "value'": toStep.value };
+        earliest = { record, fromStep, toStep };
+        earliestPosition = toPosition;
       }
     }
-    return undefined;
+    return earliest;
   };
 }

@@ -9,7 +9,7 @@
 import { getOrAdd } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../datum/identity.ts";
 import { operationRecord } from "../../datum/operation-record.ts";
-import { isWrite, lastWrite, readsOfKey, type Transaction } from "../transaction.ts";
+import { indexLastWrites, isWrite, type Transaction } from "../transaction.ts";
 import { RW } from "./graph/relation.ts";
 import { type AnomalyCase, cycleWitness, type DataEdge } from "./witness.ts";
 
@@ -49,14 +49,16 @@ function groupUpdatesByVersion(transactions: readonly Transaction[]): readonly (
   for (const transaction of transactions) {
     const { status, steps } = transaction;
     if (status !== "ok") continue;
-    for (const [readIndex, read] of steps.entries()) {
-      if (isWrite(read)) continue;
-      const write = lastWrite(steps, read);
-      if (write === undefined || steps.indexOf(write) < readIndex) continue;
-      if (readsOfKey(steps, read)[0] !== read) continue;
-      const updatesByValue = getOrAdd(updatesByKey, read.keyIdentity, () => new Map<Identity, Update[]>());
-      const updates = getOrAdd(updatesByValue, identityOf(read.value), () => []);
-      updates.push({ from: transaction, fromStep: read, toStep: write });
+    const pendingWrites = indexLastWrites(steps);
+    for (const step of steps) {
+      const write = pendingWrites.get(step.keyIdentity);
+      if (write === undefined || (isWrite(step) && step !== write)) continue;
+      // This is the key's first read or its last write, whichever comes first. No later step counts.
+      pendingWrites.delete(step.keyIdentity);
+      if (step === write) continue;
+      const updatesByValue = getOrAdd(updatesByKey, step.keyIdentity, () => new Map<Identity, Update[]>());
+      const updates = getOrAdd(updatesByValue, identityOf(step.value), () => []);
+      updates.push({ from: transaction, fromStep: step, toStep: write });
     }
   }
   return [...updatesByKey.values()].flatMap((updatesByValue) => [...updatesByValue.values()]);

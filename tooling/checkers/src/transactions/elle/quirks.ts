@@ -7,7 +7,7 @@
 import { getOrAdd, isVector } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../datum/identity.ts";
 import type { ReadsFrom } from "../isolation/reads-from.ts";
-import { isWrite, type MicroOperation, readsOfKey, type Transaction } from "../transaction.ts";
+import { isWrite, type MicroOperation, type Transaction } from "../transaction.ts";
 
 /**
  * Whether Elle might give a verdict other than "valid" for this valid history.
@@ -61,9 +61,10 @@ function hasMisleadingReads({ status, steps }: Transaction): boolean {
   // Elle uses the reads of an indeterminate transaction even if nothing shows that it committed.
   if (status === "info") return steps.some((step) => !isWrite(step) && step.value !== null);
   // Within one transaction, Elle distinguishes the empty list from nil.
-  return steps.some(
-    (step) => isEmptyList(step) && readsOfKey(steps, step).some(({ value }) => value === null),
-  );
+  if (!steps.some(isEmptyList)) return false;
+  const nilReads = steps.filter((step) => !isWrite(step) && step.value === null);
+  const keysReadAsNil = new Set(nilReads.map(({ keyIdentity }) => keyIdentity));
+  return steps.some((step) => isEmptyList(step) && keysReadAsNil.has(step.keyIdentity));
 }
 
 function isEmptyList({ value }: MicroOperation): boolean {

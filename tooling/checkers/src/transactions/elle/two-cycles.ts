@@ -11,7 +11,8 @@ import type { CycleName } from "../../anomaly-names.ts";
 import { completedBefore, hasValue, type Transaction } from "../transaction.ts";
 import { type ExplainDependency, explainEdge } from "./cycle-records.ts";
 import { classifyCycle } from "./graph/cycle-kinds.ts";
-import { type Graph, relationsBetween, relationsOf, subgraph, targetOf } from "./graph/graph.ts";
+import { EdgeIndex } from "./graph/edge-index.ts";
+import { type Graph, subgraph, targetOf } from "./graph/graph.ts";
 import { DATA, PROCESS, type Precedence, preferredRelation, REALTIME, RW, WW } from "./graph/relation.ts";
 import { type CycleEdge, cycleWitness, type Witness, type WitnessGroup } from "./witness.ts";
 
@@ -26,6 +27,14 @@ const MAX_WITNESSES = 100;
 
 /** When the buffer reaches this size, it is trimmed to the earliest cycles. */
 const MAX_BUFFERED_CYCLES = 100 * MAX_WITNESSES;
+
+/**
+ * The number of reader-writer pairs of hubs (graph.ts) that the search may compare. After that, it compares
+ * each reader only with the `NEARBY_WRITERS` writers invoked just before it, and as many after it. It may
+ * then count too few wrong replies. Verdicts and anomaly types do not depend on this search.
+ */
+const HUB_BUDGET_PAIRS = 1_000_000;
+const NEARBY_WRITERS = 8;
 
 /** `from` precedes `to` by the relation `forward`, and `to` precedes `from` by `backward`. */
 interface TwoCycle {
@@ -75,7 +84,8 @@ function* enumerateTwoCycles(
   precedence: Precedence,
   kinds: ReadonlySet<string>,
 ): Generator<TwoCycle> {
-  const graph = subgraph(multigraph, [...multigraph.keys()]);
+  const graph = subgraph(multigraph, [...multigraph.edges.keys()]);
+  const index = new EdgeIndex(graph);
   const kindCache = new Map<number, Map<number, CycleName>>();
   const wantedKind = (forward: number, backward: number): CycleName | undefined => {
     if (backward === 0) return undefined;
@@ -84,10 +94,28 @@ function* enumerateTwoCycles(
     return kinds.has(kind) ? kind : undefined;
   };
 
+  let remainingPairs = HUB_BUDGET_PAIRS;
+  function listTargets(vertex: number): ReadonlySet<number> {
+    const targets = new Set<number>();
+    for (const edge of graph.edges[vertex] ?? []) {
+      const target = targetOf(edge);
+      if (target < graph.size) {
+        targets.add(target);
+        continue;
+      }
+      const hubEdges =
+        remainingPairs > 0 ? (graph.edges[target] ?? []) : index.edgesNear(target, vertex, NEARBY_WRITERS);
+      remainingPairs -= hubEdges.length;
+      for (const hubEdge of hubEdges) targets.add(targetOf(hubEdge));
+    }
+    return targets;
+  }
+
   for (const from of transactions) {
-    for (const edge of graph[from.id] ?? []) {
-      const to = transactions[targetOf(edge)];
-      const forward = preferredRelation(precedence, relationsOf(edge) & DATA);
+    for (const target of listTargets(from.id)) {
+      const to = transactions[target];
+      const relations = index.relationsBetween(from.id, target);
+      const forward = preferredRelation(precedence, relations & DATA);
       if (to === undefined || forward === 0) continue;
 
       const clientOrder = clientRelation(to, from);
@@ -99,10 +127,9 @@ function* enumerateTwoCycles(
 
       // A cycle of two data dependencies is found from both transactions, so report it only from the first.
       if (from.id > to.id) continue;
-      const relationsBack = relationsBetween(graph, to.id, from.id) & DATA;
+      const relationsBack = index.relationsBetween(to.id, from.id) & DATA;
       const backward = preferredRelation(precedence, relationsBack);
-      const isHiddenWriteCycle =
-        (relationsOf(edge) & relationsBack & WW) !== 0 && kinds.has(HIDDEN_WRITE_CYCLE);
+      const isHiddenWriteCycle = (relations & relationsBack & WW) !== 0 && kinds.has(HIDDEN_WRITE_CYCLE);
       const kind = wantedKind(forward, backward) ?? (isHiddenWriteCycle ? HIDDEN_WRITE_CYCLE : undefined);
       if (kind !== undefined) yield { kind, from, to, forward, backward };
     }

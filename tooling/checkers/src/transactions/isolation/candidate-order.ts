@@ -15,8 +15,9 @@
  *   the same writer (saturation.ts).
  * - A guess is an order of two versions that nothing forces, and that search.ts may take back.
  */
+import { countBefore } from "@gossip-glomers/history";
 import type { Transaction } from "../transaction.ts";
-import type { Read, Version, Write } from "./accesses.ts";
+import type { Key, Read, Version, Write } from "./accesses.ts";
 import type { DependencyGraph } from "./dependency-graph.ts";
 import type { OrderedGraph, Path } from "./ordered-graph.ts";
 import type { WorkMeter } from "./work-meter.ts";
@@ -111,7 +112,20 @@ export class CandidateOrder {
     return this.#versions[version.key.id]?.[rank + 1];
   }
 
-  #versionBefore(write: Write): Version {
+  /** The last version of `key` that commits before `position`. */
+  versionAt(key: Key, position: number): Version {
+    const versions = this.#versions[key.id] ?? [];
+    const count = countBefore(versions, ({ transaction }) => this.commitPosition(transaction), position);
+    return versions[count - 1] ?? key.initial;
+  }
+
+  /** The version of `key` that `writer` committed, if any. */
+  versionBy(key: Key, writer: Transaction): Write | undefined {
+    const version = this.versionAt(key, this.commitPosition(writer) + 1);
+    return version.kind === "write" && version.transaction === writer ? version : undefined;
+  }
+
+  versionBefore(write: Write): Version {
     const rank = this.#ranks[write.id] ?? 0;
     return (rank === 0 ? undefined : this.#versions[write.key.id]?.[rank - 1]) ?? write.key.initial;
   }
@@ -171,7 +185,7 @@ export class CandidateOrder {
   #moveEarlier(write: Write): void {
     const versions = this.#versions[write.key.id] ?? [];
     const position = this.commitPosition(write.transaction);
-    const oldNeighbour = this.#versionBefore(write);
+    const oldNeighbour = this.versionBefore(write);
     let neighbour = oldNeighbour;
     while (neighbour.kind === "write" && this.commitPosition(neighbour.transaction) > position) {
       const rank = this.#ranks[neighbour.id] ?? 0;
@@ -179,7 +193,7 @@ export class CandidateOrder {
       versions[rank + 1] = neighbour;
       this.#ranks[write.id] = rank;
       this.#ranks[neighbour.id] = rank + 1;
-      neighbour = this.#versionBefore(write);
+      neighbour = this.versionBefore(write);
     }
     // Revisit each version that has a new successor. When the order [a, b, c] becomes [a, c, b], revisit b
     // (`oldNeighbour`), c (`write`) and a (`neighbour`). Even if c keeps its rank, b needs another visit,

@@ -6,8 +6,8 @@
  * of its writes. Treating the rest as uncommitted is safe, because committing them could only add
  * constraints.
  */
-import { type Datum, isVector } from "@gossip-glomers/history";
-import { identityOf, isSameDatum } from "../../datum/identity.ts";
+import { type Datum, getOrAdd, isVector } from "@gossip-glomers/history";
+import { type Identity, identityOf, isSameDatum } from "../../datum/identity.ts";
 import { completedBefore, type Transaction } from "../transaction.ts";
 import {
   type AccessIndex,
@@ -58,6 +58,8 @@ export class ReadsFrom {
   /** For each append id, the sequence number of the latest read that contained the append. */
   readonly #lastSeenIn: Int32Array;
   #listReadCount = 0;
+  /** For each transaction that missed its own write, the result of `#findOverwrittenValues`. */
+  readonly #overwrittenValues = new Map<Transaction, ReadonlyMap<Key, ReadonlyMap<Identity, Write>>>();
 
   constructor(history: TransactionHistory, level: IsolationLevel, policy: AmbiguityPolicy) {
     this.history = history;
@@ -132,10 +134,9 @@ export class ReadsFrom {
    */
   #mayBeOverwritten({ key, step, transaction: reader, ownWrite }: Read): boolean {
     const identity = identityOf(step.value);
-    const accesses = this.accessesOf(reader);
-    const earlier = accesses.slice(0, ownWrite === null ? 0 : accesses.indexOf(ownWrite));
-    if (earlier.some((access) => access.key === key && isSameDatum(access.step.value, step.value)))
-      return false;
+    const overwritten = getOrAdd(this.#overwrittenValues, reader, () => this.#findOverwrittenValues(reader));
+    const overwrite = overwritten.get(key)?.get(identity);
+    if (overwrite !== undefined && ownWrite !== null && overwrite.id <= ownWrite.id) return false;
     const writes = key.repeatedWrites?.get(identity) ?? [key.writeByValue.get(identity)];
     return writes.some(
       (write) =>
@@ -143,6 +144,20 @@ export class ReadsFrom {
         write.transaction.process !== reader.process &&
         !completedBefore(reader, write.transaction),
     );
+  }
+
+  /** For each value that the transaction read or wrote, by key, finds its first later write to that key. */
+  #findOverwrittenValues(transaction: Transaction): ReadonlyMap<Key, ReadonlyMap<Identity, Write>> {
+    const overwritten = new Map<Key, Map<Identity, Write>>();
+    const nextWrites = new Map<Key, Write>();
+    for (const access of this.accessesOf(transaction).toReversed()) {
+      const { key, step } = access;
+      const nextWrite = nextWrites.get(key);
+      if (nextWrite !== undefined)
+        getOrAdd(overwritten, key, () => new Map()).set(identityOf(step.value), nextWrite);
+      if (access.kind === "write") nextWrites.set(key, access);
+    }
+    return overwritten;
   }
 
   /**

@@ -12,18 +12,19 @@
  *
  * An edge is added only once the candidate order contradicts it.
  */
+import { countBefore, getOrAdd, groupBy } from "@gossip-glomers/history";
 import type { Transaction } from "../transaction.ts";
-import type { Read, Version, Write } from "./accesses.ts";
+import type { Key, Read, Version, Write } from "./accesses.ts";
 import type { CandidateOrder, CycleRefutation, Refutation } from "./candidate-order.ts";
-import { precedes } from "./guarantee.ts";
+import { invocationIndex, precedes } from "./guarantee.ts";
 import { AncestorSearch, type Path } from "./ordered-graph.ts";
 import type { WorkMeter } from "./work-meter.ts";
 
 /**
- * Returns the last of `writes` that is visible to `reader`. The writes are in commit order, and all commit
- * before the reader.
+ * Returns the last write that is visible to `reader`, among `oldest` and the later versions of its key.
+ * `oldest` commits before the reader.
  */
-type VisibilityTest = (reader: Transaction, writes: readonly Write[]) => VisibleWrite | null;
+type VisibilityTest = (reader: Transaction, oldest: Write) => VisibleWrite | null;
 
 interface VisibleWrite {
   readonly write: Write;
@@ -37,20 +38,7 @@ interface VisibleWrite {
 export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutation | null {
   const { dependencies, graph } = candidate;
   const isCausal = dependencies.guarantee.level === "causal";
-  const findVisible = isCausal ? transitiveVisibility(candidate, meter) : directVisibility(candidate);
-
-  /** Returns the writes that commit after `version` and before `read`, according to the candidate order. */
-  function writesBetween(version: Version, read: Read): Write[] {
-    const readAt = candidate.startPosition(read.transaction);
-    const writes: Write[] = [];
-    let next = candidate.versionAfter(version);
-    while (next !== undefined && candidate.commitPosition(next.transaction) < readAt) {
-      writes.push(next);
-      next = candidate.versionAfter(next);
-    }
-    meter.spend(writes.length);
-    return writes;
-  }
+  const findVisible = isCausal ? transitiveVisibility(candidate, meter) : directVisibility(candidate, meter);
 
   /**
    * Applies the axiom to a `read` that returned `version`. If the reader can see another write to the key,
@@ -58,8 +46,11 @@ export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutatio
    */
   function enforceAxiom(version: Version, read: Read): Refutation | null {
     for (;;) {
-      const writes = writesBetween(version, read);
-      const visible = writes.length === 0 ? null : findVisible(read.transaction, writes);
+      const next = candidate.versionAfter(version);
+      if (next === undefined) return null;
+      if (candidate.commitPosition(next.transaction) >= candidate.startPosition(read.transaction))
+        return null;
+      const visible = findVisible(read.transaction, next);
       if (visible === null) return null;
       const { write, path } = visible;
       const missed: CycleRefutation = {
@@ -99,14 +90,67 @@ export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutatio
   });
 }
 
-function directVisibility({ dependencies }: CandidateOrder): VisibilityTest {
+/** Returns the last version that one of `writers` wrote, among `oldest` and the later versions of its key. */
+function findLastWrite(
+  candidate: CandidateOrder,
+  writers: Iterable<Transaction>,
+  oldest: Write,
+): Write | undefined {
+  let last: Write | undefined;
+  for (const writer of writers) {
+    if (candidate.commitPosition(writer) < candidate.commitPosition((last ?? oldest).transaction)) continue;
+    last = candidate.versionBy(oldest.key, writer) ?? last;
+  }
+  return last;
+}
+
+/**
+ * A reader may miss thousands of writes, or observe thousands of transactions. So this test walks back
+ * through the missed writes for as many steps as there are observed transactions, and then looks those up.
+ */
+function directVisibility(candidate: CandidateOrder, meter: WorkMeter): VisibilityTest {
+  const { dependencies } = candidate;
   const { order } = dependencies.guarantee;
-  return (reader, writes) => {
+  const observedByReader = new Map<Transaction, ReadonlySet<Transaction>>();
+  const writersByKey = new Map<Key, ReadonlyMap<number, readonly Transaction[]>>();
+
+  function collectObserved(reader: Transaction): ReadonlySet<Transaction> {
     const observed = new Set<Transaction>();
     dependencies.observedWrites(reader, (_type, write) => observed.add(write.transaction));
-    const write = writes.findLast(
-      ({ transaction }) => observed.has(transaction) || precedes(order, transaction, reader),
-    );
+    observed.delete(reader);
+    return observed;
+  }
+
+  /** Lists the last transaction of the reader's process that wrote `key` before the reader, if any. */
+  function listSessionWriter(reader: Transaction, key: Key): readonly Transaction[] {
+    const writersByProcess = getOrAdd(writersByKey, key, () => {
+      const writers = key.writes
+        .map(({ transaction }) => transaction)
+        .filter(({ status }) => status === "ok");
+      return groupBy(writers, ({ process }) => process);
+    });
+    const writers = writersByProcess.get(reader.process) ?? [];
+    const count = countBefore(writers, ({ completion }) => completion.index, invocationIndex(reader));
+    return count === 0 ? [] : writers.slice(count - 1, count);
+  }
+
+  function findWrite(reader: Transaction, oldest: Write): Write | undefined {
+    const observed = getOrAdd(observedByReader, reader, () => collectObserved(reader));
+    // In real time, the walk ends soon anyway: it passes only writes that did not complete before the reader.
+    const maxSteps = order === "realtime" ? Number.POSITIVE_INFINITY : observed.size;
+    let version = candidate.versionAt(oldest.key, candidate.startPosition(reader));
+    for (let steps = 0; steps < maxSteps && version.kind === "write"; steps++) {
+      meter.spend(1);
+      if (observed.has(version.transaction) || precedes(order, version.transaction, reader)) return version;
+      if (version === oldest) return undefined;
+      version = candidate.versionBefore(version);
+    }
+    const sessionWriter = order === "process" ? listSessionWriter(reader, oldest.key) : [];
+    return findLastWrite(candidate, [...observed, ...sessionWriter], oldest);
+  }
+
+  return (reader, oldest) => {
+    const write = findWrite(reader, oldest);
     if (write === undefined) return null;
     const nodes = [dependencies.commitNode(write.transaction), dependencies.startNode(reader)];
     return { write, path: { nodes, labels: [] } };
@@ -118,12 +162,13 @@ function transitiveVisibility(candidate: CandidateOrder, meter: WorkMeter): Visi
   // The search can use commit positions to prune, because a transaction is visible only if it commits before
   // the reader.
   const search = new AncestorSearch(dependencies.build(dependencies.observedWrites), graph.positions, meter);
-  return (reader, writes) => {
-    const oldest = writes[0]?.transaction ?? reader;
-    search.run([dependencies.startNode(reader)], candidate.commitPosition(oldest));
-    const write = writes.findLast(({ transaction }) =>
-      search.hasReached(dependencies.commitNode(transaction)),
+  return (reader, oldest) => {
+    const reached = search.run(
+      [dependencies.startNode(reader)],
+      candidate.commitPosition(oldest.transaction),
     );
+    const ancestors = reached.slice(1).flatMap((node) => dependencies.transactionAt(node) ?? []);
+    const write = findLastWrite(candidate, ancestors, oldest);
     if (write === undefined) return null;
     return { write, path: search.pathFrom(dependencies.commitNode(write.transaction)) };
   };

@@ -18,12 +18,12 @@
  * cycles. The outer cycle is B. B's rw dependency stores cycle C in its `otherwise` field. Likewise, C's
  * second dependency stores cycle A.
  */
-import type { Datum } from "@gossip-glomers/history";
+import { countBefore, type Datum, getOrAdd } from "@gossip-glomers/history";
 import type { Transaction } from "../transaction.ts";
 import type { Key, Read, Version, Write } from "./accesses.ts";
 import type { CycleRefutation, Refutation, VersionConstraint } from "./candidate-order.ts";
 import type { DependencyGraph, DependencySource, DependencyVisitor } from "./dependency-graph.ts";
-import { isAtLeast, precedes } from "./guarantee.ts";
+import { type ClientOrder, invocationIndex, isAtLeast, precedes } from "./guarantee.ts";
 import type { Path } from "./ordered-graph.ts";
 import type {
   Access,
@@ -107,7 +107,30 @@ function clientDependency(from: Transaction, to: Transaction): Dependency {
 /** A graph node on a path. Only transaction nodes are stops; points in time are skipped. */
 interface Stop {
   readonly node: number;
+  /** The node's position on the path. */
+  readonly position: number;
   readonly transaction: Transaction;
+}
+
+/**
+ * Returns a function that finds the last of `stops` that follows a transaction in `order`. It uses binary
+ * search, because a cycle can be as long as the history.
+ */
+function indexClientSuccessors(stops: readonly Stop[], order: ClientOrder) {
+  const sessionOf = ({ process }: Transaction): number | null => (order === "process" ? process : null);
+  const invocationOf = ({ transaction }: Stop): number => invocationIndex(transaction);
+  // A stop can be the answer only if it was invoked after all of its session's later stops.
+  const candidatesBySession = new Map<number | null, Stop[]>();
+  for (const stop of stops.toReversed()) {
+    const candidates = getOrAdd(candidatesBySession, sessionOf(stop.transaction), () => []);
+    const latest = candidates.at(-1);
+    if (latest === undefined || invocationOf(stop) > invocationOf(latest)) candidates.push(stop);
+  }
+  return (from: Transaction): Stop | undefined => {
+    const candidates = candidatesBySession.get(sessionOf(from)) ?? [];
+    const stop = candidates[countBefore(candidates, invocationOf, from.completion.index + 1)];
+    return stop !== undefined && precedes(order, from, stop.transaction) ? stop : undefined;
+  };
 }
 
 /**
@@ -174,10 +197,11 @@ class WitnessBuilder {
    * 3. the client order to the next stop.
    */
   explainPath({ nodes, labels }: Path<VersionConstraint>, source: DependencySource): Dependency[] {
-    const stops = nodes.flatMap((node): Stop[] => {
+    const stops = nodes.flatMap((node, position): Stop[] => {
       const transaction = this.#graph.transactionAt(node);
-      return transaction === undefined ? [] : [{ node, transaction }];
+      return transaction === undefined ? [] : [{ node, position, transaction }];
     });
+    const findLastSuccessor = indexClientSuccessors(stops, this.#graph.guarantee.order);
     const dependencies: Dependency[] = [];
     // The index of the stop where the latest dependency ends. Earlier stops are already explained.
     let reached = 0;
@@ -187,7 +211,8 @@ class WitnessBuilder {
       if (index < reached || next === undefined || from.transaction === next.transaction) continue;
       this.#transactions.add(from.transaction);
 
-      const farthest = this.#findLastClientSuccessor(from, stops, index);
+      const successor = findLastSuccessor(from.transaction);
+      const farthest = successor !== undefined && successor.position > from.position ? successor : undefined;
       const skipsStops = farthest !== undefined && farthest !== next;
       const data = skipsStops ? undefined : this.#explainEdge(from.node, next.node, labels, source);
       if (data !== undefined) {
@@ -201,18 +226,6 @@ class WitnessBuilder {
       reached = stops.indexOf(farthest, index);
     }
     return dependencies;
-  }
-
-  /**
-   * Searches the stops after `fromIndex`. Returns the last one that follows `from` in process or real-time
-   * order, depending on the guarantee.
-   */
-  #findLastClientSuccessor(from: Stop, stops: readonly Stop[], fromIndex: number): Stop | undefined {
-    const { order } = this.#graph.guarantee;
-    if (order === "none") return undefined;
-    return stops.findLast(
-      ({ transaction }, index) => index > fromIndex && precedes(order, from.transaction, transaction),
-    );
   }
 
   /**

@@ -24,20 +24,22 @@ export function addProcessEdges(calls: readonly Call[], graph: GraphBuilder): vo
  *                 ==c==      a → b and b → c, but not a → c
  *
  * The frontier holds the completed calls that precede no other completed call. A new call is linked from the
- * whole frontier. When it completes, it replaces the calls that it was linked from.
+ * whole frontier. When it completes, it replaces the calls that it was linked from. Those completed first, so
+ * the frontier is always a suffix of the completed calls.
  */
 export function addRealtimeEdges({ calls, events }: CallHistory, graph: GraphBuilder): void {
-  let frontier: readonly number[] = [];
-  const frontierAtInvocation: (readonly number[] | undefined)[] = [];
+  const completed: number[] = [];
+  const completedCountAtInvocation = new Int32Array(calls.length);
+  let frontierStart = 0;
   for (const event of events) {
     const isInvocation = event >= 0;
     const id = isInvocation ? event : ~event;
     if (isInvocation) {
-      frontierAtInvocation[id] = frontier;
-      for (const predecessor of frontier) graph.link(predecessor, id, REALTIME);
+      completedCountAtInvocation[id] = completed.length;
+      for (const predecessor of completed.slice(frontierStart)) graph.link(predecessor, id, REALTIME);
     } else if (calls[id]?.status === "ok") {
-      const replaced = frontierAtInvocation[id] ?? [];
-      frontier = frontier.filter((member) => !replaced.includes(member)).concat(id);
+      frontierStart = Math.max(frontierStart, completedCountAtInvocation[id] ?? 0);
+      completed.push(id);
     }
   }
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { cyclicComponents, stronglyConnected } from "./components.ts";
-import { type Graph, GraphBuilder, relationsBetween } from "./graph.ts";
+import { type Graph, GraphBuilder, relationsOf, targetOf } from "./graph.ts";
 
 const graphs = fc
   .tuple(
@@ -16,9 +16,14 @@ const graphs = fc
     return builder.build();
   });
 
+function relationsBetween(graph: Graph, from: number, to: number): number {
+  const edges = graph.edges[from]?.filter((edge) => targetOf(edge) === to) ?? [];
+  return edges.reduce((relations, edge) => relations | relationsOf(edge), 0);
+}
+
 /** The transitive closure, by Warshall's algorithm. */
 function reachability(graph: Graph, relations: number): boolean[][] {
-  const vertices = [...Array(graph.length).keys()];
+  const vertices = [...Array(graph.size).keys()];
   const reach = vertices.map((a) =>
     vertices.map((b) => a === b || (relationsBetween(graph, a, b) & relations) !== 0),
   );
@@ -39,8 +44,8 @@ test("two vertices are in one component exactly when each can be reached from th
     fc.property(graphs, fc.constantFrom(1, 2, 3), (graph, relations) => {
       const component = stronglyConnected(graph, relations);
       const reach = reachability(graph, relations);
-      for (let a = 0; a < graph.length; a++) {
-        for (let b = 0; b < graph.length; b++) {
+      for (let a = 0; a < graph.size; a++) {
+        for (let b = 0; b < graph.size; b++) {
           expect(component[a] === component[b]).toBe(reach[a]?.[b] === true && reach[b]?.[a] === true);
         }
       }
@@ -52,8 +57,8 @@ test("components are numbered against the direction of the edges between them", 
   fc.assert(
     fc.property(graphs, (graph) => {
       const component = stronglyConnected(graph, 3);
-      for (let a = 0; a < graph.length; a++) {
-        for (let b = 0; b < graph.length; b++) {
+      for (let a = 0; a < graph.size; a++) {
+        for (let b = 0; b < graph.size; b++) {
           if (relationsBetween(graph, a, b) !== 0) {
             expect(component[a]).toBeGreaterThanOrEqual(component[b] ?? 0);
           }

@@ -17,10 +17,11 @@ const UNASSIGNED = -1;
  * @returns the component number of each vertex
  */
 export function stronglyConnected(graph: Graph, relations: number): Int32Array {
-  const component = new Int32Array(graph.length).fill(UNASSIGNED);
-  const visitNumber = new Int32Array(graph.length).fill(UNVISITED);
-  const lowLink = new Int32Array(graph.length);
-  const nextEdge = new Int32Array(graph.length);
+  const vertexCount = graph.edges.length;
+  const component = new Int32Array(vertexCount).fill(UNASSIGNED);
+  const visitNumber = new Int32Array(vertexCount).fill(UNVISITED);
+  const lowLink = new Int32Array(vertexCount);
+  const nextEdge = new Int32Array(vertexCount);
   // The call stack is explicit, because a chain of 100,000 transactions would overflow the real one.
   const callStack: number[] = [];
   const unassigned: number[] = [];
@@ -37,7 +38,7 @@ export function stronglyConnected(graph: Graph, relations: number): Int32Array {
 
   /** Resumes scanning the edges of `vertex`, and returns the first unvisited target. */
   function nextUnvisitedTarget(vertex: number): number | undefined {
-    const edges = graph[vertex] ?? [];
+    const edges = graph.edges[vertex] ?? [];
     for (let i = nextEdge[vertex] ?? 0; i < edges.length; i++) {
       const edge = edges[i] ?? 0;
       const target = targetOf(edge);
@@ -52,7 +53,7 @@ export function stronglyConnected(graph: Graph, relations: number): Int32Array {
     return undefined;
   }
 
-  for (const root of graph.keys()) {
+  for (const root of graph.edges.keys()) {
     if (visitNumber[root] === UNVISITED) enter(root);
     for (let vertex = callStack.at(-1); vertex !== undefined; vertex = callStack.at(-1)) {
       const target = nextUnvisitedTarget(vertex);
@@ -72,14 +73,15 @@ export function stronglyConnected(graph: Graph, relations: number): Int32Array {
 }
 
 /**
- * Returns the components with at least two vertices, as vertex lists. Each such component contains a cycle.
+ * Returns the components with at least two ordinary vertices, as sorted lists that include their hubs. Each
+ * such component contains a cycle.
  */
 export function cyclicComponents(graph: Graph, relations: number): readonly (readonly number[])[] {
   const components = stronglyConnected(graph, relations);
   // Count the sizes first, so that we allocate no lists for single-vertex components. Most components have
   // only one vertex.
-  const sizes = new Int32Array(graph.length);
-  for (const component of components) sizes[component] = (sizes[component] ?? 0) + 1;
+  const sizes = new Int32Array(components.length);
+  for (const component of components.subarray(0, graph.size)) sizes[component] = (sizes[component] ?? 0) + 1;
   const members = new Map<number, number[]>();
   components.forEach((component, vertex) => {
     if ((sizes[component] ?? 0) > 1) getOrAdd(members, component, () => []).push(vertex);

@@ -2,7 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { impliedAnomalies } from "../model/anomalies.ts";
 import { classifyCycle, findCycles } from "./cycle-kinds.ts";
-import { type Graph, GraphBuilder, relationsBetween } from "./graph.ts";
+import { EdgeIndex } from "./edge-index.ts";
+import { type Graph, GraphBuilder } from "./graph.ts";
 import { PROCESS, REALTIME, RW, WR, WW } from "./relation.ts";
 
 const PRECEDENCE = [WW, WR, RW, PROCESS, REALTIME];
@@ -40,8 +41,8 @@ function allCycles(graph: Graph): readonly (readonly number[])[] {
   const extend = (path: readonly number[]): void => {
     const [first = 0] = path;
     const last = path[path.length - 1] ?? 0;
-    for (let next = first; next < graph.length; next++) {
-      if (relationsBetween(graph, last, next) === 0) {
+    for (let next = first; next < graph.size; next++) {
+      if (new EdgeIndex(graph).relationsBetween(last, next) === 0) {
         continue;
       }
       if (next === first) {
@@ -51,14 +52,16 @@ function allCycles(graph: Graph): readonly (readonly number[])[] {
       }
     }
   };
-  for (let vertex = 0; vertex < graph.length; vertex++) {
+  for (let vertex = 0; vertex < graph.size; vertex++) {
     extend([vertex]);
   }
   return cycles;
 }
 
 function relationsOf(graph: Graph, cycle: readonly number[]): readonly number[] {
-  return cycle.map((vertex, i) => relationsBetween(graph, vertex, cycle[(i + 1) % cycle.length] ?? vertex));
+  return cycle.map((vertex, i) =>
+    new EdgeIndex(graph).relationsBetween(vertex, cycle[(i + 1) % cycle.length] ?? vertex),
+  );
 }
 
 const ORDER = ["", "-process", "-realtime"].flatMap((suffix) =>

@@ -18,7 +18,8 @@ import { impossibleModels } from "../model/boundary.ts";
 import { friendlyModelName } from "../model/consistency-models.ts";
 import { cyclicComponents } from "./components.ts";
 import { type Cycle, CycleSearch } from "./cycle-search.ts";
-import { edgeTo, type Graph, relationsBetween, relationsOf, subgraph, targetOf } from "./graph.ts";
+import { EdgeIndex } from "./edge-index.ts";
+import { edgeTo, type Graph, relationsOf, subgraph, targetOf, withoutHubs } from "./graph.ts";
 import { cyclicComponentsOfExtension } from "./product-graph.ts";
 import { DATA, PROCESS, type Precedence, preferredRelation, REALTIME, RW, WR, WW } from "./relation.ts";
 
@@ -112,9 +113,9 @@ export function findCycles(graph: Graph, precedence: Precedence, budget: number)
       vertices.map((vertex) => members[vertex] ?? 0);
     // A transaction that reads its own later write is a G1c of length one. Like Elle, detect this only inside
     // a cyclic component.
-    const selfReader = members.findIndex((vertex) => (relationsBetween(graph, vertex, vertex) & WR) !== 0);
+    const selfReader = members.findIndex((vertex) => graph.edges[vertex]?.includes(edgeTo(vertex, WR)));
 
-    const found = searchComponent(withPreferredRelations(component, precedence), selfReader, budget);
+    const found = searchComponent(component, precedence, selfReader, budget);
     for (const cycle of found.cycles) cycles.push({ ...cycle, vertices: toOriginal(cycle.vertices) });
     for (const proof of findProofs(component))
       proofs.push({ ...proof, vertices: toOriginal(proof.vertices) });
@@ -123,17 +124,30 @@ export function findCycles(graph: Graph, precedence: Precedence, budget: number)
   return { cycles, proofs, undecided };
 }
 
-function withPreferredRelations(graph: Graph, precedence: Precedence): Graph {
-  return graph.map((edges) =>
-    edges.map((edge) => edgeTo(targetOf(edge), preferredRelation(precedence, relationsOf(edge)))),
+/** Returns the relation with which Elle labels the edge between two vertices, or 0 if there is no edge. */
+type LabelEdge = (from: number, to: number) => number;
+
+function relabel({ size, edges }: Graph, labelEdge: LabelEdge): Graph {
+  const lists = edges.map((list, from) =>
+    list.map((edge) => edgeTo(targetOf(edge), labelEdge(from, targetOf(edge)))),
   );
+  return { size, edges: lists };
 }
 
 /** @param selfReader a vertex that had a wr edge to itself, or -1 */
-function searchComponent(graph: Graph, selfReader: number, budget: number): Omit<CycleReport, "proofs"> {
+function searchComponent(
+  component: Graph,
+  precedence: Precedence,
+  selfReader: number,
+  budget: number,
+): Omit<CycleReport, "proofs"> {
+  const index = new EdgeIndex(component);
+  const labelEdge: LabelEdge = (from, to) => preferredRelation(precedence, index.relationsBetween(from, to));
+  const graph = relabel(component, labelEdge);
+  const search = new CycleSearch(graph, (from, to) => labelEdge(from, to) === RW, budget);
+
   const cycles: ClassifiedCycle[] = [];
   const undecided: UndecidedSearch[] = [];
-  const search = new CycleSearch(graph, budget);
   const implied = new Set<string>();
   for (const { suffix, order } of VARIANTS) {
     if (order !== 0 && !hasRelation(graph, order)) continue;
@@ -142,10 +156,10 @@ function searchComponent(graph: Graph, selfReader: number, budget: number): Omit
       if (implied.has(soughtKind)) continue;
       const vertices = baseKind === "G1c" && selfReader !== -1 ? [selfReader] : find(search, order);
       if (vertices === null) {
-        if (search.isExhausted) undecided.push({ kind: soughtKind, componentSize: graph.length });
+        if (search.isExhausted) undecided.push({ kind: soughtKind, componentSize: graph.size });
         continue;
       }
-      const relations = relationsAlong(graph, vertices);
+      const relations = relationsAlong(vertices, labelEdge);
       const kind = classifyCycle(relations);
       cycles.push({ kind, vertices, relations });
       for (const consequence of impliedAnomalies([soughtKind, kind])) implied.add(consequence);
@@ -155,14 +169,14 @@ function searchComponent(graph: Graph, selfReader: number, budget: number): Omit
 }
 
 function hasRelation(graph: Graph, relation: number): boolean {
-  return graph.some((edges) => edges.some((edge) => relationsOf(edge) === relation));
+  return graph.edges.some((edges) => edges.some((edge) => relationsOf(edge) === relation));
 }
 
-function relationsAlong(graph: Graph, cycle: Cycle): readonly number[] {
-  // A cycle of length one is a transaction that reads its own write. Hard-code the wr edge, because `graph`
-  // omits self-loops.
+function relationsAlong(cycle: Cycle, labelEdge: LabelEdge): readonly number[] {
+  // A cycle of length one is a transaction that reads its own write. Hard-code the wr edge, because a
+  // component omits self-loops.
   if (cycle.length === 1) return [WR];
-  return cycle.map((vertex, i) => relationsBetween(graph, vertex, cycle[(i + 1) % cycle.length] ?? vertex));
+  return cycle.map((vertex, i) => labelEdge(vertex, cycle[(i + 1) % cycle.length] ?? vertex));
 }
 
 /** Elle's name for a cycle whose edges have these relations, in this order. */
@@ -188,7 +202,9 @@ function findProofs(component: Graph): readonly CycleProof[] {
   for (const { model, ...edges } of ACYCLIC_SUBGRAPHS) {
     if (impossibleModels(proofs.map(({ kind }) => kind)).has(model)) continue;
     const findComponents = edges.isExtendedByRw ? cyclicComponentsOfExtension : cyclicComponents;
-    const [smallest] = findComponents(component, edges.relations).toSorted((a, b) => a.length - b.length);
+    const [smallest] = findComponents(component, edges.relations)
+      .map((members) => withoutHubs(component, members))
+      .sort((a, b) => a.length - b.length);
     if (smallest === undefined) continue;
     proofs.push({
       kind: `${model}-cycle-exists`,

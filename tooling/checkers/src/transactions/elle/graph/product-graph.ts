@@ -1,7 +1,7 @@
 /**
  * Snapshot isolation prohibits exactly the cycles in which no two rw edges are adjacent. Those are the cycles
  * of a product graph with two states for each vertex v: 2v + 1 if v was entered by an rw edge, and 2v if not.
- * Only state 2v has outgoing rw edges.
+ * Only state 2v has outgoing rw edges, unless v is a hub, which continues the rw edge that entered it.
  */
 import { cyclicComponents } from "./components.ts";
 import { type Edge, edgeTo, type Graph, relationsOf, targetOf } from "./graph.ts";
@@ -12,14 +12,20 @@ import { RW, WW } from "./relation.ts";
  * relabelled as WW.
  */
 export function withoutAdjacentRw(graph: Graph, relations: number): Graph {
-  return graph.flatMap((edges): Graph => {
+  const lists = graph.edges.flatMap((edges, vertex) => {
     const all: Edge[] = [];
     for (const edge of edges) {
       if ((relationsOf(edge) & relations) !== 0) all.push(edgeTo(2 * targetOf(edge), WW));
       if ((relationsOf(edge) & RW) !== 0) all.push(edgeTo(2 * targetOf(edge) + 1, RW));
     }
-    return [all, all.filter((edge) => relationsOf(edge) !== RW)];
+    const isHub = vertex >= graph.size;
+    return isHub ? [[], all] : [all, all.filter((edge) => relationsOf(edge) !== RW)];
   });
+  return { size: 2 * graph.size, edges: lists };
+}
+
+export function isEnteredByRw(state: number): boolean {
+  return state % 2 === 1;
 }
 
 export function vertexOfState(state: number): number {
@@ -36,7 +42,7 @@ export function cyclicComponentsOfExtension(graph: Graph, relations: number): re
   return cyclicComponents(product, WW | RW).map((states) => {
     const members = new Set(states);
     const beginsEdge = (state: number): boolean =>
-      (product[state] ?? []).some((edge) => relationsOf(edge) === WW && members.has(targetOf(edge)));
+      (product.edges[state] ?? []).some((edge) => relationsOf(edge) === WW && members.has(targetOf(edge)));
     return [...new Set(states.filter(beginsEdge).map(vertexOfState))];
   });
 }

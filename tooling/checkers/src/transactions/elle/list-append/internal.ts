@@ -3,14 +3,14 @@
  */
 import { type Datum, isVector } from "@gossip-glomers/history";
 import type { Identity } from "../../../datum/identity.ts";
-import { hasValue, isWrite, type MicroOperation, readsOfKey, type Transaction } from "../../transaction.ts";
+import { isWrite, listFutureReads, type MicroOperation, type Transaction } from "../../transaction.ts";
 import { type Anomalies, type AnomalyCase, addCases, ELLIPSIS, readCase } from "../witness.ts";
 import { isPrefix } from "./key-history.ts";
 
 /** The value that the next read of a key must return, given the earlier steps of its transaction. */
 interface Expectation {
   /** Null after a read of nil, because Elle then treats the list as unknown. */
-  readonly elements: readonly Datum[] | null;
+  readonly elements: Datum[] | null;
   /** Whether `elements` is the whole list. Before the first read, only the appended suffix is known. */
   readonly isWholeList: boolean;
   /** The latest step on the key. */
@@ -31,7 +31,8 @@ function findInconsistentRead(reader: Transaction): readonly AnomalyCase[] {
   for (const step of reader.steps) {
     const expectation = expectations.get(step.keyIdentity);
     if (isWrite(step)) {
-      const elements = [...(expectation?.elements ?? []), step.value];
+      const elements = expectation?.elements ?? [];
+      elements.push(step.value);
       expectations.set(step.keyIdentity, { elements, isWholeList: expectation?.isWholeList ?? false, step });
       continue;
     }
@@ -43,7 +44,7 @@ function findInconsistentRead(reader: Transaction): readonly AnomalyCase[] {
         return [readCase({ kind: "internal", reader, step, conflictingStep }, { expected })];
       }
     }
-    const elements = isVector(step.value) ? step.value : null;
+    const elements = isVector(step.value) ? [...step.value] : null;
     expectations.set(step.keyIdentity, { elements, isWholeList: true, step });
   }
   return [];
@@ -58,13 +59,10 @@ function endsWith(value: Datum, elements: readonly Datum[]): boolean {
   return isVector(value) && isPrefix(elements, value.slice(-elements.length));
 }
 
-/** Finds a read that contains an element which its transaction appends later. */
+/** Finds the first append whose element an earlier read of its transaction contains. */
 function findFutureRead(reader: Transaction): readonly AnomalyCase[] {
-  for (const [i, write] of reader.steps.entries()) {
-    if (!isWrite(write)) continue;
-    const step = readsOfKey(reader.steps.slice(0, i), write).find((read) => hasValue(read, write.value));
-    if (step === undefined) continue;
-    return [readCase({ kind: "internal", reader, step, conflictingStep: write }, { element: write.value })];
-  }
-  return [];
+  const [first] = listFutureReads(reader.steps).toSorted((a, b) => a.writePosition - b.writePosition);
+  if (first === undefined) return [];
+  const { read: step, write } = first;
+  return [readCase({ kind: "internal", reader, step, conflictingStep: write }, { element: write.value })];
 }

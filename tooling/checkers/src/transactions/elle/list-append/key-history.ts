@@ -8,7 +8,7 @@
  */
 import { type Datum, getOrAdd, isVector, keyword } from "@gossip-glomers/history";
 import { type Identity, identityOf, isSameDatum } from "../../../datum/identity.ts";
-import { isWrite, lastWrite, type MicroOperation, type Transaction } from "../../transaction.ts";
+import { indexLastWrites, isWrite, type MicroOperation, type Transaction } from "../../transaction.ts";
 import { appendCompactly, createVersion, type Version } from "../key-versions.ts";
 import { UncheckableHistory } from "../uncheckable.ts";
 
@@ -58,20 +58,23 @@ export function isPrefix(prefix: readonly Datum[], list: readonly Datum[]): bool
 export function groupByKey(transactions: readonly Transaction[]): ReadonlyMap<Identity, ListHistory> {
   const lists = new Map<Identity, ListAccesses>();
   for (const transaction of transactions) {
+    const lastWrites = indexLastWrites(transaction.steps);
     for (const step of transaction.steps) {
       const list = getOrAdd(lists, step.keyIdentity, () => ({
         key: step.key,
         appends: new Map(),
         reads: [],
       }));
-      if (isWrite(step)) addAppend(list, transaction, step);
+      if (isWrite(step))
+        addAppend(list, { transaction, step, isFinal: lastWrites.get(step.keyIdentity) === step });
       else if (transaction.status !== "fail") addRead(list, transaction, step);
     }
   }
   return new Map([...lists].map(([identity, list]) => [identity, inferVersionOrder(list)]));
 }
 
-function addAppend({ appends }: ListAccesses, transaction: Transaction, step: MicroOperation): void {
+function addAppend({ appends }: ListAccesses, append: Append): void {
+  const { transaction, step } = append;
   const element = identityOf(step.value);
   const earlier = appends.get(element)?.transaction;
   // Like Elle, throw on a duplicate append only if it appears in both transactions' requests. If it appears
@@ -84,7 +87,7 @@ function addAppend({ appends }: ListAccesses, transaction: Transaction, step: Mi
       value: step.value,
     });
   }
-  appends.set(element, { transaction, step, isFinal: lastWrite(transaction.steps, step) === step });
+  appends.set(element, append);
 }
 
 function wasRequested({ requestedSteps }: Transaction, { keyIdentity, value }: MicroOperation): boolean {

@@ -1,8 +1,8 @@
 /** Finds the list-append anomalies that involve a single key and no cycle (MAELSTROM.md 15.3). */
-import type { Datum } from "@gossip-glomers/history";
-import { identityOf, isSameDatum } from "../../../datum/identity.ts";
+import { type Datum, getOrAdd, groupBy, lazily } from "@gossip-glomers/history";
+import { type Identity, identityOf } from "../../../datum/identity.ts";
 import { operationRecord } from "../../../datum/operation-record.ts";
-import { hasValue, type Transaction } from "../../transaction.ts";
+import type { Transaction } from "../../transaction.ts";
 import { UncheckableHistory } from "../uncheckable.ts";
 import { type Anomalies, type AnomalyCase, addCases, ELLIPSIS, readCase } from "../witness.ts";
 import { isPrefix, type ListHistory, type ListRead } from "./key-history.ts";
@@ -55,9 +55,8 @@ function dirtyReadCase(
 /** Every append is unique, so no element may occur twice in one read. */
 function findDuplicateElements({ transaction: reader, step, elements }: ListRead): readonly AnomalyCase[] {
   const duplicates = new Map<Datum, number>();
-  for (const element of new Set(elements)) {
-    const count = elements.filter((other) => isSameDatum(other, element)).length;
-    if (count > 1) duplicates.set(element, count);
+  for (const copies of groupBy(elements, identityOf).values()) {
+    if (copies.length > 1) duplicates.set(copies[0] ?? null, copies.length);
   }
   const [value] = duplicates.keys();
   if (value === undefined) return [];
@@ -99,18 +98,29 @@ function findIncompatibleOrder({ key, reads }: ListHistory): readonly AnomalyCas
  */
 export function findDirtyUpdates(list: ListHistory): readonly AnomalyCase[] {
   const cases: AnomalyCase[] = [];
+  const firstReads = lazily(() => indexFirstReads(list));
   let aborted: { readonly writer: Transaction; readonly position: number } | null = null;
   for (const [position, element] of list.order.entries()) {
     const writer = list.appends.get(identityOf(element))?.transaction;
-    if (writer === undefined) throw phantomElementError(list, element);
+    if (writer === undefined) throw phantomElementError(list, element, firstReads());
     if (writer.status === "fail") aborted ??= { writer, position };
     if (writer.status !== "ok" || aborted === null) continue;
-    cases.push(
-      dirtyUpdateCase(list, aborted.writer, writer, list.order.slice(aborted.position, position + 1)),
-    );
+    const values = list.order.slice(aborted.position, position + 1);
+    cases.push(dirtyUpdateCase(list, aborted.writer, writer, values, firstReads()));
     aborted = null;
   }
   return cases;
+}
+
+/** Maps each element to the first read that contains it. */
+type FirstReads = ReadonlyMap<Identity, ListRead>;
+
+function indexFirstReads({ reads }: ListHistory): FirstReads {
+  const firstReads = new Map<Identity, ListRead>();
+  for (const read of reads) {
+    for (const element of read.elements) getOrAdd(firstReads, identityOf(element), () => read);
+  }
+  return firstReads;
 }
 
 /** @param values the slice of the list between the aborted and the committed append, inclusive */
@@ -119,18 +129,23 @@ function dirtyUpdateCase(
   aborted: Transaction,
   committed: Transaction,
   values: readonly Datum[],
+  firstReads: FirstReads,
 ): AnomalyCase {
   const txns = [operationRecord(aborted.completion), ELLIPSIS, operationRecord(committed.completion)];
   const record = { key: list.key, values, txns };
   const value = values[0] ?? null;
-  const read = list.reads.find(({ step }) => hasValue(step, value));
+  const read = firstReads.get(identityOf(value));
   if (read === undefined) return { record, witness: null };
   const { transaction: reader, step } = read;
   return { record, witness: { kind: "aborted-read", reader, step, writer: aborted, value } };
 }
 
-function phantomElementError({ key, reads }: ListHistory, element: Datum): UncheckableHistory {
-  const read = reads.find(({ step }) => hasValue(step, element));
+function phantomElementError(
+  { key }: ListHistory,
+  element: Datum,
+  firstReads: FirstReads,
+): UncheckableHistory {
+  const read = firstReads.get(identityOf(element));
   const operations = read === undefined ? [] : [read.transaction.completion];
   return new UncheckableHistory({ kind: "phantom-element", operations, key, value: element });
 }

@@ -11,7 +11,7 @@
  */
 import { type Datum, getOrAdd, type Operation } from "@gossip-glomers/history";
 import { type Identity, identityOf } from "../../../datum/identity.ts";
-import { isWrite, lastWrite, type MicroOperation, type Transaction } from "../../transaction.ts";
+import { indexLastWrites, isWrite, type MicroOperation, type Transaction } from "../../transaction.ts";
 import { appendCompactly, createVersion, type Version } from "../key-versions.ts";
 
 /** An aborted or intermediate write, which no other transaction may see. */
@@ -45,6 +45,9 @@ export interface VersionPair {
   readonly later: Version;
 }
 
+/** A transaction's external writes, by key. */
+type ExternalWrites = ReadonlyMap<Identity, MicroOperation>;
+
 export class RegisterHistories {
   readonly keys: Map<Identity, RegisterHistory> = new Map();
   readonly writesFollowingReads: VersionPair[] = [];
@@ -52,13 +55,14 @@ export class RegisterHistories {
   constructor(transactions: readonly Transaction[]) {
     for (const transaction of transactions) {
       const { status, steps } = transaction;
-      const externalWrites = steps.filter((step) => isFinalWrite(step, steps));
+      const externalWrites = indexLastWrites(steps);
       this.#addHiddenWrites(transaction, externalWrites);
       if (status === "fail") continue;
-      for (const write of externalWrites) {
+      for (const step of steps) {
+        if (externalWrites.get(step.keyIdentity) !== step) continue;
         // If the write is indeterminate, create its version but record no writer. The write then adds no
         // edges. This reproduces a known gap in Elle.
-        const version = this.#versionOf(write);
+        const version = this.#versionOf(step);
         if (status === "ok") version.writers = appendCompactly(version.writers, transaction);
       }
       if (status === "ok") this.#addExternalReads(transaction, externalWrites);
@@ -69,10 +73,10 @@ export class RegisterHistories {
     }
   }
 
-  #addHiddenWrites(transaction: Transaction, externalWrites: readonly MicroOperation[]): void {
+  #addHiddenWrites(transaction: Transaction, externalWrites: ExternalWrites): void {
     const { status, steps, requestedSteps, invocation, completion } = transaction;
     for (const step of steps) {
-      const isFinal = externalWrites.includes(step);
+      const isFinal = externalWrites.get(step.keyIdentity) === step;
       if (!isWrite(step) || (isFinal && status !== "fail")) continue;
       const hidden = { transaction, operation: completion, isFinal };
       this.#registerOf(step).hiddenWrites.set(identityOf(step.value), hidden);
@@ -80,20 +84,23 @@ export class RegisterHistories {
     // Like Elle, also add intermediate writes that appear only in the request. They may have happened even
     // though the reply omits them.
     if (requestedSteps === steps) return;
+    const lastRequested = indexLastWrites(requestedSteps);
     for (const step of requestedSteps) {
-      if (!isWrite(step) || isFinalWrite(step, requestedSteps)) continue;
+      if (!isWrite(step) || lastRequested.get(step.keyIdentity) === step) continue;
       const hidden = { transaction, operation: invocation, isFinal: false };
       getOrAdd(this.#registerOf(step).hiddenWrites, identityOf(step.value), () => hidden);
     }
   }
 
-  #addExternalReads(transaction: Transaction, externalWrites: readonly MicroOperation[]): void {
+  #addExternalReads(transaction: Transaction, externalWrites: ExternalWrites): void {
+    const accessedKeys = new Set<Identity>();
     for (const step of transaction.steps) {
-      const hasSameKey = (other: MicroOperation): boolean => other.keyIdentity === step.keyIdentity;
-      if (isWrite(step) || transaction.steps.find(hasSameKey) !== step) continue;
+      if (accessedKeys.has(step.keyIdentity)) continue;
+      accessedKeys.add(step.keyIdentity);
+      if (isWrite(step)) continue;
       const version = this.#versionOf(step);
       version.readers = appendCompactly(version.readers, transaction);
-      const write = externalWrites.find(hasSameKey);
+      const write = externalWrites.get(step.keyIdentity);
       if (write === undefined || step.value === null) continue;
       this.writesFollowingReads.push({ earlier: version, later: this.#versionOf(write) });
     }
@@ -107,8 +114,4 @@ export class RegisterHistories {
     const { key, versions } = this.#registerOf(step);
     return getOrAdd(versions, identityOf(step.value), () => createVersion(key, step.value));
   }
-}
-
-function isFinalWrite(step: MicroOperation, steps: readonly MicroOperation[]): boolean {
-  return isWrite(step) && lastWrite(steps, step) === step;
 }

@@ -68,14 +68,15 @@ function cyclicVersionsCase(versions: readonly Version[], explain: ExplainDepend
 
 /** Finds two transactions that read each other's writes. Longer cycles are left to the cycle search. */
 function findMutualReaders(versions: readonly Version[], explain: ExplainDependency): Witness | null {
-  for (const first of versions) {
-    for (const second of versions) {
-      const a = first.writers[0];
-      const b = second.writers[0];
-      if (a === undefined || b === undefined || a === b) continue;
-      if (!first.readers.includes(b) || !second.readers.includes(a)) continue;
-      return cycleWitness([explainEdge(explain, WR, a, b), explainEdge(explain, WR, b, a)]);
-    }
+  const versionsRead = new Map<Transaction, Version>();
+  for (const version of versions) {
+    for (const reader of version.readers) versionsRead.set(reader, version);
+  }
+  for (const version of versions) {
+    const a = version.writers[0];
+    const b = a && versionsRead.get(a)?.writers[0];
+    if (a === undefined || b === undefined || a === b || versionsRead.get(b) !== version) continue;
+    return cycleWitness([explainEdge(explain, WR, a, b), explainEdge(explain, WR, b, a)]);
   }
   return null;
 }
