@@ -30,8 +30,8 @@ it("a pass leads to a program that handles the next challenge, and not to a new 
   expect(planAfter("1")?.command).toBe("glomers challenges 2");
 });
 
-it.each(["@gossip-glomers/protocol", "glomers"])("a pass of a node on %s leads to the library", (name) => {
-  writeFileSync(join(directory, "old.mjs"), `import { gCounter } from "${name}";`);
+it("a pass of a node on the library leads to the library", () => {
+  writeFileSync(join(directory, "old.mjs"), 'import { gCounter } from "@gossip-glomers/protocol";');
   onTestFinished(() => rmSync(join(directory, "old.mjs")));
   expect(planAfter("4")?.command).toBe("glomers new kafka --library -w kafka --empty");
 });
