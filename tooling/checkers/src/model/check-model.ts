@@ -11,6 +11,7 @@ import type { SearchMonitor } from "../search-budget.ts";
 import type { Validity } from "../verdict.ts";
 import { type Counterexample, deferCounterexample } from "./counterexample.ts";
 import { type DeadEnd, describeDeadEnd } from "./dead-end.ts";
+import { skipForcedPrefix } from "./forced-prefix.ts";
 import { createGuidedSearch } from "./guided-search.ts";
 import { type AnyModel, type ModelEntry, type Partition, partitionCalls } from "./partitions.ts";
 import type { RecordedCall } from "./recorded-operations.ts";
@@ -24,8 +25,8 @@ const DEFAULT_STEPS_PER_OP = 50;
 const STEPS_PER_TURN = 500;
 
 /**
- * When the normal search has used this fraction of its budget, we try a guided search (guided-search.ts). The
- * guided search may use `GUESS_SHARE` of the budget.
+ * When the normal search has used this fraction of its budget, we try two shortcuts: forced-prefix.ts, and
+ * then guided-search.ts. The guided search may use `GUESS_SHARE` of the budget.
  */
 const GUESS_AFTER_SHARE = 1 / 100;
 const GUESS_SHARE = 1 / 3;
@@ -65,8 +66,10 @@ export interface KeyResult extends Pick<Partition, "key"> {
 
 /** The search of one key, with its budget. */
 interface Task {
-  readonly partition: Partition;
-  readonly search: ModelSearch;
+  /** Its initial state is the one after the partition's skipped operations. */
+  model: AnyModel;
+  partition: Partition;
+  search: ModelSearch;
   readonly runner: SearchRunner;
   readonly budgetSteps: number;
   hasGuessed: boolean;
@@ -89,9 +92,9 @@ export function checkModel(
       const { runner } = task;
       pausedSteps -= runner.steps;
       const mustFinish = pausedSteps >= MAX_PAUSED_STEPS && !isRefuted;
-      let status = takeTurn(task, model);
-      while (mustFinish && status === "paused" && !runner.isStopped) status = takeTurn(task, model);
-      results.set(partition, summarize(task, status, model, calls));
+      let status = takeTurn(task);
+      while (mustFinish && status === "paused" && !runner.isStopped) status = takeTurn(task);
+      results.set(partition, summarize(task, status, calls));
       if (status === "exhausted") isRefuted = true;
       const getsAnotherTurn = status === "paused" && !runner.isStopped && !isRefuted;
       if (getsAnotherTurn) {
@@ -111,6 +114,7 @@ function startTask(partition: Partition, model: AnyModel, options: ModelOptions)
   const { configurations = DEFAULT_STEPS + DEFAULT_STEPS_PER_OP * entries.length, monitor } = options;
   const search = new ModelSearch(new StateMachine(model), entries);
   return {
+    model,
     partition,
     search,
     runner: new SearchRunner({ configurations, ...monitor }),
@@ -119,21 +123,37 @@ function startTask(partition: Partition, model: AnyModel, options: ModelOptions)
   };
 }
 
-function takeTurn(task: Task, model: AnyModel): SearchStatus {
-  const { partition, search, runner, budgetSteps } = task;
+function takeTurn(task: Task): SearchStatus {
+  const { model, partition, search, runner, budgetSteps } = task;
   const status = runner.run(search, STEPS_PER_TURN);
   const isHard = status === "paused" && runner.steps >= budgetSteps * GUESS_AFTER_SHARE;
   if (!isHard || task.hasGuessed || runner.isStopped) return status;
+  if (restartAfterPrefix(task)) return status;
   task.hasGuessed = true;
   const guided = createGuidedSearch(model, partition.entries);
   const hasFoundOrder = guided !== null && runner.run(guided, budgetSteps * GUESS_SHARE) === "reached-goal";
   return hasFoundOrder ? "reached-goal" : status;
 }
 
+/** Restarts the search after the forced prefix, if it has not got that far. Returns whether it did. */
+function restartAfterPrefix(task: Task): boolean {
+  const { model, partition, search } = task;
+  const { count, state } = skipForcedPrefix(model, partition.entries);
+  const isWithinPrefix = partition.entries.slice(0, count).some((entry) => entry === search.blocked);
+  if (!isWithinPrefix) return false;
+  task.model = { ...model, initial: state };
+  task.partition = {
+    key: partition.key,
+    entries: partition.entries.slice(count),
+    skippedCount: partition.skippedCount + count,
+  };
+  task.search = new ModelSearch(new StateMachine(task.model), task.partition.entries);
+  return true;
+}
+
 function summarize(
-  { partition, search, runner }: Task,
+  { model, partition, search, runner }: Task,
   status: SearchStatus,
-  model: AnyModel,
   calls: readonly RecordedCall[],
 ): KeyResult {
   const { key, entries } = partition;
@@ -146,7 +166,7 @@ function summarize(
   }
   // Describing a dead end is expensive, so skip it for a search that is only waiting for its next turn.
   const hasEnded = status === "exhausted" || runner.isStopped;
-  const deadEnd = hasEnded ? describeDeadEnd(model, entries, search) : null;
+  const deadEnd = hasEnded ? describeDeadEnd(model, partition, search) : null;
   if (status === "paused") return { key, valid: "unknown", steps, deadEnd, counterexample: null };
   return {
     key,

@@ -40,15 +40,15 @@ export function deferCounterexample(
   blocked: ModelEntry,
   deadEnd: DeadEnd,
 ): () => Counterexample {
-  const { entries } = partition;
+  const { entries, skippedCount } = partition;
   return lazily(() => {
     const { entries: witness, assumedCount } = findWitness(model, entries, blocked);
     const hasMergedStates = deadEnd.hasMoreStates && model.leadsTo !== undefined;
-    const unmerged = hasMergedStates ? searchWithoutMerging(model, entries, blocked) : null;
+    const unmerged = hasMergedStates ? searchWithoutMerging(model, partition, blocked) : null;
     return {
       deadEnd: unmerged ?? deadEnd,
       witness: witness.map(describeEntry),
-      assumedCount,
+      assumedCount: skippedCount + assumedCount,
       suspectFailures: findSuspectFailures(model, calls, partition, blocked),
     };
   });
@@ -60,12 +60,8 @@ export function deferCounterexample(
  * The hint merges all states that no read can observe. The report needs those states separately, to list them
  * for the blocked read.
  */
-function searchWithoutMerging(
-  model: AnyModel,
-  entries: readonly ModelEntry[],
-  blocked: ModelEntry,
-): DeadEnd | null {
-  const search = new ModelSearch(new StateMachine(model, { hasLookahead: false }), entries);
+function searchWithoutMerging(model: AnyModel, partition: Partition, blocked: ModelEntry): DeadEnd | null {
+  const search = new ModelSearch(new StateMachine(model, { hasLookahead: false }), partition.entries);
   const isComplete = search.run(UNMERGED_SEARCH_STEPS) === "exhausted" && search.blocked === blocked;
-  return isComplete ? describeDeadEnd(model, entries, search) : null;
+  return isComplete ? describeDeadEnd(model, partition, search) : null;
 }

@@ -9,7 +9,7 @@ import {
   describeTransition,
 } from "./describe-call.ts";
 import { ModelError } from "./model-error.ts";
-import type { AnyModel, ModelEntry } from "./partitions.ts";
+import type { AnyModel, ModelEntry, Partition } from "./partitions.ts";
 import { type Configuration, countLinearized, type ModelSearch, type Path } from "./search.ts";
 import { type InternedState, StateMachine } from "./state-machine.ts";
 import { listLeaves } from "./values.ts";
@@ -64,7 +64,7 @@ export interface DeadEnd {
  */
 export function describeDeadEnd(
   model: AnyModel,
-  entries: readonly ModelEntry[],
+  { entries, skippedCount }: Omit<Partition, "key">,
   search: ModelSearch,
 ): DeadEnd | null {
   const { blocked } = search;
@@ -104,7 +104,7 @@ export function describeDeadEnd(
     })),
     hasMoreStates: search.hasMoreStates,
     linearization,
-    omittedCount,
+    omittedCount: skippedCount + omittedCount,
     startState,
     unplaced: unplaced.map(describeEntry),
     refused: refused.map(describeEntry),

@@ -36,6 +36,8 @@ export interface Partition {
   readonly key: string | null;
   /** In the order of their invocations. */
   readonly entries: readonly ModelEntry[];
+  /** The number of earlier operations that are already linearized, and so are not in `entries`. */
+  readonly skippedCount: number;
 }
 
 /**
@@ -53,7 +55,7 @@ export function partitionCalls(calls: readonly RecordedCall[], model: AnyModel):
       : null;
     getOrAdd(partitions, key, () => []).push(entry);
   }
-  return [...partitions].map(([key, entries]) => ({ key, entries }));
+  return [...partitions].map(([key, entries]) => ({ key, entries, skippedCount: 0 }));
 }
 
 /** Returns null if the operation cannot affect whether the history is linearizable. */

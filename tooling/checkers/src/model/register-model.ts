@@ -122,7 +122,7 @@ export function findRegisterDeadEnd(
   const search = new ModelSearch(new StateMachine(REGISTER), entries);
   const isExhausted = search.run(PICTURE_STEPS + PICTURE_STEPS_PER_OP * entries.length) === "exhausted";
   if (search.blocked?.invokedAt !== blocked.invokedAt) return null;
-  const deadEnd = describeDeadEnd(REGISTER, entries, search);
+  const deadEnd = describeDeadEnd(REGISTER, { entries, skippedCount: 0 }, search);
   return deadEnd && { ...deadEnd, hasMoreStates: deadEnd.hasMoreStates || !isExhausted };
 }
 

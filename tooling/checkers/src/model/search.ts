@@ -123,6 +123,8 @@ export class ModelSearch implements ResumableSearch {
   readonly #mustFollow: Precedence | undefined;
   /** The operations with a known outcome, in the order of invocation. */
   readonly #completed: readonly ModelEntry[];
+  /** For each index in `#completed`, the index of the first read at or after it. Only `leadsTo` needs it. */
+  readonly #nextReads: Int32Array;
   /** The indeterminate operations, grouped by content. Groups and members are in the order of invocation. */
   readonly #groups: readonly (readonly ModelEntry[])[];
   readonly #usageCounts: UsageCounts;
@@ -155,6 +157,7 @@ export class ModelSearch implements ResumableSearch {
     this.#machine = machine;
     this.#goal = goal;
     this.#completed = entries.filter(({ completedAt }) => Number.isFinite(completedAt));
+    this.#nextReads = indexNextReads(machine.hasLookahead ? this.#completed : []);
     const indeterminate = entries.filter(({ completedAt }) => !Number.isFinite(completedAt));
     const byContent = groupBy(indeterminate, ({ op, call }) =>
       guard("parse", call.invocation, () => printCanonically(op)),
@@ -315,13 +318,17 @@ export class ModelSearch implements ResumableSearch {
     if (!this.#machine.hasLookahead) return true;
     // A read cannot be linearized next if it was invoked after another remaining read completed.
     let firstReadCompletion = Number.POSITIVE_INFINITY;
-    for (let position = 0; ; position++) {
-      // The pending operations come first, and then those that are not invoked yet.
-      const entry = pending[position] ?? this.#completed[invoked + position - pending.length];
-      if (entry === undefined || entry.invokedAt > firstReadCompletion) return false;
+    for (const entry of pending) {
       if (!entry.isReadOnly) continue;
       if (this.#machine.leadsTo(state, entry)) return true;
       firstReadCompletion = Math.min(firstReadCompletion, entry.completedAt);
+    }
+    for (let index = invoked; ; index++) {
+      index = this.#nextReads[index] ?? index;
+      const read = this.#completed[index];
+      if (read === undefined || read.invokedAt > firstReadCompletion) return false;
+      if (this.#machine.leadsTo(state, read)) return true;
+      firstReadCompletion = Math.min(firstReadCompletion, read.completedAt);
     }
   }
 
@@ -371,6 +378,17 @@ export class ModelSearch implements ResumableSearch {
 /** The number of completed operations that are linearized. */
 export function countLinearized({ invoked, pending }: Configuration): number {
   return invoked - pending.length;
+}
+
+/** Returns, for each index, the index of the first read at or after it, or the length if there is none. */
+function indexNextReads(entries: readonly ModelEntry[]): Int32Array {
+  const nextReads = new Int32Array(entries.length);
+  let nextRead = entries.length;
+  for (let index = entries.length - 1; index >= 0; index--) {
+    if (entries[index]?.isReadOnly) nextRead = index;
+    nextReads[index] = nextRead;
+  }
+  return nextReads;
 }
 
 /** Returns the position of the next completion. Operations invoked after it cannot be linearized yet. */

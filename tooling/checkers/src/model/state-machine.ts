@@ -58,7 +58,7 @@ export class StateMachine {
 
   /** Returns the states after the transitions that agree with the operation's recorded outcome. */
   successors(state: InternedState, entry: ModelEntry): readonly InternedState[] {
-    const returned = this.#step(state, entry);
+    const returned = this.#step(state.value, entry);
     if (!Array.isArray(returned)) {
       const next = this.#follow(state, entry, returned);
       return next === null ? NO_STATES : [next];
@@ -72,10 +72,22 @@ export class StateMachine {
   }
 
   /** Returns every transition that the model allows, regardless of the recorded outcome. */
-  transitions(state: InternedState, entry: ModelEntry): readonly AnyTransition[] {
-    const returned = this.#step(state, entry);
+  transitions(state: Pick<InternedState, "value">, entry: ModelEntry): readonly AnyTransition[] {
+    const returned = this.#step(state.value, entry);
     const transitions: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
     return transitions.map((transition) => this.#validate(transition, entry));
+  }
+
+  /**
+   * Returns the next state without interning it. Returns null unless exactly one transition agrees with the
+   * recorded outcome.
+   */
+  findOnlySuccessor(value: unknown, entry: ModelEntry): { readonly value: unknown } | null {
+    const [only, other] = this.transitions({ value }, entry).filter((each) => agreesWith(each, entry));
+    if (only === undefined || other !== undefined) return null;
+    if (!("state" in only) || only.state === value) return { value };
+    // Only `successors` can tell whether a read has returned an equal state, or has changed it.
+    return entry.isReadOnly ? null : { value: only.state };
   }
 
   /** Calls the model's `leadsTo`, or returns true if the model has none. */
@@ -104,9 +116,9 @@ export class StateMachine {
     }
   }
 
-  #step(state: InternedState, entry: ModelEntry): unknown {
+  #step(state: unknown, entry: ModelEntry): unknown {
     try {
-      return this.#model.step(state.value, entry.op);
+      return this.#model.step(state, entry.op);
     } catch (error) {
       throw thrownBy("step", error, entry.call.invocation);
     }
@@ -115,10 +127,7 @@ export class StateMachine {
   /** Returns the state after a transition, or null if the transition contradicts the recorded outcome. */
   #follow(state: InternedState, entry: ModelEntry, returned: unknown): InternedState | null {
     const transition = this.#validate(returned, entry);
-    if (transition.error !== entry.error) return null;
-    const { output } = entry.op;
-    const mustMatchOutput = output !== undefined && "output" in transition;
-    if (mustMatchOutput && !isSameOutput(transition.output, entry)) return null;
+    if (!agreesWith(transition, entry)) return null;
     const keepsState = !("state" in transition) || transition.state === state.value;
     if (keepsState) return state;
     const { invocation } = entry.call;
@@ -195,6 +204,13 @@ function isTransition(value: unknown): value is AnyTransition {
     if (!isAllowed) return false;
   }
   return true;
+}
+
+/** Whether a transition has the operation's recorded outcome. */
+function agreesWith(transition: AnyTransition, entry: ModelEntry): boolean {
+  if (transition.error !== entry.error) return false;
+  const mustMatchOutput = entry.op.output !== undefined && "output" in transition;
+  return !mustMatchOutput || isSameOutput(transition.output, entry);
 }
 
 /**

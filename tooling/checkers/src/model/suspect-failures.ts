@@ -31,7 +31,7 @@ const TOTAL_STEPS = 300_000;
 export function findSuspectFailures(
   model: AnyModel,
   calls: readonly RecordedCall[],
-  { key, entries }: Partition,
+  { key, entries, skippedCount }: Partition,
   blocked: ModelEntry,
 ): readonly DescribedCall[] {
   const relevant = entries.filter(({ invokedAt }) => invokedAt < blocked.completedAt);
@@ -41,7 +41,10 @@ export function findSuspectFailures(
     return runner.run(search, TRIAL_STEPS + TRIAL_STEPS_PER_OP * trial.length);
   }
 
+  // A failure among the skipped operations cannot be tried, because the model starts after them.
+  const start = skippedCount === 0 ? 0 : (entries[0]?.invokedAt ?? 0);
   const failures = calls
+    .filter(({ recorded }) => recorded.invokedAt >= start)
     .filter(({ recorded }) => recorded.type === "fail" && recorded.invokedAt < blocked.completedAt)
     .filter((call) => call !== blocked.call);
   const suspects: DescribedCall[] = [];

@@ -55,15 +55,10 @@ function print(value: unknown, isSorted: boolean): string {
   }
   if (typeof value !== "object" || value === null) return String(value);
   if (Array.isArray(value)) return `[${value.map((item) => print(item, isSorted)).join(", ")}]`;
+  if (isPlainObject(value)) return printFields(value, isSorted);
   const members: string[] = [];
-  let prefix = "";
-  if (isPlainObject(value)) {
-    for (const name of Object.keys(value)) {
-      if (value[name] === undefined) continue;
-      const label = /^\w+$/.test(name) ? name : JSON.stringify(name);
-      members.push(`${label}: ${print(value[name], isSorted)}`);
-    }
-  } else if (value instanceof Set) {
+  let prefix: string;
+  if (value instanceof Set) {
     prefix = "Set ";
     for (const item of value) members.push(print(item, isSorted));
   } else if (value instanceof Map) {
@@ -74,6 +69,19 @@ function print(value: unknown, isSorted: boolean): string {
   }
   if (isSorted) members.sort();
   return `${prefix}{${members.join(", ")}}`;
+}
+
+/** Concatenates instead of joining, because a join would copy a linked list's text once for each cell. */
+function printFields(record: { readonly [name: string]: unknown }, isSorted: boolean): string {
+  const names = Object.keys(record);
+  if (isSorted) names.sort();
+  let text = "";
+  for (const name of names) {
+    if (record[name] === undefined) continue;
+    const label = /^\w+$/.test(name) ? name : JSON.stringify(name);
+    text += `${text === "" ? "" : ", "}${label}: ${print(record[name], isSorted)}`;
+  }
+  return `{${text}}`;
 }
 
 /** Lists the keys and the primitive values at any depth of a value, each as a string. */
@@ -113,18 +121,23 @@ const COLLECTION_MUTATORS = ["set", "add", "delete", "clear"];
 
 /** Freezes a value and all that it contains, so that a mutation throws at the line that attempts it. */
 export function freezeDeeply<Value>(value: Value): Value {
-  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value;
-  // A typed array cannot be frozen.
-  if (ArrayBuffer.isView(value)) return value;
-  const isCollection = value instanceof Map || value instanceof Set;
-  if (isCollection) {
-    // `Object.freeze` does not protect the entries of a collection.
-    for (const name of COLLECTION_MUTATORS) {
-      if (name in value) Object.defineProperty(value, name, { value: rejectMutation });
+  // Use a stack instead of recursion, because a state may be a long linked list.
+  const unvisited: unknown[] = [value];
+  while (unvisited.length > 0) {
+    const next = unvisited.pop();
+    // A typed array cannot be frozen.
+    if (typeof next !== "object" || next === null || Object.isFrozen(next) || ArrayBuffer.isView(next))
+      continue;
+    const isCollection = next instanceof Map || next instanceof Set;
+    if (isCollection) {
+      // `Object.freeze` does not protect the entries of a collection.
+      for (const name of COLLECTION_MUTATORS) {
+        if (name in next) Object.defineProperty(next, name, { value: rejectMutation });
+      }
     }
+    Object.freeze(next);
+    for (const item of isCollection ? next.values() : Object.values(next)) unvisited.push(item);
   }
-  Object.freeze(value);
-  for (const item of isCollection ? value.values() : Object.values(value)) freezeDeeply(item);
   return value;
 }
 

@@ -115,7 +115,8 @@ export class UserFunction {
       const first = this.call(action, describeArguments);
       const firstText = printData(first);
       const second = this.call(action, describeArguments);
-      if (firstText === printData(second)) return first;
+      const secondText = printData(second);
+      if (firstText === null || secondText === null || firstText === secondText) return first;
       throw this.mistake(
         `returned ${quote(first)} and then ${quote(second)} for the same arguments`,
         `It must depend on its arguments alone, or a seed would not repeat its run. ${SEEDED_ALTERNATIVES}`,
@@ -168,14 +169,18 @@ const MAX_QUOTE_CHARS = 200;
 /** Prints a value for an error message. */
 export function quote(value: unknown): string {
   const text = printData(value);
+  if (text === null) return typeof value === "function" ? "a function" : "an object that is not plain data";
   return text.length <= MAX_QUOTE_CHARS ? text : `${text.slice(0, MAX_QUOTE_CHARS)}…`;
 }
 
-function printData(value: unknown): string {
+/**
+ * Returns null if the value contains a function, an instance of a class or a cycle. A deeply nested value may
+ * also get null, if it overflows the stack.
+ */
+function printData(value: unknown): string | null {
   try {
     return printCanonically(value);
   } catch {
-    // The value contains a function, an instance of a class, or a cycle.
-    return typeof value === "function" ? "a function" : "an object that is not plain data";
+    return null;
   }
 }

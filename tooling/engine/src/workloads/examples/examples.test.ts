@@ -130,6 +130,14 @@ describe("on a history from another tool", () => {
     expect(check("queue", ...timeouts, dequeue, dequeue)).toBe(false);
   });
 
+  test("the queue decides a history of one client that enqueues 20,000 values before it dequeues", () => {
+    const values = Array.from({ length: 20_000 }, (_, value) => value);
+    const enqueues = values.map((value): Line => ["enqueue", value, "ok"]);
+    const dequeues = values.map((value): Line => ["dequeue", null, "ok", value]);
+    expect(check("queue", ...enqueues, ...dequeues)).toBe(true);
+    expect(check("queue", ...enqueues, ...dequeues.toSpliced(-10, 1))).toBe(false);
+  });
+
   test("kv decides ten unanswered appends, which have millions of orders", () => {
     const timeouts = [..."abcdefghij"].map((text): Line => ["append", ["k", text], "info"]);
     expect(check("kv", ...timeouts, ["get", ["k", null], "ok", ["k", "jcb"]])).toBe(true);

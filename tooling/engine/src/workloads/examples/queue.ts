@@ -1,6 +1,27 @@
 /** A first-in, first-out queue. */
 import { defineWorkload, type Json, t } from "../define/index.ts";
 
+/** An immutable linked list. Unlike an array, it can grow and shrink without being copied. */
+type List = { readonly value: Json; readonly rest: List } | null;
+
+/** Okasaki's batched queue: `front` has the oldest value first, and `back` has the newest first. */
+type Queue = { readonly front: List; readonly back: List };
+
+function reverse(list: List): List {
+  let reversed: List = null;
+  for (let cell = list; cell !== null; cell = cell.rest) reversed = { value: cell.value, rest: reversed };
+  return reversed;
+}
+
+/** Prints the values, oldest first. Equal queues may be split differently, but they print the same. */
+function print({ front, back }: Queue): string {
+  const values: string[] = [];
+  for (const list of [front, reverse(back)]) {
+    for (let cell = list; cell !== null; cell = cell.rest) values.push(JSON.stringify(cell.value));
+  }
+  return `[${values.join(", ")}]`;
+}
+
 export default defineWorkload({
   name: "queue",
   messages: {
@@ -18,16 +39,21 @@ export default defineWorkload({
     return Array.from({ length: count }, () => ({ type: "dequeue" }));
   },
   model: {
-    initial: [] as readonly Json[],
+    initial: { front: null, back: null } as Queue,
+    fingerprint: print,
+    describeState: print,
     // An unanswered enqueue cannot affect the verdict if its value was never dequeued.
     canIgnore(call, history) {
       if (call.type !== "enqueue" || typeof call.request.value === "object") return false;
       return !history.some((other) => other.type === "dequeue" && other.reply?.value === call.request.value);
     },
     step: {
-      enqueue: (values, { value }) => ({ state: [...values, value] }),
-      dequeue: ([value, ...rest]) =>
-        value === undefined ? { error: "empty" } : { state: rest, reply: { value } },
+      enqueue: ({ front, back }, { value }) => ({ state: { front, back: { value, rest: back } } }),
+      dequeue(queue) {
+        const { front, back } = queue.front === null ? { front: reverse(queue.back), back: null } : queue;
+        if (front === null) return { error: "empty" };
+        return { state: { front: front.rest, back }, reply: { value: front.value } };
+      },
     },
   },
 });
