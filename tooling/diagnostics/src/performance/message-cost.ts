@@ -23,6 +23,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
 import { traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -74,7 +75,7 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
 }
 
 function describeCostPerValue(messages: readonly SendEvent[], valueCount: number): Phrase {
-  const byType = groupBy(messages, ({ body }) => (isExactRecord(body) ? String(body.type) : "other"));
+  const byType = groupBy(messages, (message) => typeOf(message) || "other");
   const costs = [...byType]
     .filter(([, sameType]) => sameType.length >= messages.length * MIN_LISTED_TYPE_SHARE)
     .map(([type, sameType]) => ({ type, perValue: sameType.length / valueCount }))

@@ -81,6 +81,11 @@ test("the step of a message says whether it arrived, and why not", () => {
   ]);
 });
 
+test("the step of a reply whose type is not a string shows its body as JSON", () => {
+  const run = scripted((script) => script.message(0, "n0", "c0", { type: { kind: "init_ok" } }));
+  expect(render(messageStep(run, 0).phrase)).toBe('n0 replies to c0 with {"type":{"kind":"init_ok"}}');
+});
+
 test("words that are written beside a message make no step", () => {
   const mark = (step: Step) => ({ ...step, isGuilty: true });
   const reword = (step: Step, words: Phrase) => ({ ...step, phrase: words });

@@ -11,7 +11,7 @@
  * List the most important steps first. `buildFindings` drops the surplus, adds context, and sorts them.
  */
 
-import { ASK_AGAIN, abbreviate, isSameDatum } from "@gossip-glomers/checkers";
+import { ASK_AGAIN, isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
   exchangeOf,
@@ -33,6 +33,7 @@ import { findInvocation, nameClient } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
 import type { Step, StepFields } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
+import { truncate } from "../wording/excerpts.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
@@ -230,7 +231,7 @@ function clientMessageStep(run: Run, message: SendEvent, marks: StepMarks): Step
   const isRequest = isClient(src);
   const type = bodyField(message, "type");
   const summary =
-    typeof type === "string" ? { type } : { json: abbreviate(printExactJson(body), MAX_STEP_VALUE_CHARS) };
+    typeof type === "string" ? { type } : { json: truncate(printExactJson(body), MAX_STEP_VALUE_CHARS) };
   return cite({
     role: isRequest ? "request" : "answer",
     phrase: phrase(isRequest ? "step-client-message" : "step-message-to-client", {

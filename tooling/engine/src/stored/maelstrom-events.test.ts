@@ -49,6 +49,17 @@ describe("reconstructTrace", () => {
     expect([0, 1, 2].map((id) => messages.get(id)?.at)).toEqual([0, 10, 21]);
   });
 
+  it.each([["1"], [[1]], [{ toString: 1 }]])(
+    "takes no message with in_reply_to %j for the reply",
+    (wrongId) => {
+      const wrong: Line = ["send", 20, 9, "n0", "c4", { type: "read_ok", in_reply_to: wrongId }];
+      const { operationEvents } = runOfEvents(
+        reconstructTrace(history, journal(init, read, wrong, add, reply)),
+      );
+      expect(operationEvents.get(30)).toMatchObject({ request: 1, reply: 3 });
+    },
+  );
+
   it("leaves operations unlinked if no client's requests fit", () => {
     const second: Line = ["send", 50, 4, "c4", "n0", { type: "read", msg_id: 2 }];
     const { operationEvents } = runOfEvents(

@@ -7,12 +7,13 @@
  * its client on to its replacement. If no client matches, the operations stay unmatched.
  */
 import {
+  bodyField,
   getOrAdd,
   isClient,
-  isExactRecord,
   type Nanoseconds,
   type Operation,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
 
 interface Call {
@@ -40,8 +41,8 @@ export function matchOperationMessages(
   receivedIds: ReadonlySet<number>,
 ): readonly OperationMessages[] {
   const functions = new Set(history.map(({ f }) => f));
-  const requests = sent.filter(({ src, body }) => isClient(src) && functions.has(messageType(body)));
-  const requestTypes = new Set(requests.map(({ body }) => messageType(body)));
+  const requests = sent.filter((message) => isClient(message.src) && functions.has(typeOf(message)));
+  const requestTypes = new Set(requests.map(typeOf));
   const calls = groupCallsByProcess(history.filter(({ f }) => requestTypes.has(f)));
   const clients = groupRequestsByClient(requests);
 
@@ -57,10 +58,11 @@ export function matchOperationMessages(
 
   const replies = new Map<string, SendEvent>();
   for (const message of sent) {
-    const { dest, body } = message;
-    // A client takes the first reply to its request.
-    if (isClient(dest) && isExactRecord(body))
-      getOrAdd(replies, `${dest} ${body.in_reply_to}`, () => message);
+    const { dest } = message;
+    const inReplyTo = bodyField(message, "in_reply_to");
+    // A client takes the first reply to its request. For the client, "1" is not 1.
+    if (isClient(dest) && typeof inReplyTo === "number")
+      getOrAdd(replies, `${dest} ${inReplyTo}`, () => message);
   }
   // Whether the reply arrived before the timeout. This can be true even for an unsuccessful operation, if the
   // reply was an error or was malformed.
@@ -71,8 +73,8 @@ export function matchOperationMessages(
     );
   }
   return matchAll(calls, clients, nodes, medianOffset).map(({ call, request }) => {
-    const msgId = isExactRecord(request.body) ? request.body.msg_id : undefined;
-    const reply = replies.get(`${request.src} ${msgId}`);
+    const msgId = bodyField(request, "msg_id");
+    const reply = typeof msgId === "number" ? replies.get(`${request.src} ${msgId}`) : undefined;
     return { call, request, reply: reply !== undefined && wasInTime(reply, call) ? reply.id : undefined };
   });
 }
@@ -130,7 +132,7 @@ function findClosestClient(
   for (const [client, requests] of clients) {
     if (requests.length !== calls.length) continue;
     const isSameSequence = requests.every(
-      ({ dest, body }, position) => dest === node && messageType(body) === calls[position]?.invocation.f,
+      (request, position) => request.dest === node && typeOf(request) === calls[position]?.invocation.f,
     );
     if (!isSameSequence) continue;
     const skew = maxSkew(requests, calls, clockOffset);
@@ -154,10 +156,6 @@ function maxSkew(
     skew = Math.max(skew, Math.abs(at - clockOffset - invokedAt));
   }
   return skew;
-}
-
-function messageType(body: SendEvent["body"]): string {
-  return isExactRecord(body) ? String(body.type) : "";
 }
 
 function groupRequestsByClient(requests: readonly SendEvent[]): RequestsByClient {
