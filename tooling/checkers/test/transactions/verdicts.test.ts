@@ -238,6 +238,17 @@ describe("a search", () => {
   });
 });
 
+test.each(["read-atomic", "strong-session-read-atomic", "causal-cerone", "causal"])(
+  "a reader that sees none of 1,000 writes satisfies %s, in steps proportional to the history",
+  (model) => {
+    const transactions = Array.from({ length: 2_000 }, (_, i) =>
+      i % 2 === 0 ? ok(`[[:w 0 ${i}]]`, { process: 0 }) : ok("[[:r 0 nil]]", { process: 1 }),
+    );
+    const run = runOfHistory(serial(...transactions));
+    expect(checkRwRegister(run, { consistencyModels: [model], maxSteps: 20_000 }).valid).toBe(true);
+  },
+);
+
 describe("long histories of simulated stores", () => {
   const transactionCount = 3_000;
   const maxSteps = 100 * transactionCount;

@@ -176,13 +176,14 @@ export class ReadsFrom {
     const elements = read.step.value ?? [];
     if (!isVector(elements)) return { kind: "garbage-read", read, value: elements };
 
-    const appends: Write[] = [];
-    for (const element of elements) {
+    const appends = new Array<Write>(elements.length);
+    for (let i = 0; i < elements.length; i++) {
+      const element = elements[i] ?? null;
       // Try the already observed order first. It nearly always matches, and is faster than a map lookup.
-      const expected = key.observedAppends[appends.length];
+      const expected = key.observedAppends[i];
       const append = expected?.step.value === element ? expected : key.writeByValue.get(identityOf(element));
       if (append === undefined) return { kind: "garbage-read", read, value: element };
-      appends.push(append);
+      appends[i] = append;
     }
     const { repeatedWrites } = key;
     if (repeatedWrites !== null && elements.some((element) => repeatedWrites.has(identityOf(element)))) {
@@ -219,14 +220,15 @@ export class ReadsFrom {
     // Ignoring uncommitted appends, every read must be a prefix of the key's append order.
     let length = 0;
     for (const append of appends) {
-      const violation = this.#observe(read, append);
-      if (violation !== null) return violation;
-      if (!this.isCommitted(append.transaction)) continue;
-      if (length === key.observedAppends.length) {
+      if (key.observedAppends[length] !== append) {
+        const violation = this.#observe(read, append);
+        if (violation !== null) return violation;
+        if (!this.isCommitted(append.transaction)) continue;
+        if (length < key.observedAppends.length) {
+          return { kind: "incompatible-order", read, otherRead: key.longestRead ?? read };
+        }
         key.observedAppends.push(append);
         key.longestRead = read;
-      } else if (key.observedAppends[length] !== append) {
-        return { kind: "incompatible-order", read, otherRead: key.longestRead ?? read };
       }
       length++;
     }

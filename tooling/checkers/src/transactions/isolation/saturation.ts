@@ -37,8 +37,16 @@ interface VisibleWrite {
  */
 export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutation | null {
   const { dependencies, graph } = candidate;
-  const isCausal = dependencies.guarantee.level === "causal";
-  const findVisible = isCausal ? transitiveVisibility(candidate, meter) : directVisibility(candidate, meter);
+  // The search can use commit positions to prune, because a transaction is visible only if it commits before
+  // the reader.
+  const causalSearch =
+    dependencies.guarantee.level === "causal"
+      ? new AncestorSearch(dependencies.build(dependencies.observedWrites), graph.positions, meter)
+      : null;
+  const findVisible =
+    causalSearch === null
+      ? directVisibility(candidate, meter)
+      : transitiveVisibility(candidate, causalSearch);
 
   /**
    * Applies the axiom to a `read` that returned `version`. If the reader can see another write to the key,
@@ -82,6 +90,7 @@ export function saturate(candidate: CandidateOrder, meter: WorkMeter): Refutatio
   }
 
   return candidate.sweep((version) => {
+    if (causalSearch !== null && !mayBeStale(candidate, causalSearch, version)) return null;
     for (const read of version.readers ?? []) {
       const refutation = enforceAxiom(version, read);
       if (refutation !== null) return refutation;
@@ -157,17 +166,34 @@ function directVisibility(candidate: CandidateOrder, meter: WorkMeter): Visibili
   };
 }
 
-function transitiveVisibility(candidate: CandidateOrder, meter: WorkMeter): VisibilityTest {
-  const { dependencies, graph } = candidate;
-  // The search can use commit positions to prune, because a transaction is visible only if it commits before
-  // the reader.
-  const search = new AncestorSearch(dependencies.build(dependencies.observedWrites), graph.positions, meter);
+/** Returns `readers` and their ancestors, leaving out those that commit before `oldest`. */
+function listCausalPast(
+  candidate: CandidateOrder,
+  search: AncestorSearch,
+  readers: readonly Transaction[],
+  oldest: Write,
+): readonly Transaction[] {
+  const { dependencies } = candidate;
+  const nodes = readers.map((reader) => dependencies.startNode(reader));
+  const reached = search.run(nodes, candidate.commitPosition(oldest.transaction));
+  return reached.flatMap((node) => dependencies.transactionAt(node) ?? []);
+}
+
+/**
+ * Whether a later write may be visible to a reader of `version`. One search covers all of its readers, who
+ * often share most of their ancestors.
+ */
+function mayBeStale(candidate: CandidateOrder, search: AncestorSearch, version: Version): boolean {
+  const next = candidate.versionAfter(version);
+  if (next === undefined || version.readers === null) return false;
+  const readers = version.readers.map(({ transaction }) => transaction);
+  return findLastWrite(candidate, listCausalPast(candidate, search, readers, next), next) !== undefined;
+}
+
+function transitiveVisibility(candidate: CandidateOrder, search: AncestorSearch): VisibilityTest {
+  const { dependencies } = candidate;
   return (reader, oldest) => {
-    const reached = search.run(
-      [dependencies.startNode(reader)],
-      candidate.commitPosition(oldest.transaction),
-    );
-    const ancestors = reached.slice(1).flatMap((node) => dependencies.transactionAt(node) ?? []);
+    const ancestors = listCausalPast(candidate, search, [reader], oldest).filter((other) => other !== reader);
     const write = findLastWrite(candidate, ancestors, oldest);
     if (write === undefined) return null;
     return { write, path: search.pathFrom(dependencies.commitNode(write.transaction)) };

@@ -83,6 +83,8 @@ class VersionOrderSearch {
   }
 
   #isSatisfied(earlier: Version, later: Write): boolean {
+    // The graph has this pair's edges from the start (dependency-graph.ts). That covers most pairs of a list.
+    if (earlier.successor === later) return true;
     const candidate = this.#candidate;
     const writer = later.transaction;
     if (earlier.kind === "write") {
