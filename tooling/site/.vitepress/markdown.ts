@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import { flowchart } from "@mermaid-js/diagram-flowchart";
 import mermaid from "@mermaid-js/mermaid-base";
 import type { MarkdownOptions, MarkdownRenderer } from "vitepress";
-import { findPage } from "../scripts/pages.ts";
+import { findPage, UNKNOWN_REPOSITORY } from "../scripts/pages.ts";
 import { toAnchor } from "../src/documents.ts";
 
 /**
@@ -36,11 +36,34 @@ export const markdown: MarkdownOptions = {
     { postprocess: (html) => html.replace(SYMBOL, '<span class="cell">$&</span>') },
   ],
   config(md) {
+    nameSourceFiles(md);
     resolveLinks(md);
     escapeVueSyntax(md);
     drawDiagrams(md);
   },
 };
+
+/** Replaces a link to a file that the site lacks with a tooltip. A path in the text would widen tables. */
+function nameSourceFiles(md: MarkdownRenderer): void {
+  md.core.ruler.push("name_source_files", ({ tokens }) => {
+    let isInSourceLink = false;
+    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+      const href = token.attrGet("href");
+      if (href?.startsWith(UNKNOWN_REPOSITORY)) {
+        const path = href.slice(`${UNKNOWN_REPOSITORY}/`.length);
+        Object.assign(token, {
+          type: "abbr_open",
+          tag: "abbr",
+          attrs: [["title", `${path} in the repository`]],
+        });
+        isInSourceLink = true;
+      } else if (isInSourceLink && token.type === "link_close") {
+        Object.assign(token, { type: "abbr_close", tag: "abbr" });
+        isInSourceLink = false;
+      }
+    }
+  });
+}
 
 function resolveLinks(md: MarkdownRenderer): void {
   md.core.ruler.push("resolve_links", ({ tokens, env }) => {

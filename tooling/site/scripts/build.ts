@@ -32,6 +32,8 @@ writeFileSync(
   "dist/index.html",
   playground.replace("<title>", '<link rel="help" href="manual/index.html">$&'),
 );
+// VitePress's own page for this has relative URLs, which break at any other depth.
+cpSync("404.html", "dist/404.html");
 
 const deadLinks = listDeadLinks("dist");
 if (deadLinks.length > 0) throw new Error(`These links lead nowhere:\n${deadLinks.join("\n")}`);

@@ -5,10 +5,13 @@ import { type Document, documents } from "../src/documents.ts";
 
 const { GITHUB_SERVER_URL = "https://github.com", GITHUB_REPOSITORY } = process.env;
 
-/** Known only in GitHub Actions. Without it, links to source files become plain paths. */
+/** Known only in GitHub Actions. Without it, links to source files only name their path. */
 export const repositoryUrl = GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` : undefined;
 
-const baseUrl = repositoryUrl && `${repositoryUrl}/blob/main`;
+/** Stands for the repository's address if that is unknown. `markdown.ts` turns such links into tooltips. */
+export const UNKNOWN_REPOSITORY = "repository:";
+
+const baseUrl = repositoryUrl === undefined ? UNKNOWN_REPOSITORY : `${repositoryUrl}/blob/main`;
 
 /** Renames `.github`, because GitHub Pages omits hidden folders. */
 const toSitePath = (path: string): string => path.replace(/^\.github\//, "github/");
