@@ -94,6 +94,8 @@ export interface JudgedRun
   > {
   /** The command line that repeats it, if it is known. */
   readonly again: string | null;
+  /** The arguments of `maelstrom test`, if Maelstrom made the run and recorded them. */
+  readonly maelstromArguments?: readonly string[] | null;
   /** The lines of each node's stderr, if the trace does not contain them. */
   readonly nodeLogs?: ReadonlyMap<string, readonly string[]>;
   /** The number of lines that each node wrote. `nodeLogs` keeps only the end of a very long log. */

@@ -30,6 +30,7 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     findings: checked.isBareHistory ? findings : findings.filter(isAboutRun),
     again,
     workloadFile,
+    maelstromArguments: checked.arguments,
     // Add the log files only if the trace has no logs. Our own traces include timestamped logs.
     ...(run.logs.size === 0 && { nodeLogs: checked.nodeLogs, nodeLogLengths: checked.nodeLogLengths }),
   };

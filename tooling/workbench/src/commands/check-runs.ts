@@ -101,7 +101,7 @@ export async function checkCommand(
       const result = checkToJson(run);
       jsonTexts.push(printExactJson(isSingleRun ? result : { directory: name, ...result }));
     } else if (isSingleRun) {
-      const debugCommand = run.header && debugCommandFor(name, { ...run, header: run.header });
+      const debugCommand = debugCommandFor(name, toJudgedRun(run));
       const code = readCodeFile(run.directory);
       output.print(renderCheck({ name, run }, { colours, columns, debugCommand, code }));
     } else {

@@ -25,7 +25,7 @@ import type { MockPeers } from "./mock-peers.ts";
 import { recomputeOperations } from "./recompute-operations.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
 import { spliceReplay } from "./splice.ts";
-import { requireWorkload } from "./stored-run.ts";
+import { listNodes, requireWorkload } from "./stored-run.ts";
 import type { TranscriptLine } from "./transcript.ts";
 
 /** A mistake in the replay, of the same kind as the recorded mistake. */
@@ -47,7 +47,7 @@ export async function recheckReplay(
   peers: MockPeers,
 ): Promise<Reproduction | null> {
   const { node } = target;
-  const nodes = checked.header?.nodes ?? [];
+  const nodes = listNodes(checked);
   const exactRepeat = repeatsMistake(target, peers) ? { target, headline: null } : null;
 
   if (isBlamedByInvariant(node, checked)) return exactRepeat;
@@ -69,8 +69,9 @@ export async function recheckReplay(
 }
 
 /** Whether the node's mistake is a broken invariant. We cannot recheck invariants without the user's code. */
-export function isBlamedByInvariant(node: string, { findings, header }: CheckedRun): boolean {
-  const finding = findFindingFor(node, findings, header?.nodes ?? []) ?? findings[0];
+export function isBlamedByInvariant(node: string, checked: CheckedRun): boolean {
+  const { findings } = checked;
+  const finding = findFindingFor(node, findings, listNodes(checked)) ?? findings[0];
   return finding?.kind === "broken-invariant";
 }
 

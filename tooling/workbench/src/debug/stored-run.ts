@@ -11,7 +11,12 @@ import {
   shellQuote,
   type Workload,
 } from "@gossip-glomers/engine";
-import { type CheckedRun, parseStoredFlag, type RecordedOptions } from "@gossip-glomers/engine/stored";
+import {
+  type CheckedRun,
+  parseStoredFlag,
+  type RecordedOptions,
+  toJudgedRun,
+} from "@gossip-glomers/engine/stored";
 import { isGoProgram } from "@gossip-glomers/guests/node";
 import { splitAtTerminator } from "../cli/argv.ts";
 import { getCliName } from "../cli/cli-name.ts";
@@ -24,15 +29,19 @@ import { shortenReplayCommand } from "../shrink/script-file.ts";
 import { findBlamedNode } from "../store/blame.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
 
+/** If the run did not record its options, these are the nodes that its clients used. */
+export function listNodes(checked: CheckedRun): readonly string[] {
+  return toJudgedRun(checked).header.nodes;
+}
+
 /**
  * @param requestedNode - the user's choice, or null for the node that the report blames
  * @throws {OptionError} if there is no such node, or its messages were not stored
  */
-export function selectTarget(
-  { header, run, findings }: CheckedRun,
-  requestedNode: string | null,
-): ReplayTarget {
-  const nodes = header?.nodes ?? [];
+export function selectTarget(checked: CheckedRun, requestedNode: string | null): ReplayTarget {
+  const { run, findings } = checked;
+  const nodes = listNodes(checked);
+  if (nodes.length === 0) throw new OptionError("The messages of this run were not stored");
   if (requestedNode !== null && !nodes.includes(requestedNode))
     throw new OptionError(`There is no node ${requestedNode} in this run, only ${nodes.join(", ")}`);
   const node = requestedNode ?? findBlamedNode(findings, nodes);

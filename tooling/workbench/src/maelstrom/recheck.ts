@@ -1,7 +1,13 @@
 /** Runs our checkers on a stored Maelstrom run, to add explanations that Maelstrom lacks. */
 
 import { OptionError } from "@gossip-glomers/engine";
-import { type CheckedRun, type CheckSettings, checkRun, isAboutRun } from "@gossip-glomers/engine/stored";
+import {
+  type CheckedRun,
+  type CheckSettings,
+  checkRun,
+  isAboutRun,
+  toJudgedRun,
+} from "@gossip-glomers/engine/stored";
 import { StoreError, type TestCrash } from "@gossip-glomers/history";
 import { disk, readNodeLogs } from "@gossip-glomers/history/store";
 import { readRunLog } from "@gossip-glomers/maelstrom";
@@ -64,6 +70,6 @@ export function renderRecheck(
     return [`${name}: ${rechecked.reason}`, ...stderr].join("\n\n");
   }
   const { run } = rechecked;
-  const debugCommand = run.header && debugCommandFor(name, { ...run, header: run.header });
+  const debugCommand = debugCommandFor(name, toJudgedRun(run));
   return renderCheck({ name, run }, { ...options, debugCommand });
 }
