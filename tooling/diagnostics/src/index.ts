@@ -11,7 +11,7 @@ export {
 } from "./conversation/conversation.ts";
 export { fingerprintFields } from "./evidence/message-body.ts";
 export { isReadOnly } from "./evidence/operation-values.ts";
-export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
+export { type Arrival, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
 export { involvesFault } from "./finding/blame.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding/finding.ts";

@@ -16,7 +16,7 @@ export type PageData = {
   readonly part?: PartVerdict;
   /** Set if the way in which we ran the nodes may have caused the failure. */
   readonly caveat?: string;
-  /** The headline to show if the run is valid. */
+  /** The headline to show if the run is valid, or has no finding. */
   readonly success: Headline;
   /** Set if the history has no times, so that the page shows none. */
   readonly isUntimed?: true;
@@ -25,8 +25,8 @@ export type PageData = {
   readonly partitions: readonly Partition[];
   readonly kills: readonly Kill[];
   readonly metrics: Metrics;
-  /** The nodes' stderr, for runs whose trace does not contain it. */
-  readonly logs: readonly NodeLog[];
+  /** The nodes' stderr, for runs whose trace does not contain it. Null if it was not stored at all. */
+  readonly logs: readonly NodeLog[] | null;
   /** The command that replays the run, or null if it is unknown. */
   readonly replay: CommandHint | null;
   /** The command that runs the faulty node under a debugger, or null if there is none. */
@@ -62,7 +62,7 @@ export type Headline = { readonly headline: string; readonly because: string };
 
 export type NodeLog = {
   readonly node: string;
-  /** The end of the log. */
+  /** The whole log, or the end of a very long one. */
   readonly lines: readonly string[];
   /** The length of the whole log. */
   readonly totalLines: number;

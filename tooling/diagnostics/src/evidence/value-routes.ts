@@ -5,7 +5,6 @@
 import {
   getOrAdd,
   isClient,
-  isVector,
   type Nanoseconds,
   perRun,
   type Run,
@@ -70,15 +69,4 @@ function listArrivals(flow: ValueFlow, value: WrittenValue): readonly Arrival[] 
   return receipts
     .sort((a, b) => a.position - b.position)
     .map(({ message, position }) => ({ node: message.dest, at: flow.journal.timeAt(position), message }));
-}
-
-/** Maps each node to the values in its last successful read. */
-export function findLastReads(run: Run): ReadonlyMap<string, ReadonlySet<unknown>> {
-  const lastByNode = new Map<string, readonly unknown[]>();
-  for (const op of run.history) {
-    const node = run.operationEvents.get(op.index)?.node;
-    const isSuccessfulRead = op.type === "ok" && op.f === "read";
-    if (isSuccessfulRead && isVector(op.value) && node !== undefined) lastByNode.set(node, op.value);
-  }
-  return new Map([...lastByNode].map(([node, values]) => [node, new Set(values)]));
 }

@@ -12,10 +12,10 @@ import { escapeHtml, renderDocument } from "./document.ts";
 
 /** @param gzippedTrace - the lines of the trace as one gzip member, or null if they are too many to embed */
 export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): string {
-  // Load a finding's additional cases with the trace. There can be a hundred, and the first render needs
-  // none.
+  // Load the logs and a finding's additional cases with the trace. They can be large, and the first render
+  // needs neither.
   const furtherCases = data.findings.map(({ story }) => story.others);
-  const firstScreen = { ...data, findings: data.findings.map(omitFurtherCases) };
+  const firstScreen = { ...data, logs: [], findings: data.findings.map(omitFurtherCases) };
   const { part } = data;
   const finding = data.shrunk?.data.findings[0] ?? data.findings[0];
   const lead = part?.leadsWithFinding === false ? undefined : finding;
@@ -27,6 +27,7 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
     `<script type="application/json" id="data">${JSON.stringify(firstScreen).replaceAll("<", "\\u003c")}</script>`,
     renderCompressedElement("program", gzipSync(assets.pageScript)),
     renderCompressedElement("cases", gzipSync(JSON.stringify(furtherCases))),
+    renderCompressedElement("untimed-logs", gzipSync(JSON.stringify(data.logs))),
   ];
   if (gzippedTrace !== null) elements.push(renderCompressedElement("trace", gzippedTrace));
   return renderDocument({

@@ -2,6 +2,7 @@
 import type { StoryCase } from "@gossip-glomers/diagnostics";
 import { parseTrace, type Run, runOfEvents } from "@gossip-glomers/history";
 import { readCompressedElement } from "../browser/compressed-element.ts";
+import type { PageData } from "../page-data.ts";
 
 export interface LoadedTrace {
   readonly run: Run;
@@ -9,7 +10,13 @@ export interface LoadedTrace {
   readonly cases: readonly (readonly StoryCase[])[];
 }
 
-export async function loadEmbeddedTrace(): Promise<LoadedTrace> {
-  const [trace, cases] = await Promise.all([readCompressedElement("trace"), readCompressedElement("cases")]);
-  return { run: runOfEvents(parseTrace(trace).events), cases: JSON.parse(cases) };
+export type EmbeddedTrace = LoadedTrace & Pick<PageData, "logs">;
+
+export async function loadEmbeddedTrace(): Promise<EmbeddedTrace> {
+  const [trace, cases, logs] = await Promise.all([
+    readCompressedElement("trace"),
+    readCompressedElement("cases"),
+    readCompressedElement("untimed-logs"),
+  ]);
+  return { run: runOfEvents(parseTrace(trace).events), cases: JSON.parse(cases), logs: JSON.parse(logs) };
 }

@@ -3,16 +3,18 @@
  */
 import "./style.css";
 import { type JSX, render } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import type { PageData } from "../page-data.ts";
-import { type LoadedTrace, loadEmbeddedTrace } from "./embedded-trace.ts";
+import { type EmbeddedTrace, loadEmbeddedTrace } from "./embedded-trace.ts";
 import { highlightLines } from "./finding/highlight.ts";
 import { Highlighter } from "./finding/source-line.tsx";
 import { cssFont, FONT_WEIGHTS } from "./font.ts";
 import { Page } from "./page.tsx";
 import { useUrlSelection } from "./selection.ts";
 
-const data: PageData = JSON.parse(document.getElementById("data")?.textContent ?? "");
+const firstScreen: PageData = JSON.parse(document.getElementById("data")?.textContent ?? "");
+// The page of a very large run has no trace.
+const hasTrace = document.getElementById("trace") !== null;
 const root = document.getElementById("page");
 // The diagrams measure their text, so the embedded fonts must be decoded before the first render.
 const fonts = Object.values(FONT_WEIGHTS).map((weight) => document.fonts.load(cssFont(14, weight)));
@@ -23,15 +25,19 @@ Promise.allSettled(fonts).then(() => {
 });
 
 function App(): JSX.Element {
-  const [trace, setTrace] = useState<LoadedTrace | null>(null);
+  const [trace, setTrace] = useState<EmbeddedTrace | null>(null);
   useEffect(() => {
-    // The page of a very large run has no trace.
-    if (document.getElementById("trace") !== null) loadEmbeddedTrace().then(setTrace);
+    if (hasTrace) loadEmbeddedTrace().then(setTrace);
   }, []);
+  const data = useMemo(() => (trace === null ? firstScreen : { ...firstScreen, logs: trace.logs }), [trace]);
   const [selection, select] = useUrlSelection();
   return (
     <Highlighter.Provider value={highlightLines}>
-      <Page data={data} trace={trace} selection={selection} onSelect={select} />
+      <Page data={data} trace={trace} selection={selection} onSelect={select}>
+        {!hasTrace && (
+          <p class="after">This run is too large for the page to include its timeline, messages and logs.</p>
+        )}
+      </Page>
     </Highlighter.Provider>
   );
 }

@@ -1,7 +1,10 @@
-/** Computes which nodes have which values of a broadcast or set, according to their final reads. */
+/** Computes which nodes have which values of a broadcast or set, according to their last reads. */
 
-import { findLastReads, type ValueRoutes } from "@gossip-glomers/diagnostics";
+import { checkSetFull, identityOf, type SetRead } from "@gossip-glomers/checkers";
+import type { Finding, ValueRoutes } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
+import { joinWithAnd } from "../format.ts";
+import type { Headline } from "../page-data.ts";
 
 export interface Coverage {
   /** The nodes that answered at least one read. */
@@ -10,10 +13,12 @@ export interface Coverage {
   readonly values: readonly ValueCoverage[];
 }
 
+/** A node is in neither list if its last read lacks the value, but did not have to contain it. */
 export interface ValueCoverage {
   readonly value: number;
   /** The node that received the value from the client. */
   readonly origin: string | null;
+  readonly presentOn: readonly string[];
   readonly missingOn: readonly string[];
 }
 
@@ -21,17 +26,41 @@ export function isMissingSomewhere({ missingOn }: ValueCoverage): boolean {
   return missingOn.length > 0;
 }
 
-/** Returns null if every node has every value. */
+/** False for a run that was cut short, where an absent value may still have been on its way. */
+export function reportsMissingValues(findings: readonly Finding[]): boolean {
+  return findings.some(({ kind }) => kind === "lost-element" || kind === "stale-element");
+}
+
+/** The checker decides which values are missing. Returns null if none is. */
 export function computeCoverage(run: Run, ways: ValueRoutes, allNodes: readonly string[]): Coverage | null {
-  const reads = findLastReads(run);
-  const nodes = allNodes.filter((node) => reads.has(node));
-  const acknowledgedWrites = run.history.filter(({ type, f }) => type === "ok" && f !== "read");
-  const acknowledged = new Set(acknowledgedWrites.map(({ value }) => value));
-  const values = ways.values.map((value) => {
-    const lacking = nodes.filter((node) => reads.get(node)?.has(value) !== true);
-    // An unacknowledged write that no node shows may never have happened, so nothing is missing.
-    const mayNotExist = lacking.length === nodes.length && !acknowledged.has(value);
-    return { value, origin: ways.arrivalsOf(value)[0]?.node ?? null, missingOn: mayNotExist ? [] : lacking };
+  const { history, convergence } = checkSetFull(run).analysis;
+  const lastReads = new Map<string | undefined, SetRead>();
+  for (const read of history.reads) lastReads.set(run.operationEvents.get(read.completion.index)?.node, read);
+  const rows = allNodes.flatMap((node) => {
+    const read = lastReads.get(node);
+    return read === undefined ? [] : [{ node, read, contents: new Set(read.values) }];
   });
-  return values.some(isMissingSomewhere) ? { nodes, values } : null;
+
+  const values = ways.values.map((value) => {
+    const absence = convergence.missing.get(identityOf(value));
+    const mustContain = ({ invocation }: SetRead): boolean =>
+      absence !== undefined &&
+      (invocation.index > absence.known.index || invocation === absence.lastAbsent.invocation);
+    const presentOn: string[] = [];
+    const missingOn: string[] = [];
+    for (const { node, read, contents } of rows) {
+      if (contents.has(value)) presentOn.push(node);
+      else if (mustContain(read)) missingOn.push(node);
+    }
+    return { value, origin: ways.arrivalsOf(value)[0]?.node ?? null, presentOn, missingOn };
+  });
+  return values.some(isMissingSomewhere) ? { nodes: rows.map(({ node }) => node), values } : null;
+}
+
+/** The headline for a missing value that no case explains. */
+export function describeUnexplained({ value, missingOn }: ValueCoverage): Headline {
+  return {
+    headline: `Value ${value} is missing on ${joinWithAnd(missingOn)}.`,
+    because: "This value has no diagram, because the page explains only some cases. The timeline follows it.",
+  };
 }

@@ -42,7 +42,10 @@ interface Props {
 }
 
 export function ValueGrid({ coverage, selectedValue, onSelectValue }: Props): JSX.Element {
-  const { values } = coverage;
+  const { nodes, values } = coverage;
+  const hasBlankCells = values.some(
+    ({ presentOn, missingOn }) => presentOn.length + missingOn.length < nodes.length,
+  );
   const [ref, width] = useWidth();
   const layout = layOutGrid(coverage, width);
   const selectedIndex = values.findIndex(({ value }) => String(value) === selectedValue);
@@ -64,12 +67,13 @@ export function ValueGrid({ coverage, selectedValue, onSelectValue }: Props): JS
       <p class="lead">
         One column per value, in the order in which clients sent them. At the end of the run,{" "}
         {values.filter(isMissingSomewhere).length} of {values.length} values are missing on at least one node.
-        Click one to see why.
+        Click one to show it at the top of the page.
       </p>
       <p class="legend">
         <span class="origin">received from a client</span>
         <span class="present">received from another node</span>
         <span class="missing">missing</span>
+        {hasBlankCells && <span class="blank">absent, but not required in the node’s last read</span>}
       </p>
       <div
         class="values"
@@ -94,7 +98,7 @@ export function ValueGrid({ coverage, selectedValue, onSelectValue }: Props): JS
 
 function describeColumn(column: ValueCoverage | undefined): string {
   if (column === undefined) return "";
-  const where = isMissingSomewhere(column) ? `missing on ${column.missingOn.join(", ")}` : "on all nodes";
+  const where = isMissingSomewhere(column) ? `missing on ${column.missingOn.join(", ")}` : "not missing";
   return `${column.value}, ${where}`;
 }
 
@@ -124,8 +128,8 @@ function GridImage({ coverage: { nodes, values }, layout, selectedIndex }: Image
     }
     return path;
   };
-  const present = buildPath(({ missingOn }, node) => !missingOn.includes(node));
-  const origins = buildPath(({ missingOn, origin }, node) => node === origin && !missingOn.includes(node));
+  const present = buildPath(({ presentOn }, node) => presentOn.includes(node));
+  const origins = buildPath(({ presentOn, origin }, node) => node === origin && presentOn.includes(node));
   const missing = buildPath(({ missingOn }, node) => missingOn.includes(node));
 
   return (

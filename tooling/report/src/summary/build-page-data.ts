@@ -14,6 +14,7 @@ import {
 } from "@gossip-glomers/engine/data";
 import type { StoredPart } from "@gossip-glomers/engine/stored";
 import {
+  type DatumRecord,
   findPartitions,
   listCrashes,
   NS_PER_MS,
@@ -28,6 +29,7 @@ import { withRecording } from "../code/cite-lines.ts";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND } from "../format.ts";
 import type { Metric, Metrics, NodeLog, PageData, ShrunkPage } from "../page-data.ts";
 import {
+  countLostValues,
   countOperations,
   describeSettings,
   describeShrunkRun,
@@ -35,8 +37,11 @@ import {
   REPLAY_NOTES,
 } from "./run-summary.ts";
 
-/** The page keeps only the end of an untimed log, which is where a node usually says what went wrong. */
-const MAX_LOG_LINES = 200;
+/** Without a finding, such a run must still not claim a guarantee. */
+const NOT_VALID_HEADLINES = {
+  false: { headline: "The run is invalid.", because: "" },
+  unknown: { headline: "The run has no verdict.", because: "" },
+};
 
 const DEBUG_NOTE =
   "This runs a single node, sends it the same messages again, and stops before the messages that led to the failure.";
@@ -50,6 +55,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     to: partition.to,
     ...summarizePartition(partition.grudge, nodes),
   }));
+  const shape = { workload, nodeCount: nodes.length, partitionCount: partitions.length };
   return {
     workload,
     nodes,
@@ -57,17 +63,14 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     // Only Maelstrom's runs lack a replay command. Hide their seed, because it is just a placeholder.
     seed: again === null ? null : seed,
     valid,
-    success: describeSuccess(
-      { workload, nodeCount: nodes.length, partitionCount: partitions.length },
-      results,
-    ),
+    success: valid === true ? describeSuccess(shape, results) : NOT_VALID_HEADLINES[`${valid}`],
     ...(run.isUntimed && { isUntimed: true }),
     // Copy each finding to evaluate its getters, so that it can be posted to another thread.
     findings: preferWholeRun(run, findings, "screen").map((finding) => ({ ...finding })),
     partitions,
     kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
     metrics: buildMetrics(judged),
-    logs: truncateLogs(judged),
+    logs: listUntimedLogs(judged),
     replay: again === null ? null : { command: again, note: REPLAY_NOTES[clock] },
     debug: debugCommand === null ? null : { command: debugCommand, note: DEBUG_NOTE },
   };
@@ -108,14 +111,12 @@ export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): Shrunk
   };
 }
 
-function truncateLogs({ nodeLogs = new Map(), nodeLogLengths }: JudgedRun): readonly NodeLog[] {
+function listUntimedLogs({ nodeLogs, nodeLogLengths }: JudgedRun): readonly NodeLog[] | null {
+  if (nodeLogs === undefined) return [];
+  if (nodeLogs.size === 0) return null;
   return [...nodeLogs]
     .filter(([, lines]) => lines.length > 0)
-    .map(([node, lines]) => ({
-      node,
-      lines: lines.slice(-MAX_LOG_LINES),
-      totalLines: nodeLogLengths?.get(node) ?? lines.length,
-    }));
+    .map(([node, lines]) => ({ node, lines, totalLines: nodeLogLengths?.get(node) ?? lines.length }));
 }
 
 interface MetricFormat {
@@ -156,7 +157,7 @@ function buildMetrics(judged: JudgedRun): Metrics {
   const rows: Metric[] = [];
   for (const { name, label, format } of CHALLENGE_METRICS) {
     const value = values.get(name);
-    if (value === undefined) continue;
+    if (value === undefined || omitsLostValues(name, results)) continue;
     const metric = { label, text: format(value) };
     const limit = findLimit(part, name);
     rows.push(
@@ -168,6 +169,11 @@ function buildMetrics(judged: JudgedRun): Metrics {
   rows.push({ label: "Successful operations", text: `${groupDigits(ok)} of ${groupDigits(total)}` });
   if (!run.isUntimed) rows.push(...buildLatencyMetrics(run));
   return { challenge: hasLimits && part !== null ? part.id : null, rows };
+}
+
+/** The time until every read had a value is measured only for the values that arrived. */
+function omitsLostValues(name: MetricName, results: DatumRecord): boolean {
+  return (name === "median latency" || name === "max latency") && countLostValues(results) > 0;
 }
 
 /**
@@ -196,7 +202,7 @@ function buildLatencyMetrics(run: Run): readonly Metric[] {
   const [median, p99] = quantiles(latenciesMs, [0.5, 0.99]);
   if (median === undefined || p99 === undefined) return [];
   return [
-    { label: "Median operation latency", text: formatMs(median) },
-    { label: "99th percentile of operation latency", text: formatMs(p99) },
+    { label: "Median latency of successful operations", text: formatMs(median) },
+    { label: "99th percentile latency of successful operations", text: formatMs(p99) },
   ];
 }

@@ -65,6 +65,11 @@ export function countOperations(results: DatumRecord): OperationCounts {
   };
 }
 
+/** Counts the values of a broadcast or set that the final reads lack. */
+export function countLostValues(results: DatumRecord): number {
+  return lookupNumber(results, ["workload", "lost-count"]) ?? 0;
+}
+
 /**
  * Counts the operations that failed with a declared error. The model verified these errors, so they do not
  * reduce availability.

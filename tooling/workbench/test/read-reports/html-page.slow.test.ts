@@ -1,10 +1,11 @@
 /** Tests the HTML report in a real browser, opened from a file and without a network. */
 
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { gzipSync } from "node:zlib";
 import { phrase } from "@gossip-glomers/diagnostics";
 import {
   inVirtualTime,
@@ -14,12 +15,19 @@ import {
   type Server,
   workloadNames,
 } from "@gossip-glomers/engine";
-import { checkRun, NO_OVERRIDES, readJudgedRun, toJudgedRun } from "@gossip-glomers/engine/stored";
+import {
+  checkRun,
+  NO_OVERRIDES,
+  printTrace,
+  readJudgedRun,
+  toJudgedRun,
+} from "@gossip-glomers/engine/stored";
 import { unreplicatedNodes } from "@gossip-glomers/engine/testing";
 import type { Execution } from "@gossip-glomers/history";
 import { disk } from "@gossip-glomers/history/store";
 import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
-import { readTitle } from "@gossip-glomers/report/html";
+import { buildPageData, buildShrunkPage } from "@gossip-glomers/report";
+import { readTitle, renderPage } from "@gossip-glomers/report/html";
 import { describeExecution } from "@gossip-glomers/report/terminal";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/test-utils/browser";
 import { MAELSTROM_RUNS } from "@gossip-glomers/test-utils/corpus";
@@ -62,19 +70,39 @@ afterAll(async () => {
 
 let pageCount = 0;
 
-/** Runs a server in virtual time and writes the run's page. Returns its URL. */
-async function runAndWritePage(server: Server, args: string, seed = 3): Promise<string> {
+async function runServer(server: Server, args: string): Promise<JudgedRun> {
   const options = parseTestArguments([...args.split(" "), "--module", "any"]);
   const ending = await runAndJudge({
     options,
-    seed,
+    seed: 3,
     environment: inVirtualTime(server),
     again: `glomers test ${args}`,
   });
   if (ending.kind === "crashed") throw new Error(ending.reason);
+  return ending.judged;
+}
+
+/** Returns the URL of the saved page. */
+function savePage(html: string): string {
   const path = join(folder, `${pageCount++}.html`);
-  writeFileSync(path, renderRunPage(folder, ending.judged));
+  writeFileSync(path, html);
   return pathToFileURL(path).href;
+}
+
+/** Runs a server in virtual time and writes the run's page. Returns its URL. */
+async function runAndWritePage(server: Server, args: string): Promise<string> {
+  return savePage(renderRunPage(folder, await runServer(server, args)));
+}
+
+function copyMaelstromRun(name: string): string {
+  // The folder's name may be the only record of the workload.
+  const run = join(mkdtempSync(join(folder, "maelstrom-")), name);
+  cpSync(join(MAELSTROM_RUNS, name), run, { recursive: true });
+  return run;
+}
+
+function openStoredRun(run: string): Promise<void> {
+  return open(writePage(run, readJudgedRun(run, disk)) ?? "");
 }
 
 /** The run is valid only on a single node. */
@@ -212,9 +240,7 @@ describe.runIf(hasBrowser)("the page", () => {
   it.each(["echo/012", "echo/015", "txn-rw-register/001", "broadcast/013"])(
     "shows a run of the real Maelstrom, %s",
     async (name) => {
-      const run = join(folder, name);
-      cpSync(join(MAELSTROM_RUNS, name), run, { recursive: true });
-      await open(writePage(run, readJudgedRun(run, disk)) ?? "");
+      await openStoredRun(copyMaelstromRun(name));
       expect(await readHeadline()).toMatch(/\w.*\.$/);
     },
   );
@@ -469,6 +495,88 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(await page.locator("#logs :focus").count()).toBe(0);
 
     await messages.first().dblclick();
+    await page.waitForURL(/window=/);
+  });
+
+  it("claims no guarantee for a run without a verdict, with or without findings", async () => {
+    const run = copyMaelstromRun("defects/echo--exits-3");
+    const judged = readJudgedRun(run, disk);
+    for (const findings of [judged.findings, []]) {
+      await open(savePage(renderRunPage(run, { ...judged, findings })));
+      expect(await page.locator(".verdict").textContent()).toBe("Unknown");
+      expect(await page.locator("body").innerText()).not.toContain("Every echo");
+    }
+  });
+
+  it("shows each missing value's own case, or says that it has none", async () => {
+    const args = `-w broadcast --node-count 5 ${PARTITIONS} --rate 100`;
+    const url = await runAndWritePage(sendOnceBroadcast, args);
+    await open(url);
+    // Latencies would cover only the values that arrived.
+    expect(await page.getByText("until every read had a value").count()).toBe(0);
+
+    const grid = page.getByRole("slider");
+    const selectValue = async (key: string) => {
+      await grid.press(key);
+      const [value] = (await grid.getAttribute("aria-valuetext"))?.split(",") ?? [];
+      expect(await readHeadline()).toContain(`Value ${value} `);
+    };
+    await selectValue("ArrowRight");
+    expect(await page.locator(".case").count()).toBe(1);
+
+    const lastValue = (await grid.getAttribute("aria-valuemax")) ?? "";
+    await page.goto(`${url}#value=${lastValue}`);
+    await expect.poll(() => grid.getAttribute("aria-valuenow")).toBe(lastValue);
+    await selectValue("ArrowLeft");
+    expect(await page.locator(".case").count()).toBe(0);
+    await page.getByRole("button", { name: "Back to the first case" }).click();
+    await page.getByText(/^Case 1 of/).waitFor();
+  });
+
+  it("calls no value missing in a correct run that was interrupted", async () => {
+    const judged = await runServer(retryingBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`);
+    const [firstDrop] = judged.run.drops.values();
+    const events = judged.run.events.filter(({ at }) => at < (firstDrop?.at ?? 0) + 1e9);
+    const run = mkdtempSync(join(folder, "interrupted-"));
+    writeFileSync(join(run, "trace.jsonl"), printTrace({ ...judged, run: { ...judged.run, events } }));
+    await openStoredRun(run);
+    expect(await page.locator(".verdict").textContent()).toBe("Unknown");
+    expect(await page.locator("#values").count()).toBe(0);
+  });
+
+  it("shows a long Maelstrom log in full and without colour codes, and filters it by node", async () => {
+    const run = copyMaelstromRun("defects/echo--ok-control");
+    const lines = Array.from({ length: 1000 }, (_, index) => `\u001b[32mINFO\u001b[0m line ${index}`);
+    mkdirSync(join(run, "node-logs"));
+    writeFileSync(join(run, "node-logs/n0.log"), lines.join("\n"));
+    writeFileSync(join(run, "node-logs/n1.log"), "peer node:n0");
+    await openStoredRun(run);
+    expect(await page.locator("#logs td.line").first().textContent()).toBe("INFO line 0");
+    await page.getByLabel("Filter log lines").fill("node:n0");
+    await expect.poll(() => page.locator("#logs [role=status]").textContent()).toMatch(/^1\s000 of 1\s001 /);
+  });
+
+  it("says whether logs are empty, shortened or not stored", async () => {
+    const run = copyMaelstromRun("defects/echo--ok-control");
+    const readNote = async () => {
+      await openStoredRun(run);
+      return page.locator("#logs .lead").textContent();
+    };
+    expect(await readNote()).toContain("not stored");
+    mkdirSync(join(run, "node-logs"));
+    for (const node of ["n0", "n1"]) writeFileSync(join(run, `node-logs/${node}.log`), "");
+    expect(await readNote()).toContain("wrote nothing");
+    writeFileSync(join(run, "node-logs/n0.log"), `${"x".repeat(999)}\n`.repeat(2000));
+    expect(await readNote()).toMatch(/omits [\d\s]+ early lines/);
+  });
+
+  it("links only the original run's times to the timeline, and not a shrunk run's", async () => {
+    const judged = await runUniqueIds(3);
+    const data = { ...buildPageData(judged), shrunk: buildShrunkPage(judged, null) };
+    await open(savePage(renderPage(data, gzipSync(printTrace(judged)))));
+    expect(await page.locator("#shrunk .time").count()).toBeGreaterThan(0);
+    expect(await page.locator("#shrunk button.time").count()).toBe(0);
+    await page.locator("button.time").first().click();
     await page.waitForURL(/window=/);
   });
 

@@ -4,6 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { groupDigits } from "../../format.ts";
 import type { Span } from "../timeline/span.ts";
+import type { Searchable } from "./filter.ts";
 import { useMatches } from "./use-matches.ts";
 import { type Column, VirtualTable } from "./virtual-table.tsx";
 
@@ -25,8 +26,7 @@ interface Props<Row> extends TimelineLink {
   /** In order of time. */
   readonly rows: readonly Row[];
   readonly columns: readonly Column<Row>[];
-  /** The text that the filter searches. */
-  readonly toText: (row: Row) => string;
+  readonly toSearchable: (row: Row) => Searchable;
   /** Translates the user's input into filter syntax. */
   readonly expandQuery?: (query: string) => string;
   readonly exampleQuery: string;
@@ -38,7 +38,11 @@ interface Props<Row> extends TimelineLink {
 export function EventBrowser<Row extends Event>(props: Props<Row>): JSX.Element {
   const { noun, columns, window, followedRow, onShowTime } = props;
   const [query, setQuery] = useState("");
-  const { rows, isComplete } = useMatches(props.rows, props.expandQuery?.(query) ?? query, props.toText);
+  const { rows, isComplete } = useMatches(
+    props.rows,
+    props.expandQuery?.(query) ?? query,
+    props.toSearchable,
+  );
   // Store the row rather than its index, so that it stays selected when the filter is cleared.
   const [chosenRow, setChosenRow] = useState<Row | undefined>(undefined);
   const selectedIndex = chosenRow === undefined ? 0 : Math.max(rows.indexOf(chosenRow), 0);

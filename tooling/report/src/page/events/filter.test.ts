@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { compileFilter } from "./filter.ts";
+import { compileFilter, type Searchable } from "./filter.ts";
 
-const ROWS = [
-  'from:n1 to:n10 lost {"type":"gossip","values":[5,15]}',
-  'from:n10 to:n1 delivered {"type":"gossip_ok"}',
-  'from:c5 to:n1 delivered {"type":"add","delta":-3,"note":"Key not found (a+b)"}',
+const ROWS: readonly Searchable[] = [
+  { fields: { from: "n1", to: "n10" }, text: 'lost {"type":"gossip","values":[5,15]}' },
+  { fields: { from: "n10", to: "n1" }, text: '{"type":"gossip_ok","path":"from:n1 via:n2"}' },
+  { fields: { from: "c5", to: "n1" }, text: '{"type":"add","delta":-3,"note":"Key not found (a+b)"}' },
 ];
 
 describe("a filter", () => {
@@ -13,7 +13,10 @@ describe("a filter", () => {
     ["gossip lost", [0]],
     ["gossip -_ok", [0]],
     ["from:n1", [0]],
+    ["-FROM:N1", [1, 2]],
     ["to:n1", [1, 2]],
+    ["via:n2", [1]],
+    ["constructor:n2", []],
     ["5", [0]],
     ["1", []],
     ["-3", [2]],
@@ -25,7 +28,7 @@ describe("a filter", () => {
     [".*", []],
   ])("%s keeps the rows %j", (query, expected) => {
     const matches = compileFilter(query);
-    expect([0, 1, 2].filter((index) => matches?.(ROWS[index] ?? ""))).toEqual(expected);
+    expect(ROWS.flatMap((row, index) => (matches?.(row) ? [index] : []))).toEqual(expected);
   });
 
   it("is absent if the query is blank", () => {

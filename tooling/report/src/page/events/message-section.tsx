@@ -10,9 +10,10 @@ import {
 } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { formatSource, truncate } from "../../format.ts";
+import { truncate } from "../../format.ts";
 import { MessageDetails } from "../details.tsx";
 import { EventBrowser, type TimelineLink } from "./event-browser.tsx";
+import type { Searchable } from "./filter.ts";
 import type { Column } from "./virtual-table.tsx";
 
 /** Longer than any screen can show. The details panel shows the whole body. */
@@ -50,7 +51,7 @@ export function MessageSection({ run, followedId, ...link }: Props): JSX.Element
         noun="messages"
         rows={messages}
         columns={columns}
-        toText={(message) => printSearchText(message, run)}
+        toSearchable={(message) => toSearchable(message, run)}
         expandQuery={expandCitations}
         exampleQuery="id:12, or from:n0 to:n1 lost"
         followedRow={followedId === null ? undefined : run.messages.get(followedId)}
@@ -69,10 +70,9 @@ function isLost(message: SendEvent, run: Run): boolean {
   return findFate(run, message).kind === "dropped";
 }
 
-function printSearchText(message: SendEvent, run: Run): string {
-  const { id, dest, source } = message;
+function toSearchable(message: SendEvent, run: Run): Searchable {
+  const fields = { id: String(message.id), from: senderOf(message), to: message.dest };
   const fate = isLost(message, run) ? "lost" : "";
-  const sourceLine = source === undefined ? "" : formatSource(source);
   const body = printExactJson(viewReceivedBody(message));
-  return `id:${id} from:${senderOf(message)} to:${dest} ${fate} ${sourceLine} ${body}`;
+  return { fields, text: `${fields.id} ${fields.from} ${fields.to} ${fate} ${body}` };
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { compileFilter } from "./filter.ts";
+import { compileFilter, type Searchable } from "./filter.ts";
 
 /** The search yields to the browser this often, so that typing stays fluent in a run of any size. */
 const TIME_SLICE_MS = 20;
@@ -19,7 +19,7 @@ interface Search<Row> extends Matches<Row> {
 export function useMatches<Row>(
   source: readonly Row[],
   query: string,
-  toText: (row: Row) => string,
+  toSearchable: (row: Row) => Searchable,
 ): Matches<Row> {
   const [search, setSearch] = useState<Search<Row> | null>(null);
   useEffect(() => {
@@ -35,7 +35,7 @@ export function useMatches<Row>(
       const deadline = performance.now() + TIME_SLICE_MS;
       while (next < source.length && performance.now() < deadline) {
         const batch = source.slice(next, next + ROWS_PER_CLOCK_READ);
-        found.push(...batch.filter((row) => matches(toText(row))));
+        found.push(...batch.filter((row) => matches(toSearchable(row))));
         next += batch.length;
       }
       const isComplete = next === source.length;

@@ -1,10 +1,11 @@
 /** Flattens the findings into cases. A finding has one case per occurrence of its cause. */
-import type { StoryStep, ValueRoutes } from "@gossip-glomers/diagnostics";
+import type { StoryCase, StoryStep, ValueRoutes } from "@gossip-glomers/diagnostics";
 import { type Datum, isVector, printEdn, type Run } from "@gossip-glomers/history";
 import { joinWithAnd, pluralize } from "../../format.ts";
 import type { PageData } from "../../page-data.ts";
 import type { LoadedTrace } from "../embedded-trace.ts";
 import type { Selection } from "../selection.ts";
+import { createSourceCorrector, type SourceCorrector } from "../sources.ts";
 
 export interface Case {
   /** The index of its finding. */
@@ -15,22 +16,26 @@ export interface Case {
   readonly headline: string;
   readonly because: string;
   readonly steps: readonly StoryStep[];
+  /** The value of a broadcast or set whose absence the case explains. */
+  readonly missingValue: string | null;
   /** The value that the case is about, as a query to follow: `12` or `key:value`. */
   readonly subject: string | null;
 }
 
 /** Until the trace is loaded, each finding has only its first case. */
 export function listCases(data: PageData, trace: LoadedTrace | null): readonly Case[] {
+  const correctSource = createSourceCorrector(trace?.run ?? null, data.code);
   return data.findings.flatMap(({ story }, finding) => {
     const others = trace?.cases[finding] ?? [];
-    return [story, ...others].map(({ headline, because, steps }, index) => ({
+    return [story, ...others].map(({ headline, because, steps, phrases }, index) => ({
       finding,
       index,
       hasNext: index < others.length,
       headline,
       because,
-      steps: steps.map((step) => nameAllKilledNodes(step, steps, data)),
-      subject: trace === null ? null : findSubject(trace.run, steps),
+      steps: steps.map((step) => nameAllKilledNodes(withSource(step, correctSource), steps, data)),
+      missingValue: findMissingValue(phrases.headline),
+      subject: findMissingValue(phrases.headline) ?? (trace && findSubject(trace.run, steps)),
     }));
   });
 }
@@ -39,9 +44,16 @@ export function listCases(data: PageData, trace: LoadedTrace | null): readonly C
  * Returns the selected case, or else the first. A selected value takes precedence over a selected finding.
  */
 export function selectCase(cases: readonly Case[], { value, finding, other }: Selection): Case | undefined {
-  const caseOfValue = value === null ? undefined : cases.find(({ subject }) => subject === value);
+  const caseOfValue = value === null ? undefined : cases.find(({ missingValue }) => missingValue === value);
   const casesOfFinding = cases.filter((candidate) => candidate.finding === (finding ?? 0));
   return caseOfValue ?? casesOfFinding[other ?? 0] ?? casesOfFinding[0] ?? cases[0];
+}
+
+function withSource(step: StoryStep, correctSource: SourceCorrector): StoryStep {
+  const { source: cited, ...withoutSource } = step;
+  if (cited === undefined || step.message === undefined) return step;
+  const source = correctSource(step.message, cited);
+  return source === undefined ? withoutSource : { ...step, source };
 }
 
 /** Rewrites a kill step to name all nodes killed at that time. The finding names only the first. */
@@ -60,6 +72,11 @@ const MAX_LISTED_NODES = 3;
 /** `n0, n1 and n2`, or `4 nodes` */
 function listNodes(nodes: readonly string[]): string {
   return nodes.length > MAX_LISTED_NODES ? `${nodes.length} nodes` : joinWithAnd(nodes);
+}
+
+/** Takes the value from the headline, because a diagram of the whole run also has other values. */
+function findMissingValue(headline: StoryCase["phrases"]["headline"]): string | null {
+  return headline?.id === "value-missing" ? headline.params.value : null;
 }
 
 /** Returns a query for the first written value in `steps` that the page can follow. */

@@ -31,6 +31,13 @@ export function shortenFile({ sources }: RunCode, path: string): string {
   return shortenPath(path, files);
 }
 
+/** A longer name would leave no room for the code beside it. The cell's tooltip has the whole path. */
+const MAX_FILE_LENGTH = 24;
+
+function keepEnd(file: string): string {
+  return file.length > MAX_FILE_LENGTH ? `…${file.slice(1 - MAX_FILE_LENGTH)}` : file;
+}
+
 /** The lines on which something went wrong, each with the notes that say what. */
 export type Marks = ReadonlyMap<ExecutedLine, readonly string[]>;
 
@@ -63,7 +70,7 @@ export function ExecutionView({
     return layOut([{ execution, tree, lines }], code).flatMap((whole) => whole.rows);
   }, [execution, passage, isExpanded, code]);
   const formatShortPlace = ({ line }: Row): string =>
-    formatPlace({ ...line, file: shortenFile(code, line.file) });
+    formatPlace({ ...line, file: keepEnd(shortenFile(code, line.file)) });
   const placeWidth = Math.max(0, ...rows.map((row) => formatShortPlace(row).length));
   const getRowClass = ({ line }: Row): string => {
     if (isCollapsible && isExpanded && passage.excerpt.lines.includes(line)) return "listed";

@@ -21,8 +21,8 @@ interface Props {
   readonly revealedCount: number;
   readonly onHover: (index: number | null) => void;
   readonly onSelect: (index: number) => void;
-  /** Shows a span in the timeline. */
-  readonly onShowSpan: (span: Span) => void;
+  /** Shows a span in the timeline. If it is undefined, the times are not buttons. */
+  readonly onShowSpan: ((span: Span) => void) | undefined;
 }
 
 export function SequenceDiagram(props: Props): JSX.Element {
@@ -61,15 +61,11 @@ export function SequenceDiagram(props: Props): JSX.Element {
               <span style={isNarrow ? "" : `left:${text.x}px;width:${text.width}px`}>{sentence}</span>
             </button>
             {timeLabel !== "" && !data.isUntimed && (
-              <button
-                type="button"
-                class="time"
-                tabIndex={index === selectedIndex ? 0 : -1}
-                title="Show in the timeline"
-                onClick={() => onShowSpan(findSpanAround(steps, step.at))}
-              >
-                {timeLabel}
-              </button>
+              <StepTime
+                label={timeLabel}
+                isSelected={index === selectedIndex}
+                onClick={onShowSpan && (() => onShowSpan(findSpanAround(steps, step.at)))}
+              />
             )}
           </li>
         ))}
@@ -78,6 +74,27 @@ export function SequenceDiagram(props: Props): JSX.Element {
         <div class="dimmer" style={`top:${firstHiddenRow.top}px;height:${height - firstHiddenRow.top}px`} />
       )}
     </div>
+  );
+}
+
+interface TimeProps {
+  readonly label: string;
+  readonly isSelected: boolean;
+  readonly onClick: (() => void) | undefined;
+}
+
+function StepTime({ label, isSelected, onClick }: TimeProps): JSX.Element {
+  if (onClick === undefined) return <div class="time">{label}</div>;
+  return (
+    <button
+      type="button"
+      class="time"
+      tabIndex={isSelected ? 0 : -1}
+      title="Show in the timeline"
+      onClick={onClick}
+    >
+      {label}
+    </button>
   );
 }
 

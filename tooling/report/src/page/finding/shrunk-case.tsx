@@ -3,10 +3,11 @@ import { parseTrace, runOfEvents } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Headline, ShrunkPage } from "../../page-data.ts";
+import { createSourceCorrector, Sources } from "../sources.ts";
 import { CaseView } from "./case-view.tsx";
 import { listCases } from "./cases.ts";
 
-/** Disables links, because the timeline and the lists below show the original run. */
+/** A shrunk run has one case, and the table of messages below shows the original run. */
 const ignore = (): void => {};
 
 export function ShrunkCase({
@@ -18,6 +19,7 @@ export function ShrunkCase({
   readonly original: Headline;
 }): JSX.Element {
   const run = useMemo(() => runOfEvents(parseTrace(trace).events), [trace]);
+  const correctSource = useMemo(() => createSourceCorrector(run, data.code), [run, data]);
   const [shownCase] = useMemo(() => listCases(data, null), [data]);
   const { headline, because } = shownCase ?? original;
   const news = [original.headline, original.because].filter(
@@ -29,16 +31,18 @@ export function ShrunkCase({
       {because !== "" && <p class="because">{because}</p>}
       <h2>{caption}</h2>
       {shownCase !== undefined && (
-        <CaseView
-          shownCase={shownCase}
-          omissions={null}
-          data={data}
-          run={run}
-          onShowCase={ignore}
-          onShowSpan={ignore}
-          onStepHover={undefined}
-          onStepSelect={ignore}
-        />
+        <Sources.Provider value={correctSource}>
+          <CaseView
+            shownCase={shownCase}
+            omissions={null}
+            data={data}
+            run={run}
+            onShowCase={ignore}
+            onShowSpan={undefined}
+            onStepHover={undefined}
+            onStepSelect={ignore}
+          />
+        </Sources.Provider>
       )}
       <h2>In the original run</h2>
       {news.length > 0 && <p class="lead">{news.join(" ")}</p>}

@@ -18,7 +18,7 @@ import { drawLanes } from "./draw-lanes.ts";
 import { drawOverview } from "./draw-overview.ts";
 import { AXIS_Y, FOLD_BAND_WIDTH, foldToX, LATENCY_PLOT, latencyToY, timeToX } from "./layout.ts";
 import { listUnfoldedSpans } from "./time-scale.ts";
-import { countRepeats } from "./tracks.ts";
+import { countRepeats, findPlottedOperations } from "./tracks.ts";
 
 const TICK_SPACING = 150;
 const LABEL_GAP = 8;
@@ -87,29 +87,29 @@ function drawUpwards(context: Context, text: string, x: number, bottom: number):
   context.restore();
 }
 
-/** Draws a dot for each successful operation at the height of its latency, and a ring for each failed one. */
+/** Draws each operation at the height of its latency: a dot if it succeeded, and otherwise a ring. */
 function drawLatencyPlot(context: Context, state: DrawState): void {
   const { tracks, span, theme, layout } = state;
   const { top, bottom } = LATENCY_PLOT;
-  if (tracks.maxLatency > 0) drawMarginLabel(context, state, formatDuration(tracks.maxLatency), top);
+  const { operations, maxLatency } = findPlottedOperations(tracks, span);
+  if (maxLatency > 0) drawMarginLabel(context, state, formatDuration(maxLatency), top);
   drawMarginLabel(context, state, "latency", (top + bottom) / 2);
   drawMarginLabel(context, state, "0", bottom);
   drawBaseline(context, state, bottom);
 
-  const visible = tracks.operations.filter(({ from }) => from >= span.from && from <= span.to);
   // Only successful operations are sampled. Every failure is drawn.
-  const stride = Math.ceil(visible.length / MAX_MARKS);
+  const stride = Math.ceil(operations.length / MAX_MARKS);
   context.lineWidth = FAILURE_RING.lineWidth;
   context.strokeStyle = theme.bad;
   context.fillStyle = theme.ink;
-  for (const [index, { from, to, isOk }] of visible.entries()) {
+  for (const [index, { from, to, isOk }] of operations.entries()) {
     const x = timeToX(layout, span, from);
+    const y = latencyToY(to - from, maxLatency);
     if (!isOk) {
       context.beginPath();
-      context.arc(x, bottom, FAILURE_RING.radius, 0, 2 * Math.PI);
+      context.arc(x, y, FAILURE_RING.radius, 0, 2 * Math.PI);
       context.stroke();
     } else if (index % stride === 0) {
-      const y = latencyToY(to - from, tracks.maxLatency);
       context.fillRect(
         x - LATENCY_DOT_SIZE / 2,
         y - LATENCY_DOT_SIZE / 2,

@@ -2,6 +2,7 @@
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { type Layout, OVERVIEW, xToTime } from "./layout.ts";
 import { clampSpan, panSpan, type Span, zoomSpan } from "./span.ts";
+import { fractionToTime, magnify, type TimeScale } from "./time-scale.ts";
 
 export interface Drag {
   /** "select" zooms to a range dragged in the plot, and "overview" to a range dragged in the overview. */
@@ -13,7 +14,7 @@ export interface Drag {
 
 export interface Viewport {
   readonly layout: Layout;
-  readonly span: Span;
+  readonly span: TimeScale;
   /** The whole run. */
   readonly bounds: Span;
 }
@@ -56,19 +57,25 @@ export function spanAfterDrag(drag: Drag, x: number, { layout, span, bounds }: V
 }
 
 export function spanAfterWheel({ deltaY, offsetX }: WheelEvent, { layout, span, bounds }: Viewport): Span {
-  return zoomSpan(span, Math.exp(deltaY / WHEEL_ZOOM_DELTA), xToTime(layout, span, offsetX), bounds);
+  return zoom(span, Math.exp(deltaY / WHEEL_ZOOM_DELTA), xToTime(layout, span, offsetX), bounds);
+}
+
+function zoom(scale: TimeScale, factor: number, pivot: Nanoseconds, bounds: Span): Span {
+  return factor < 1
+    ? clampSpan(magnify(scale, factor, pivot), bounds)
+    : zoomSpan(scale, factor, pivot, bounds);
 }
 
 /** Returns null for a key that neither zooms nor pans. */
 export function spanAfterKey(key: string, { span, bounds }: Viewport): Span | null {
-  const centre = (span.from + span.to) / 2;
+  const centre = fractionToTime(span, 0.5);
   const panStep = (span.to - span.from) * KEY_PAN_FRACTION;
   switch (key) {
     case "+":
     case "=":
-      return zoomSpan(span, KEY_ZOOM_FACTOR, centre, bounds);
+      return zoom(span, KEY_ZOOM_FACTOR, centre, bounds);
     case "-":
-      return zoomSpan(span, 1 / KEY_ZOOM_FACTOR, centre, bounds);
+      return zoom(span, 1 / KEY_ZOOM_FACTOR, centre, bounds);
     case "ArrowLeft":
       return panSpan(span, -panStep, bounds);
     case "ArrowRight":

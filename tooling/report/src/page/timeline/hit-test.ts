@@ -1,9 +1,13 @@
 /** Finds the message or operation under the pointer. */
 import { distanceToSegment, type Point } from "../geometry.ts";
 import { LANE_AREA_TOP, type Layout, laneToOperationY, latencyToY, placeMessage, timeToX } from "./layout.ts";
-import { overlaps } from "./span.ts";
-import { isFolded, type TimeScale } from "./time-scale.ts";
-import { findUnfoldedMessages, type Tracks } from "./tracks.ts";
+import type { TimeScale } from "./time-scale.ts";
+import {
+  findPlottedOperations,
+  findUnfoldedMessages,
+  findUnfoldedOperations,
+  type Tracks,
+} from "./tracks.ts";
 
 export type Hit =
   { readonly kind: "message"; readonly id: number } | { readonly kind: "operation"; readonly index: number };
@@ -19,20 +23,19 @@ export function hitTest(tracks: Tracks, span: TimeScale, layout: Layout, pointer
     nearest = hit;
     nearestDistance = distance;
   };
-  const isOverLanes = pointer.y >= LANE_AREA_TOP;
-  for (const operation of tracks.operations) {
-    if (!overlaps(operation, span)) continue;
-    const { index, from, to, lane, isOk } = operation;
-    const left = timeToX(layout, span, from);
-    if (!isOverLanes) {
-      const dotY = latencyToY(isOk ? to - from : 0, tracks.maxLatency);
-      consider({ kind: "operation", index }, Math.hypot(pointer.x - left, pointer.y - dotY));
-    } else if (lane !== null && !layout.isCompact && !isFolded(span, operation)) {
-      const dx = Math.max(left - pointer.x, pointer.x - timeToX(layout, span, to), 0);
-      consider({ kind: "operation", index }, Math.hypot(dx, pointer.y - laneToOperationY(layout, lane)));
+  if (pointer.y < LANE_AREA_TOP) {
+    const { operations, maxLatency } = findPlottedOperations(tracks, span);
+    for (const { index, from, to } of operations) {
+      const dx = pointer.x - timeToX(layout, span, from);
+      consider({ kind: "operation", index }, Math.hypot(dx, pointer.y - latencyToY(to - from, maxLatency)));
     }
+    return nearest;
   }
-  if (!isOverLanes) return nearest;
+  for (const { index, from, to, lane } of findUnfoldedOperations(tracks, span)) {
+    if (lane === null || layout.isCompact) continue;
+    const dx = Math.max(timeToX(layout, span, from) - pointer.x, pointer.x - timeToX(layout, span, to), 0);
+    consider({ kind: "operation", index }, Math.hypot(dx, pointer.y - laneToOperationY(layout, lane)));
+  }
   for (const message of findUnfoldedMessages(tracks, span)) {
     consider(
       { kind: "message", id: message.id },

@@ -62,6 +62,19 @@ export function fractionToTime(scale: TimeScale, fraction: number): Nanoseconds 
   return fold.to + (beyondStart - FOLD_FRACTION) / perNanosecond;
 }
 
+/**
+ * Returns the span that takes `factor` of the width, around the position of `pivot`. An end that falls into a
+ * fold moves past it, because a partial fold would be drawn to scale, and fill the width with idle time.
+ */
+export function magnify(scale: TimeScale, factor: number, pivot: Nanoseconds): Span {
+  const start = timeToFraction(scale, pivot) * (1 - factor);
+  const from = fractionToTime(scale, start);
+  const to = fractionToTime(scale, start + factor);
+  const findFold = (at: Nanoseconds) => scale.folds?.find((fold) => fold.from < at && at < fold.to);
+  const trimmed = { from: findFold(from)?.to ?? from, to: findFold(to)?.from ?? to };
+  return trimmed.from < trimmed.to ? trimmed : { from, to };
+}
+
 function computeFractionPerNanosecond({ from, to, folds = [] }: TimeScale): number {
   return (1 - folds.length * FOLD_FRACTION) / (to - from - sum(folds, measure));
 }

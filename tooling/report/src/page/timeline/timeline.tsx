@@ -172,10 +172,9 @@ interface TooltipProps {
 
 function Tooltip({ tooltip: { hit, pointer }, run, containerWidth }: TooltipProps): JSX.Element {
   // The tooltip opens towards the side with more room.
-  const horizontal =
-    pointer.x > containerWidth / 2
-      ? `right:${containerWidth - pointer.x + TOOLTIP_OFFSET_PX.x}px`
-      : `left:${pointer.x + TOOLTIP_OFFSET_PX.x}px`;
+  const side = pointer.x > containerWidth / 2 ? "right" : "left";
+  const inset = Math.min(pointer.x, containerWidth - pointer.x) + TOOLTIP_OFFSET_PX.x;
+  const horizontal = `${side}:${inset}px;--room:${containerWidth - inset}px`;
   return (
     <div class="card" aria-live="polite" style={`top:${pointer.y + TOOLTIP_OFFSET_PX.y}px;${horizontal}`}>
       {hit.kind === "message" ? (

@@ -39,9 +39,10 @@ export function Toolbar(props: Props): JSX.Element {
       <span class="keys">
         {followed !== null && followed.receivedAt.size > 0 && <span>blue: has {followed.query}</span>}
         {tracks.messages.some(({ isLost }) => isLost) && <span>red: lost</span>}
-        {tracks.operations.some(({ isOk }) => !isOk) && <span>red rings: failed</span>}
+        {tracks.operations.some(({ isOk }) => !isOk) && <span>red rings: failed or timed out</span>}
         {hasPartitions && <span>hatched: cut off</span>}
-        <span>drag to zoom, double-click to reset</span>
+        <span>drag to zoom, Shift-drag to pan, double-click to reset</span>
+        <span>keys: + − ← → 0</span>
       </span>
     </div>
   );

@@ -1,6 +1,8 @@
 import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { buildTracks, countRepeats, findUnfoldedMessages } from "./tracks.ts";
+import { hitTest } from "./hit-test.ts";
+import { LATENCY_PLOT, layOutTimeline } from "./layout.ts";
+import { buildTracks, countRepeats, findPlottedOperations, findUnfoldedMessages } from "./tracks.ts";
 
 /** Each nanosecond, a new client polls n0, which reads a key from lin-kv. */
 function trackPolls(getKey: (at: number) => number) {
@@ -24,4 +26,15 @@ test("a stretch of repeated polls is folded, and its messages are left out", () 
 
 test("messages that differ stay to scale", () => {
   expect(trackPolls((at) => at).extent.folds).toEqual([]);
+});
+
+test("a timeout is plotted at its latency, on a scale that fits the visible operations", () => {
+  const timeout = { index: 1, lane: 0, from: 0, to: 50, isOk: false };
+  const success = { index: 3, lane: 0, from: 60, to: 62, isOk: true };
+  const tracks = { ...trackPolls((at) => at), operations: [timeout, success] };
+  const layout = layOutTimeline(1, 1000);
+  const hitAt = (y: number) => hitTest(tracks, tracks.extent, layout, { x: layout.left, y });
+  expect(hitAt(LATENCY_PLOT.top)).toEqual({ kind: "operation", index: timeout.index });
+  expect(hitAt(LATENCY_PLOT.bottom)).toBeNull();
+  expect(findPlottedOperations(tracks, { from: 55, to: 100 }).maxLatency).toBe(2);
 });

@@ -24,8 +24,6 @@ export interface Tracks {
   readonly maxFlightTime: Nanoseconds;
   /** Sorted by `from`. */
   readonly operations: readonly OperationTrack[];
-  /** The highest latency of a successful operation. */
-  readonly maxLatency: Nanoseconds;
   /**
    * The times at which a fault, an operation or a message starts or ends, in ascending order. Repeated
    * messages are skipped.
@@ -85,7 +83,6 @@ export function buildTracks(run: Run, nodes: readonly string[], partitions: read
     messages,
     maxFlightTime: max(messages, ({ sentAt, endedAt }) => endedAt - sentAt) ?? 0,
     operations,
-    maxLatency: max(operations, ({ from, to, isOk }) => (isOk ? to - from : 0)) ?? 0,
     moments,
   };
 }
@@ -112,6 +109,18 @@ export function findUnfoldedMessages(tracks: Tracks, scale: TimeScale): readonly
 
 export function findUnfoldedOperations({ operations }: Tracks, scale: TimeScale): readonly OperationTrack[] {
   return operations.filter((operation) => overlaps(operation, scale) && !isFolded(scale, operation));
+}
+
+/**
+ * Returns the operations of the latency plot, and its scale. The scale fits only these, so that zooming away
+ * from a timeout shows the other latencies in detail.
+ */
+export function findPlottedOperations(
+  tracks: Tracks,
+  span: Span,
+): { readonly operations: readonly OperationTrack[]; readonly maxLatency: Nanoseconds } {
+  const operations = tracks.operations.filter(({ from }) => from >= span.from && from <= span.to);
+  return { operations, maxLatency: max(operations, ({ from, to }) => to - from) ?? 0 };
 }
 
 /**
