@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { selectTarget } from "../debug/stored-run.ts";
 import { debugCommandFor } from "./blame.ts";
 
-const checked = checkRun(join(MAELSTROM_RUNS, "echo/012"), NO_OVERRIDES, disk);
+const checked = checkRun(join(MAELSTROM_RUNS, "echo/015"), NO_OVERRIDES, disk);
 const judged = { ...toJudgedRun(checked), maelstromArguments: ["--bin", process.execPath] };
 
 test("suggests debugging a Maelstrom run whose program and messages exist", () => {
