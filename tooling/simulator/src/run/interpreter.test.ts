@@ -89,6 +89,13 @@ test("runs the nemesis concurrently with clients, and counts only client operati
   expect(recorder.counts).toEqual({ ok: 2, fail: 0, info: 0 });
 });
 
+test("does not count a planned client crash as an unknown outcome", async () => {
+  const { run, recorder } = setUp(async () => ({ outcome: { type: "info" }, rpc: null }));
+  await run(clients(limit(2, countUp("crash"))));
+  await run(clients(limit(1, countUp("poll"))));
+  expect(recorder.counts).toEqual({ ok: 0, fail: 0, info: 1 });
+});
+
 test.each([
   [true, 2],
   [false, 3],
