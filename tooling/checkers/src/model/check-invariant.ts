@@ -20,9 +20,9 @@ export function checkInvariant(
   calls: readonly RecordedCall[],
   specification: Specification<unknown, AnyOperation>,
 ): readonly ViolatedInvariant[] {
-  const { model } = specification;
+  const parser = specification.model ?? specification;
   if (specification.invariant === undefined) return [];
-  const operations = calls.map((call) => toOperation(call, model));
+  const operations = calls.map((call) => toOperation(call, parser));
   // The invariant gets a copy, which it may sort.
   const returned: unknown = guard("invariant", null, () => specification.invariant?.([...operations]));
   if (!isIterable(returned)) {
@@ -39,15 +39,15 @@ export function checkInvariant(
   );
   function describe(invokedAt: unknown): DescribedCall | undefined {
     const call = callsByInvocation.get(invokedAt);
-    return call && describeCall(call, toOperation(call, model));
+    return call && describeCall(call, toOperation(call, parser));
   }
   return violations.map((violation) => resolveViolation(violation, describe));
 }
 
 /** An invariant sees the same input and output as the model, if there is one. */
-function toOperation(call: RecordedCall, model: AnyModel | undefined): RecordedOperation<AnyOperation> {
-  if (model?.parse === undefined) return call.recorded;
-  return Object.freeze({ ...call.recorded, ...parseCall(call, model) });
+function toOperation(call: RecordedCall, parser: Pick<AnyModel, "parse">): RecordedOperation<AnyOperation> {
+  if (parser.parse === undefined) return call.recorded;
+  return Object.freeze({ ...call.recorded, ...parseCall(call, parser) });
 }
 
 function isIterable(value: unknown): value is Iterable<unknown> {

@@ -42,8 +42,8 @@ function describeOutcome(
   if (type === "fail") return { type, error: error ?? null };
   const output = printFields(op.output ?? null, isParsed);
   // Hide an output that only repeats the arguments, which is how Jepsen records operations without a result.
-  // Keep null, which can be the result of a read that found nothing.
-  const repeatsArguments = output !== "null" && output === printFields(op.input, isParsed);
+  // Keep null, which can be the result of a read that found nothing. A parsed output is the reply itself.
+  const repeatsArguments = !isParsed && output !== "null" && output === printFields(op.input, isParsed);
   const hasResult = output !== "" && !repeatsArguments;
   return { type, output: hasResult ? output : null };
 }

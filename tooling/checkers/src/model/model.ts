@@ -122,6 +122,8 @@ export interface InvariantViolation {
 
 export interface Specification<State = unknown, Op extends AnyOperation = ModelOperation> {
   readonly model?: Model<State, Op>;
+  /** Separates an operation's request from its reply if there is no model, which has its own `parse`. */
+  parse?(op: ModelOperation): Op | Malformed;
   /** Gets all operations in the order of their invocations, and returns or yields the violations. */
   invariant?(history: readonly RecordedOperation<Op>[]): Iterable<InvariantViolation>;
 }

@@ -79,7 +79,10 @@ function toEntry(call: RecordedCall, model: AnyModel): ModelEntry | null {
 }
 
 /** @throws {MalformedOperationError} */
-export function parseCall({ invocation, completion, recorded }: RecordedCall, model: AnyModel): AnyOperation {
+export function parseCall(
+  { invocation, completion, recorded }: RecordedCall,
+  model: Pick<AnyModel, "parse">,
+): AnyOperation {
   // Hide the process id from the model. The search can then treat equal operations from different processes
   // as interchangeable.
   const op = Object.freeze({ f: recorded.f, input: recorded.input, output: recorded.output });

@@ -68,6 +68,8 @@ export function agreesWithMessage({ id, params }: Phrase, sent: RawMessage): boo
       return agreesWithMessage(unnest(params.reply), message);
     case "step-replies":
       return src === params.node && agreesWithMessage(unnest(params.reply), message);
+    case "step-model-reply":
+      return params.outcome.type !== "ok" || quotesReply(params.outcome.output, body);
     case "reply-offset":
       return typeof params.offset !== "string" && params.offset.edn === toJson(body.offset);
     default: {
@@ -75,6 +77,14 @@ export function agreesWithMessage({ id, params }: Phrase, sent: RawMessage): boo
       return inner === undefined || agreesWithMessage(inner, message);
     }
   }
+}
+
+/** A quotation may omit a field's name, but must not add words or numbers, or hide that there is a result. */
+function quotesReply(output: string | null, body: Body): boolean {
+  const { type: _type, msg_id: _id, in_reply_to: _request, ...fields } = body;
+  if (output === null) return Object.keys(fields).length === 0;
+  // An abbreviation may cut a word in two.
+  return (output.match(/\w+/g) ?? []).every((word) => toJson(fields).includes(word));
 }
 
 /**

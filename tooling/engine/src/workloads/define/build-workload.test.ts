@@ -1,10 +1,11 @@
 import { phrase } from "@gossip-glomers/diagnostics";
+import { verifyFindings } from "@gossip-glomers/diagnostics/testing/proofs";
 import { type Operation, printEdn, traceLine } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { buildTestCommand, parseTestArguments } from "../../options/command-line.ts";
 import type { WorkloadDefinition } from "./api.ts";
 import { defineWorkload, t } from "./index.ts";
-import { type Handlers, runDefined } from "./run-defined.fixture.ts";
+import { type Body, type Handlers, runDefined } from "./run-defined.fixture.ts";
 
 const messages = {
   take: { request: { count: t.integer }, reply: { left: t.integer }, errors: { "sold-out": 1000 } },
@@ -169,6 +170,26 @@ describe("a client", () => {
       invariant: { violations: [{ message: "take sold-out" }, { message: "peek undefined" }] },
     });
   });
+});
+
+test.each<[operation: string, reply: Body, step: string]>([
+  ["double {:amount 5}", { result: 7 }, "double(5) returned 7"],
+  ["double {:amount 5}", { result: 5 }, "double(5) returned 5"],
+  ["read", { doc: {} }, "read() returned {}"],
+])("without a model, the diagram of %s quotes the reply %j", async (operation, reply, step) => {
+  const workload = defineWorkload({
+    name: "doubling",
+    messages: {
+      double: { request: { amount: t.integer }, reply: { result: t.integer } },
+      read: { reply: { doc: t.json } },
+    },
+    generate: () => ({ type: "read" }),
+    invariant: (calls) => [{ message: "The reply is wrong.", calls }],
+  });
+  const node = () => ({ double: () => reply, read: () => reply });
+  const { findings, run } = await runDefined(workload, node, [...script(operation), "--no-final-phase"]);
+  expect(verifyFindings(findings, run.events, () => []).problems).toEqual([]);
+  expect(findings[0]?.story.steps.at(-1)?.sentence).toContain(step);
 });
 
 test.each([

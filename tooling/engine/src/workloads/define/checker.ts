@@ -4,12 +4,13 @@ import {
   checkSpecification,
   type InvariantViolation,
   ModelError,
+  type ModelOperation,
 } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";
 import { type Call, findDeclaredError, readCalls } from "./calls.ts";
 import type { Definition, Messages, UncheckedFunction } from "./definition.ts";
 import { runDeterministically } from "./determinism.ts";
-import { createModel } from "./model.ts";
+import { createModel, parseOperation } from "./model.ts";
 import { isPlainObject } from "./schema.ts";
 import { explainThrown, quote, UserFunction } from "./user-code.ts";
 import { createWorkloadError, type Locate, WorkloadError } from "./workload-error.ts";
@@ -22,6 +23,7 @@ export function createChecker(definition: Definition): Checker {
     const calls = invariant === null && canIgnore === null ? [] : readCalls(messages, run.history);
     const ignoring = canIgnore !== null && { canIgnore: adaptCanIgnore(canIgnore, calls, locate) };
     const specification = {
+      parse: (op: ModelOperation) => parseOperation(messages, op),
       ...(model !== null && { model: { ...createModel(definition, model), ...ignoring } }),
       ...(invariant !== null && { invariant: () => findViolations(invariant, calls, locate) }),
     };

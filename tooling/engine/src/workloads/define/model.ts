@@ -56,7 +56,7 @@ function adaptDescribeState(describeState: UncheckedFunction, locate: Locate): (
   return (state) => caller.watch(() => String(describeState(state)));
 }
 
-function parseOperation(
+export function parseOperation(
   messages: Messages,
   { f, input, output }: ModelOperation,
 ): MessageOperation | Malformed {
