@@ -8,15 +8,12 @@
  * 2. the lost messages and refused calls of those operations' handlers (handler-steps.ts);
  * 3. the faults that touched any of these (story-faults.ts), and the messages that they touched;
  * 4. the changes of a service's key between two steps about it (key-changes.ts);
- * 5. without a cause, a request that fared differently from others of its type;
- * 6. the handlers' other messages and calls;
- * 7. the causal past of the wrong reply (causal-past.ts), unless a cause's steps lead up to it.
+ * 5. the handlers' other messages and calls;
+ * 6. the causal past of the wrong reply (causal-past.ts), unless a cause's steps lead up to it.
  *
  * A small run needs none of this, and is shown in full (whole-run.ts).
  */
-import { clientRequests, Journal, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
-import { findOddOutcome, listMixedRows } from "../conversation/conversation.ts";
-import { mayCarry } from "../evidence/carriers.ts";
+import { clientRequests, Journal, type Run, senderOf } from "@gossip-glomers/history";
 import { findTrigger } from "../evidence/handler-exchanges.ts";
 import { isReplierUnproven } from "../evidence/handling.ts";
 import type { Quote, Step } from "../finding/story.ts";
@@ -55,14 +52,12 @@ export function completeStory(
   const { failures, others } = quoteHandlers(run, ownSteps, subject.key);
   const past = quoteCausalPast(run, ownSteps, [...failures, ...others], subject, hasCause);
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
-  const odd = hasCause ? [] : quoteOddRequest(run, ownSteps, subject.key);
   const withChanges = addKeyChanges(run, selectSteps(ownSteps), subject.key);
   const selected = selectSteps([
     ...ownSteps,
     ...failures,
     ...faults.steps,
     ...withChanges,
-    ...odd,
     ...others,
     ...past,
   ]);
@@ -88,23 +83,6 @@ function warnOfUnprovenReplier(run: Run, steps: readonly Step[]): readonly Phras
   const reply = id === undefined ? undefined : run.messages.get(id);
   if (reply === undefined || !isReplierUnproven(run, reply)) return [];
   return [phrase("detail-unproven-replier", { node: reply.src, message: reply.id })];
-}
-
-/**
- * Quotes the last request that the node refused or ignored before its wrong reply. If there is none, searches
- * the node's outgoing requests instead.
- */
-function quoteOddRequest(run: Run, ownSteps: readonly Step[], key: string | undefined): readonly Step[] {
-  const wrong = ownSteps.find(({ isWrong }) => isWrong);
-  if (wrong?.node === undefined || listMixedRows(run).length === 0) return [];
-  const journal = Journal.of(run);
-  const isOdd = (message: SendEvent): boolean =>
-    message.at < wrong.at &&
-    findOddOutcome(run, message) !== undefined &&
-    (key === undefined || mayCarry(message, key));
-  const received = journal.deliveriesTo(wrong.node).findLast(({ message }) => isOdd(message));
-  const request = received?.message ?? journal.sentBy(wrong.node).findLast(isOdd);
-  return request === undefined ? [] : [quotedStep(run, request, key)];
 }
 
 function quoteCausalPast(
