@@ -32,3 +32,15 @@ test("accepts a node that catches up, however late", () => {
 test("accepts a consumer that was still getting records when the run ended", () => {
   expect(consumeAtPeer(...SIX_EMPTY_POLLS, [FIRST], [])).toEqual([]);
 });
+
+test.each([
+  ["new messages", [[FIRST], [SECOND]], true],
+  ["nothing", [[FIRST, SECOND], []], false],
+  ["old messages", [[FIRST, SECOND], [SECOND]], false],
+])("if the last poll returns %s, says whether the final polls ran out of time", (_, answers, hasRunOut) => {
+  const run = new LogRun().send("n0", FIRST).send("n0", SECOND).send("n0", { value: 7, offset: 2 });
+  const findings = run.pollFromBeginning("n0", answers).diagnose();
+  const ids = findings.flatMap(({ story }) => story.phrases.because.map(({ id }) => id));
+  expect(findings[0]?.severity).toBe("error");
+  expect(ids.includes("final-polls-ran-out")).toBe(hasRunOut);
+});

@@ -23,7 +23,7 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainMissedWrite } from "../causes/missed-write.ts";
 import { findPoll, listAcknowledged } from "../evidence/log-exchanges.ts";
 import { findReplyingNode, nameClient } from "../evidence/operations.ts";
-import type { CauseWithFaults } from "../finding/cause.ts";
+import { type CauseWithFaults, cause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import {
   findSentRecord,
@@ -127,7 +127,10 @@ export function explainMissingRecord(analysis: LogAnalysis, record: DueRecord): 
   const anomaly = {
     record,
     operations: [record.send, poll],
-    cause: omittingPoll && explainOmission(analysis.run, record, omittingPoll),
+    cause:
+      omittingPoll &&
+      (explainUnfinishedPolls(analysis, record, omittingPoll) ??
+        explainOmission(analysis.run, record, omittingPoll)),
     at: poll === record.laterPoll ? findEndTime(analysis, record) : record.send.time,
   };
   if (wasPolled(analysis, record)) return buildRecordCase(analysis, { ...anomaly, headline: skipped });
@@ -167,6 +170,34 @@ function findPolledSibling(analysis: LogAnalysis, { send }: DueRecord): Evidence
     }
   }
   return undefined;
+}
+
+/**
+ * Recognises a consumer that ran out of time before it reached the record: `poll` is the last of its final
+ * polls, skipped nothing, and still returned messages that were new to it.
+ */
+function explainUnfinishedPolls(
+  { run, history, logOperationAt, readersOf }: LogAnalysis,
+  record: DueRecord,
+  poll: Operation,
+): CauseWithFaults | undefined {
+  // Skip the requests added by the final phase, which are not part of the final polls.
+  const own = history.filter(({ process, final }) => process === poll.process && final !== true);
+  if (own.at(-1) !== poll || !own.some(({ seekToBeginning }) => seekToBeginning)) return undefined;
+  const polled = logOperationAt.get(poll.index)?.polls ?? [];
+  const isPast = ({ offset }: { readonly offset: number | null }) => (offset ?? 0) > (record.offset ?? 0);
+  if (messagesOf(polled, record.key)?.some(isPast)) return undefined;
+
+  let count = 0;
+  for (const { key, messages } of polled) {
+    for (const { value } of messages) {
+      const readers = readersOf.get(key)?.get(value) ?? [];
+      if (readers.find(({ operation }) => operation.process === poll.process)?.operation === poll) count++;
+    }
+  }
+  if (count === 0) return undefined;
+  const fact = phrase("final-polls-ran-out", { client: nameClient(run, poll), count });
+  return cause(fact, phrase("advice-return-more-per-poll"));
 }
 
 export function explainOmission(

@@ -35,6 +35,17 @@ export const KAFKA_PROOFS: Proofs = {
     return polls.length > 0 && !polls.some((poll) => hasSucceeded(raw, poll));
   },
 
+  "final-polls-ran-out": ({ client, count }, raw) => {
+    const own = listPolls(raw).filter(({ request }) => request.src === client);
+    const last = own.at(-1)?.request;
+    const isNew = (key: string, value: string) =>
+      !own.some((poll) => poll.request !== last && poll.key === key && returnsValue(poll, value));
+    const fresh = own
+      .filter(({ request }) => request === last)
+      .flatMap(({ key, records }) => records.filter(({ value }) => isNew(key, value)));
+    return count > 0 && fresh.length === count;
+  },
+
   "no-sent-record-polled": (_, raw) =>
     listSends(raw).every(({ key, value }) => !listPolls(raw, key).some((poll) => returnsValue(poll, value))),
 

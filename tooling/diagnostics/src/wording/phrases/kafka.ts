@@ -110,6 +110,8 @@ export const KAFKA_WORDING = {
     `That transaction also sent value ${formatRecord(p, renderer)}, which was polled.`,
   "final-polls-lack-record": (p: PolledRecord, renderer: Renderer): string =>
     `Value ${formatRecord(p, renderer)} was acknowledged, but is missing from the final polls ${p.node === null ? "of a client" : `on ${p.node}`}.`,
+  "final-polls-ran-out": (p: { client: string; count: number }): string =>
+    `The final polls ended while they were still receiving new messages: ${p.client}'s last poll returned ${p.count}.`,
 
   // Order and outcome
   "record-polled-out-of-order": (
@@ -179,6 +181,7 @@ export const KAFKA_WORDING = {
 
   // Advice: order and outcome
   "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
+  "advice-return-more-per-poll": "Their time is limited, so return more messages per poll, or reply sooner.",
   "advice-sort-by-offset": "A poll must list its messages by ascending offset.",
   "advice-failed-send-has-no-effect": "A request that fails with a definite error must have no effect.",
   "advice-hide-uncommitted-records": "No consumer may see a message before its transaction has committed.",
