@@ -13,10 +13,10 @@ import type {
   SpecificationAnalysis,
   ViolatedInvariant,
 } from "@gossip-glomers/checkers";
-import { exchangeOf, type Run, senderOf, typeOf } from "@gossip-glomers/history";
+import { exchangeOf, type Operation, type Run, senderOf, typeOf } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
-import { findAskedNode } from "../evidence/operations.ts";
+import { findAskedNode, nameClient } from "../evidence/operations.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
@@ -140,7 +140,11 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   // A failed update may fit the result by coincidence, so blame it only if we found no kill or duplicate
   // message.
   const failure = facts.length > 0 ? null : findSuspectFailure(run, counterexample);
-  let because = joinPhrases(describeState(deadEnd, lastUpdate), facts, describeWitness(counterexample));
+  const state = describeState(run, deadEnd, witness);
+  const named = failure === null && refused === undefined ? state.named : [];
+  // "These 2 operations" would be ambiguous beside a third.
+  const isAmbiguous = witness.length > 1 && named.some((call) => !isAmong(call, witness));
+  let because = joinPhrases(state.facts, facts, isAmbiguous ? [] : describeWitness(counterexample));
   if (failure !== null)
     because = joinPhrases(describeSuspectFailure(failure), phrase("advice-definite-error"));
   // If the model rejected an operation whose outcome is unknown, the model itself may have a bug. Report this
@@ -150,6 +154,8 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const suspects: WitnessOperation[] = [];
   if (duplicate !== null && !calls.includes(duplicate.call)) suspects.push(describeCall(duplicate.call));
   if (failure !== null) suspects.push(describeCall(failure, { isGuilty: true }));
+  for (const call of named)
+    suspects.push({ ...describeCall(call), operation: findLastEventBefore(call, deadEnd) });
   const shown = describeCalls(calls).toSpliced(1, 0, ...suspects);
   return {
     headline,
@@ -194,22 +200,63 @@ function buildHeadline(
   return phrase("model-allows-only", { ...observed, allowed: allowed.map(abbreviate) });
 }
 
-/** Describes the model's state where the linearization got stuck, and the results that this state allows. */
-export function describeStates(deadEnd: DeadEnd): Pick<FindingCase, "because" | "details"> {
-  const lastUpdate = deadEnd.linearization.findLast(({ hasChangedState }) => hasChangedState);
+/** Quotes the results that each possible state allows, unless there is only one state. */
+export function quoteUncertainStates(deadEnd: DeadEnd): readonly Quote[] {
   const isKnown = deadEnd.states.length === 1 && !deadEnd.hasMoreStates;
-  const details = isKnown ? [] : quoteStates(deadEnd, createOutcomeAbbreviator(deadEnd));
-  return { because: [describeState(deadEnd, lastUpdate)], details };
+  return isKnown ? [] : quoteStates(deadEnd, createOutcomeAbbreviator(deadEnd));
 }
 
-function describeState({ states, hasMoreStates }: DeadEnd, lastUpdate: DescribedCall | undefined): Phrase {
+interface StateDescription {
+  readonly facts: readonly Phrase[];
+  /** The operations that the facts name. The diagram must show them. */
+  readonly named: readonly DescribedCall[];
+}
+
+/**
+ * Describes the model's state where the linearization got stuck.
+ *
+ * @param witness the operations that contradict each other
+ */
+export function describeState(
+  run: Run,
+  deadEnd: DeadEnd,
+  witness: readonly Pick<DescribedCall, "invocation">[],
+): StateDescription {
+  const { states, hasMoreStates, linearization, blocked } = deadEnd;
   const [only] = states;
   if (only === undefined || states.length > 1 || hasMoreStates) {
-    return phrase("model-several-states", { count: states.length, hasMore: hasMoreStates });
+    return {
+      facts: [phrase("model-several-states", { count: states.length, hasMore: hasMoreStates })],
+      named: [],
+    };
   }
   const state = abbreviateMiddle(only.state, MAX_VALUE_CHARS);
-  if (lastUpdate === undefined) return phrase("model-state-unchanged", { state });
-  return phrase("model-state-after", { call: abbreviateCall(lastUpdate), state });
+  const update = linearization.findLast(({ hasChangedState }) => hasChangedState);
+  if (update === undefined) return { facts: [phrase("model-state-unchanged", { state })], named: [] };
+  const stateAfter = phrase("model-state-after", { call: abbreviateCall(update), state });
+
+  // If the update was still in progress, only an earlier result shows that it had taken effect.
+  const precedesBlocked = (call: DescribedCall) =>
+    call.outcome.type !== "info" && endIndex(call) < blocked.invocation.index;
+  const observer = linearization
+    .slice(linearization.indexOf(update) + 1)
+    .filter((call) => isAmong(call, witness))
+    .findLast(precedesBlocked);
+  if (precedesBlocked(update) || observer === undefined) return { facts: [stateAfter], named: [update] };
+  const seenEarlier = phrase("model-state-seen-earlier", {
+    client: nameClient(run, observer.invocation),
+    call: abbreviateCall(observer),
+    outcome: abbreviateOutcome(observer.outcome),
+    laterClient: nameClient(run, blocked.invocation),
+    laterCall: abbreviateCall(blocked),
+  });
+  return { facts: [stateAfter, seenEarlier], named: [update, observer] };
+}
+
+/** Returns the last event of `call` before the wrong reply. A later completion would explain nothing. */
+function findLastEventBefore(call: DescribedCall, { blocked }: DeadEnd): Operation {
+  const { completion, invocation } = call;
+  return completion && completion.index < endIndex(blocked) ? completion : invocation;
 }
 
 /** Quotes the first few possible states with the outcomes that each allows, and counts the rest. */
@@ -314,6 +361,10 @@ function explainViolation(run: Run, { message, calls }: ViolatedInvariant): Find
 function sortByCompletion(calls: readonly DescribedCall[], last: DescribedCall): readonly DescribedCall[] {
   const earlier = calls.filter(({ invocation }) => invocation !== last.invocation);
   return [...earlier.sort((a, b) => endIndex(a) - endIndex(b)), last];
+}
+
+function isAmong(call: DescribedCall, calls: readonly Pick<DescribedCall, "invocation">[]): boolean {
+  return calls.some(({ invocation }) => invocation.index === call.invocation.index);
 }
 
 function abbreviateCall({ text }: DescribedCall): string {

@@ -47,6 +47,10 @@ export const MODEL_WORDING = {
     `${p.call} ${printOutcome(p.outcome)}, which the model does not allow at that point.`,
   "model-state-after": (p: { call: string; state: string }): string =>
     `After ${p.call}, the state is ${p.state}.`,
+  "model-state-seen-earlier": (
+    p: CallOutcome & Record<"client" | "laterClient" | "laterCall", string>,
+  ): string =>
+    `${p.client}'s ${p.call} had already ${printOutcome(p.outcome)} before ${p.laterClient}'s ${p.laterCall} began.`,
   "model-state-unchanged": (p: { state: string }): string => `The state is still ${p.state}.`,
   "model-several-states": (p: { count: number; hasMore: boolean }): string =>
     p.hasMore
