@@ -89,6 +89,7 @@ interface Promised {
   "maelstrom-crashed-on-exit": { node: string; status: string };
   "maelstrom-crashed-on-init": { node: string };
   "maelstrom-verdict-differs": { valid: string | boolean };
+  "journal-incomplete": None;
   "malformed-operation": { text: string };
   "malformed-reply-in-history": {
     node: string;

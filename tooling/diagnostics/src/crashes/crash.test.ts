@@ -1,9 +1,11 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { runOfEvents } from "@gossip-glomers/history";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { checkNodeFaults } from "../../test/checkers-with-findings.ts";
 import { formatStory } from "../../test/format-story.ts";
 import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
+import { RunBuilder } from "../../test/run-builder.ts";
+import { explainMaelstromCrash } from "../stored/maelstrom-crash.ts";
 
 interface Exit {
   readonly code?: number | null;
@@ -87,6 +89,37 @@ test.each<[exit: Exit, headline: string]>([
   const { story } = explainExit(exit);
   expect(story.headline).toBe(headline);
   expect(story.because).toMatch(/n0 had not received any message yet\.$/);
+});
+
+describe("a Rust panic whose backtrace is longer than the lines that an exit keeps", () => {
+  const frames = Array.from({ length: 20 }, (_, index) => [
+    `  ${index}: core::ops::function::FnOnce::call_once`,
+    "             at /rustc/59807616/library/core/src/ops/function.rs:250:5",
+  ]);
+  const header = ["thread 'main' panicked at src/main.rs:12:36:", "an echo has a text", "stack backtrace:"];
+  const panic = [...header, ...frames.flat()];
+  const CRASH = /^n0 crashed: "an echo has a text"\. .*main\.rs:12\./;
+
+  test.each([[[]], [["received a line"]]])("is quoted if the node logs %j and exits 5 s later", (later) => {
+    const builder = new RunBuilder();
+    builder.log("n0", ...panic);
+    builder.wait(5000).log("n0", ...later);
+    const stderr = [...panic, ...later].slice(-32);
+    builder.fault("n0", { fault: "exited", code: 101, signal: null, stdout: [], stderr });
+    const { findings } = checkNodeFaults(runOfEvents(builder.events), { maelstromCompat: false });
+    expect(verifyFactsOf(findings, builder.events)).toEqual([]);
+    expect(findings[0]?.summary).toMatch(CRASH);
+  });
+
+  test("is quoted from the log of a Maelstrom run", () => {
+    const crash = { kind: "node-exited", node: "n0", status: 101, stdout: [], stderr: [] } as const;
+    const evidence = { run: runOfEvents([]), nodeLogs: new Map([["n0", panic]]) };
+    expect(explainMaelstromCrash(crash, evidence)[0]?.story.because).toMatch(CRASH);
+  });
+
+  test("is not mistaken for one of its frames if the rest is lost", () => {
+    expect(explainExit({ stderr: frames.flat() }).story.phrases.headline.id).toBe("exited-with-message");
+  });
 });
 
 test("the quotation of a Go panic includes the line in the author's code", () => {

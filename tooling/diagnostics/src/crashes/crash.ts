@@ -34,7 +34,12 @@ import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
 import { listEntries, listOwnExceptions } from "../logs/entries.ts";
 import { identifyError, isProgrammingError, withoutNumbers } from "../logs/logged-errors.ts";
-import { findLoggedError, GO_LOG_TIMESTAMP, type LoggedError } from "../logs/stack-trace.ts";
+import {
+  findLoggedError,
+  GO_LOG_TIMESTAMP,
+  type LoggedError,
+  sliceAtWholeTrace,
+} from "../logs/stack-trace.ts";
 import { readStderr } from "../logs/stderr.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
@@ -59,7 +64,7 @@ const MAX_QUOTED_STDERR_LINES = 5;
 const MAX_ERROR_WORDS = 11;
 const MAX_LAST_LINE_WORDS = 9;
 
-/** How far back from the exit to search the logs for a stack trace. */
+/** How far back to search the logs for a stack trace. */
 const CRASH_OUTPUT_NS: Nanoseconds = 1e9;
 
 /** Matches how Maelstrom libraries and most hand-written dispatchers reject a message. */
@@ -80,8 +85,14 @@ function readExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvi
   const error = findLoggedError(readCrashOutput(run, node, exit, at));
   const lastWords = { ...collectLastWords(run, node, exit, at, error), isInTimer: exit.timer !== undefined };
   const fatal = findFatalMessage(run, node, lastWords);
-  const unhandled = NO_HANDLER.test(fatal?.quotedIn ?? "") ? fatal : null;
+  const unhandled = fatal !== null && isRejectedType(fatal) ? fatal : null;
   return { exit, error, errorAt: lastWords.at, fatal, unhandled };
+}
+
+function isRejectedType({ message, quotedIn }: FatalMessage): boolean {
+  if (quotedIn === null) return false;
+  // Rust's serde reports any enum in these words, so the variant must be the message's type.
+  return NO_HANDLER.test(quotedIn) || quotedIn.includes(`unknown variant \`${typeOf(message)}\``);
 }
 
 /**
@@ -184,10 +195,15 @@ function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {
  * dump can push the error out of those, so the full logs are preferred.
  */
 function readCrashOutput(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): readonly string[] {
-  const logs = readStderr(run, node);
-  const recent = logs.filter(({ at }) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
-  const extendsTail = recent.length > exit.stderr.length && recent.at(-1)?.line === exit.stderr.at(-1);
-  return extendsTail ? recent.map(({ line }) => line) : exit.stderr;
+  const logs = readStderr(run, node).filter(({ at }) => at <= exitAt);
+  const last = logs.at(-1);
+  if (last === undefined || last.line !== exit.stderr.at(-1) || logs.length < exit.stderr.length)
+    return exit.stderr;
+  // Count back from the last line, because a process may exit long after its error. After a panic, tokio
+  // waits for the next message.
+  const firstRecent = logs.findIndex(({ at }) => at >= last.at - CRASH_OUTPUT_NS);
+  const lines = logs.map(({ line }) => line);
+  return sliceAtWholeTrace(lines, Math.min(firstRecent, lines.length - exit.stderr.length));
 }
 
 function collectLastWords(

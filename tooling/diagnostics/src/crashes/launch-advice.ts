@@ -26,6 +26,16 @@ const TYPESCRIPT_ON_OLD_NODE = /\.ts:\d+\n.*\n.*\n\nSyntaxError: [\s\S]*\nNode\.
  */
 const SHELL_ERROR_IN_OTHER_LANGUAGE = /^\S[^:\n]*\.(py|[cm]?[jt]s|rb|clj|exs|php|pl|lua): (line )?\d+: /m;
 
+/** Matches how operating systems and runtimes report a file that they cannot find. */
+const MISSING_FILE =
+  /No such ?file|ENOENT|FileNotFound|Cannot find module|Unable to access jarfile|find or load main class/i;
+
+/** Advises on an exit of unknown cause, but only if its status or its output calls for that. */
+export function adviseOnExit(code: number | null, stderr: readonly string[]): readonly Phrase[] {
+  if (stderr.some((line) => MISSING_FILE.test(line))) return [phrase("advice-working-directory")];
+  return code === 0 ? [phrase("advice-run-until-killed")] : [];
+}
+
 /** Says why a node's own code never ran, or returns null if its stderr does not show that. */
 export function adviseOnLaunch(stderr: readonly string[]): Phrase | null {
   const text = stderr.join("\n");

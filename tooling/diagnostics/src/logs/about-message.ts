@@ -10,6 +10,7 @@
 import {
   type ClientRequest,
   groupBy,
+  isBetweenNodes,
   isClient,
   Journal,
   type Nanoseconds,
@@ -17,6 +18,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { findPrecedingInput } from "../evidence/request-trail.ts";
 import type { Quote, Step } from "../finding/story.ts";
 import type { FailureSubject } from "../finding/subject.ts";
 import { truncateLine } from "../wording/excerpts.ts";
@@ -59,14 +61,26 @@ export function addLogQuotes(
 
 /**
  * Groups the log lines that differ only in numbers, and returns the largest group. Skips errors, because
- * logged-errors.ts counts those for the whole run.
+ * logged-errors.ts counts those for the whole run. Also skips a line that always follows a peer's own
+ * message, such as a heartbeat, because it is about that message.
  */
 function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[] {
   const entries = listEntriesWhileOpen(run, request).filter(
     (entry) => saysSomething(entry) && findCountedError(run, entry) === null,
   );
   const groups = [...groupBy(entries, ({ line }) => withoutNumbers(line)).values()];
-  return groups.sort((a, b) => b.length - a.length)[0] ?? [];
+  const related = groups.filter((group) => !group.every((entry) => followsPeerRequest(run, entry)));
+  return related.sort((a, b) => b.length - a.length)[0] ?? [];
+}
+
+function followsPeerRequest(run: Run, { node, position }: LogEntry): boolean {
+  const journal = Journal.of(run);
+  const last = findPrecedingInput(run, node, position);
+  if (last === undefined) return false;
+  // Several messages may have arrived at that instant.
+  const start = journal.positionAt(journal.timeAt(journal.arrivalPosition(last)));
+  const inputs = journal.deliveriesBetween(node, start, position);
+  return inputs.some(({ message }) => isBetweenNodes(message) && !journal.isReply(message));
 }
 
 function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase[]): readonly Quote[] {

@@ -17,7 +17,7 @@ import {
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
 import { describeExitCause } from "../crashes/crash.ts";
-import { adviseOnLaunch } from "../crashes/launch-advice.ts";
+import { adviseOnExit, adviseOnLaunch } from "../crashes/launch-advice.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listEntries, listOwnExceptions } from "../logs/entries.ts";
 import { findCountedError } from "../logs/logged-errors.ts";
@@ -82,9 +82,11 @@ export function isInvalidReplyTo(type: string, fault: NodeFault): boolean {
 function explainEarlyExit(run: Run, node: string): SetupExplanation {
   const launchError = findLaunchError(run, node);
   const facts = launchError === null ? describeExitCause(run, node) : [launchError];
+  const exit = run.nodeFaults.find((event) => event.node === node && event.fault.fault === "exited")?.fault;
+  const needsAdvice = facts.length === 0 && exit?.fault === "exited";
   return {
     facts: [...facts, ...describeMissedSetup(run, node)],
-    advice: facts.length > 0 ? [] : [phrase("advice-run-until-killed")],
+    advice: needsAdvice ? adviseOnExit(exit.code, exit.stderr) : [],
   };
 }
 

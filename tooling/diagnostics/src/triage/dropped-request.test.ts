@@ -1,6 +1,8 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
+import { verifyFindings } from "../../test/proofs/verify-findings.ts";
+import { RunBuilder } from "../../test/run-builder.ts";
 import { explainReplies } from "../results/explain-replies.ts";
 
 /** The request that `c1` sends at this time, in ms, gets no reply. */
@@ -24,7 +26,7 @@ function headlines(script: Script, lateness = 0): readonly string[] {
   return findings.map(({ story }) => story.headline);
 }
 
-const TOLD = "n0 never replied to an echo request from c1, although it replied to later ones.";
+const TOLD = "n0 never replied to an echo request from c1, although later ones got a reply.";
 
 describe("a request that a living node never answers", () => {
   test("is told, with what the node wrote then", () => {
@@ -37,6 +39,38 @@ describe("a request that a living node never answers", () => {
       because: `Meanwhile n0 wrote to stderr: "KeyError: 'echo'".`,
     });
     expect(finding?.story.quotes).toBeUndefined();
+  });
+
+  test.each([
+    ["a timer", 1],
+    ["a peer's heartbeat", 0],
+  ])("quotes a repeated log line only if it may be about the request: from %s", (source, count) => {
+    const script = echoes(new Script());
+    for (const at of [1000, 2000, 3000]) {
+      if (source !== "a timer") script.message(at, "n1", "n0", { type: "beat" });
+      script.message(at, "c9", "n0", { type: "ping" });
+      script.log(at + 1, "n0", "still here");
+    }
+    const [finding] = explainReplies(runOfEvents(script.events));
+    expect(finding?.story.phrases.quotes.filter(({ id }) => id === "detail-stderr-repeated")).toHaveLength(
+      count,
+    );
+  });
+
+  test("is not explained by a peer's request that arrives after the timeout", () => {
+    const run = new RunBuilder();
+    run.send("n1", "n0", { type: "beat", msg_id: 1 });
+    run.send("n0", "n1", { type: "beat_ok", in_reply_to: 1 });
+    const skipped = run.callAdd("n0", 1);
+    run.log("n0", "adding");
+    run.reply(run.callAdd("n0", 2), { type: "add_ok" });
+    const beat = run.wait(4900).sendInFlight("n1", "n0", { type: "beat", msg_id: 2 });
+    run.timeOut(skipped);
+    run.wait(10).deliver(beat);
+    run.wait(6000).reply(run.callAdd("n0", 3), { type: "add_ok" });
+    const findings = explainReplies(runOfEvents(run.events));
+    expect(verifyFindings(findings, run.events, () => []).problems).toEqual([]);
+    expect(findings[0]?.story.steps.map(({ role }) => role)).toEqual(["request", "silence"]);
   });
 
   test("is not told of a machine that was late", () => {

@@ -82,6 +82,7 @@ export type HeadlineId =
   | "maelstrom-crashed-on-exit"
   | "maelstrom-crashed-on-init"
   | "maelstrom-verdict-differs"
+  | "journal-incomplete"
   | "malformed-operation"
   | "malformed-reply-in-history"
   | "message-not-json"

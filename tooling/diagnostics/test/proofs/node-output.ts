@@ -1,4 +1,5 @@
 /** Reads from a raw trace what a node did besides sending messages: its faults and its stderr. */
+import { stripVTControlCharacters } from "node:util";
 import type { Nanoseconds, NodeFault } from "@gossip-glomers/history";
 import type { RawTrace } from "./raw-trace.ts";
 
@@ -22,4 +23,10 @@ export function readLogs(raw: RawTrace, node: string, start = 0): readonly strin
   return raw.events
     .slice(start)
     .flatMap((event) => (event.kind === "log" && event.node === node ? [event.line] : []));
+}
+
+export function hasExcerpt(line: string, excerpt: string): boolean {
+  const [start = ""] = excerpt.split("…");
+  const squeeze = (text: string) => stripVTControlCharacters(text).replace(/\s+/g, " ");
+  return squeeze(line).includes(squeeze(start));
 }

@@ -16,6 +16,7 @@ import {
 } from "../../src/wording/phrase.ts";
 import { render } from "../../src/wording/render.ts";
 import { COUNTER_PROOFS } from "./counter.ts";
+import { EXIT_PROOFS } from "./exits.ts";
 import { falsify } from "./falsify.ts";
 import { KAFKA_PROOFS } from "./kafka.ts";
 import { LOST_WRITE_PROOFS } from "./lost-writes.ts";
@@ -35,6 +36,7 @@ const PROOFS: Proofs = {
   ...MESSAGE_PROOFS,
   ...SERVICE_PROOFS,
   ...TRIAGE_PROOFS,
+  ...EXIT_PROOFS,
   ...SILENCE_PROOFS,
   ...SET_PROOFS,
   ...COUNTER_PROOFS,

@@ -1,6 +1,6 @@
 /** Proofs of the facts that a node never replied, logged nothing, or refused all requests. */
 import { stripVTControlCharacters } from "node:util";
-import { listFaults, readLogs } from "./node-output.ts";
+import { hasExcerpt, listFaults, readLogs } from "./node-output.ts";
 import { exempting, type Proofs } from "./proof.ts";
 import {
   isClient,
@@ -42,8 +42,10 @@ export const TRIAGE_PROOFS: Proofs = {
   },
   "request-skipped": (fact, raw, shown) =>
     shown.some((request) => {
-      const repliedToOthersLater = listReplies(raw, fact.node).some(
-        ({ sendPosition }) => sendPosition > request.arrivalPosition,
+      const clients = new Set(raw.to(fact.node).map(({ src }) => src));
+      const repliedToOthersLater = raw.messages.some(
+        ({ dest, sendPosition }) =>
+          isClient(dest) && clients.has(dest) && sendPosition > request.arrivalPosition,
       );
       const isTypeServedLater = listDeliveredRequests(raw, fact.type).some(
         (other) =>
@@ -110,6 +112,10 @@ export const TRIAGE_PROOFS: Proofs = {
   "rpc-not-answered": ({ to, type }, raw, shown) =>
     shown.some((request) => request.dest === to && request.body.type === type && !raw.replyTo(request)),
   "never-replied": ({ node }, raw) => raw.nodes.includes(node) && listReplies(raw, node).length === 0,
+  "fell-silent": ({ node, since }, raw) => {
+    const last = raw.messages.findLast(({ src }) => src === node);
+    return raw.to(node).length > 0 && since === (last === undefined ? null : raw.timeAt(last.sendPosition));
+  },
   "replied-only-to-init": ({ node, type }, raw) =>
     listReplies(raw, node).every(({ body }) => body.type === "init_ok") &&
     raw.to(node).some(({ src, body }) => isClient(src) && body.type === type),
@@ -180,12 +186,6 @@ export const TRIAGE_PROOFS: Proofs = {
     return requests.length === total && rejected.length === count;
   },
 };
-
-function hasExcerpt(line: string, excerpt: string): boolean {
-  const [start = ""] = excerpt.split("…");
-  const squeeze = (text: string) => stripVTControlCharacters(text).replace(/\s+/g, " ");
-  return squeeze(line).includes(squeeze(start));
-}
 
 /** The delivered requests on which a client gave up, and to which no node ever replied. */
 function listTimeouts(raw: RawTrace): readonly { request: RawMessage; until: number }[] {

@@ -2,9 +2,10 @@
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { Finding } from "../../src/finding/finding.ts";
 import type { StoryStep } from "../../src/finding/story.ts";
-import type { Phrase } from "../../src/wording/phrase.ts";
+import { isAdvice, type Phrase } from "../../src/wording/phrase.ts";
 import { render } from "../../src/wording/render.ts";
 import { findOverlongStories } from "../story-limits.ts";
+import { EXIT_HEADLINES } from "./exits.ts";
 import { hasProof, verifyFact } from "./proofs.ts";
 import {
   listCompletions,
@@ -13,12 +14,13 @@ import {
   readRawTrace,
   type ValueDecoder,
 } from "./raw-trace.ts";
+import { findLaterSteps, findUndrawnOperations, findUnrelatedSteps } from "./relevance.ts";
 import { verifySteps } from "./steps.ts";
 
 export interface Verification {
   /** The number of facts that had a proof. */
   readonly proofCount: number;
-  /** One line for each false fact, weak proof, false step, undrawn node or overlong story. */
+  /** One line for each false fact, weak proof, false or irrelevant step, omission or overlong story. */
   readonly problems: readonly string[];
 }
 
@@ -39,6 +41,7 @@ export function verifyFindings(
   const problems = [
     ...cases.flatMap((reported) => verifyCase(reported, raw)),
     ...cases.flatMap(({ steps }) => verifySteps(steps, raw)),
+    ...cases.flatMap(({ steps }) => [...findLaterSteps(steps, raw), ...findUnrelatedSteps(steps, raw)]),
     ...cases.flatMap(findUndrawnNodes),
     ...findOverlongStories(findings),
   ];
@@ -65,7 +68,18 @@ function listCases({ story }: Finding): readonly ReportedCase[] {
 
 function verifyCase({ facts, steps }: ReportedCase, raw: RawTrace): readonly string[] {
   const shown = facts.some(hasProof) ? listShownMessages(steps, raw) : [];
-  return facts.flatMap((fact) => verifyFact(fact, raw, shown));
+  return [
+    ...facts.flatMap((fact) => verifyFact(fact, raw, shown)),
+    ...findUnprovenAdvice(facts),
+    ...findUndrawnOperations(facts, steps, raw),
+  ];
+}
+
+function findUnprovenAdvice([headline, ...others]: readonly Phrase[]): readonly string[] {
+  if (headline === undefined || !EXIT_HEADLINES.has(headline.id)) return [];
+  return others
+    .filter((fact) => isAdvice(fact) && !hasProof(fact))
+    .map((fact) => `No proof: ${render(fact)}`);
 }
 
 /** The node that a cause blames must appear in the diagram, if there is one. */

@@ -106,9 +106,11 @@ test("names only the missing newline, and does not blame the machine for it", ()
   expect(mayBeSlowStart(error, run)).toBe(true);
 });
 
-test("a node that exits for no known reason is told where nodes run", () => {
+test("a node that exits with 0 is told to keep running", () => {
+  const fault = { fault: "exited", code: 0, signal: null, stdout: [], stderr: [] } as const;
+  const run = runOfEvents([{ kind: "fault", at: 0, node: "n0", fault }]);
   const exit = new SetupError({ node: "n0", problem: "exit" }, "exited", []);
-  expect(explainCrash(exit, runOfEvents([]))).toContain(render(phrase("advice-run-until-killed")));
+  expect(explainCrash(exit, run)).toContain(render(phrase("advice-run-until-killed")));
 });
 
 test("a reply of the wrong type is told the right one, and nothing about in_reply_to", () => {

@@ -71,7 +71,7 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: (
     "maelstrom-could-not-start",
     `Permission denied. ${render(phrase("advice-make-executable"))}`,
   ],
-  ["relative-path", 255, ON_EXIT, "Unable to access jarfile", phrase("advice-run-until-killed")],
+  ["relative-path", 255, ON_EXIT, "Unable to access jarfile", phrase("advice-working-directory")],
   [
     "body-as-text",
     255,
@@ -140,7 +140,9 @@ test.each(["exit-after-init", "exit-in-the-middle"])(
   async (name) => {
     const [{ story }] = JSON.parse((await check(RUNS, name, true)).out).findings;
     expect(story.steps).toEqual([]);
-    expect(JSON.stringify(story.phrases)).not.toMatch(/request-unanswered|advice-run-until-killed/);
+    expect(JSON.stringify(story.phrases)).not.toMatch(
+      /request-unanswered|advice-run-until-killed|advice-working-directory/,
+    );
   },
 );
 

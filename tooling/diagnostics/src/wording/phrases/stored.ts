@@ -37,8 +37,9 @@ export const STORED_RUN_WORDING = {
   "test-crash-reason": (p: { text: string }): string => `${p.text}.`,
 
   // Setup failures, in our runs or Maelstrom's
-  "advice-run-until-killed":
-    "A node must run until it is killed. Try it in the temporary directory, where nodes run.",
+  "advice-run-until-killed": "A node must run until it is killed.",
+  "advice-working-directory":
+    "Nodes run in the temporary directory, so relative paths do not find your files.",
   "exited-before-setup-message": (p: { node: string; type: string }): string =>
     `${p.node} had not received its ${p.type} message yet.`,
   "no-line-on-stdout":
@@ -166,5 +167,7 @@ export const STORED_RUN_WORDING = {
   "stored-verdict-without-findings":
     "The verdict is the stored one, and findings.json is missing or malformed.",
   "advice-name-workload-file": "To check the run again, pass its workload's file with -w.",
+  "journal-incomplete":
+    "The journal in net-journal is incomplete, so the run was checked without its messages.",
   "no-times": "The history contains no times, so durations are missing.",
 } as const;
