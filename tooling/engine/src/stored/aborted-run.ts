@@ -24,7 +24,7 @@ import { judgeRun, withReplies } from "../run/judge-run.ts";
 import type { CheckConfig } from "./check-config.ts";
 import { insertFaults, listLoggedFaults, listLoggedOperations } from "./log-events.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
-import { createCrash, stoppedEarly, type Unfinished } from "./unfinished.ts";
+import { createCrash, stoppedEarly, type Unfinished, warnOfIncompleteJournal } from "./unfinished.ts";
 import { findStructuralProblem, findWorkloadProblem } from "./validate-history.ts";
 
 export interface AbortedRun {
@@ -50,6 +50,7 @@ export function explainAbortedRun(stored: StoredRun, log: RunLog | null, config:
   const mistakes = operations === null ? findSetupMistakes(run) : findMistakes(run, config);
   const errors = mistakes.filter(({ severity }) => severity === "error");
   const warnings = mistakes.filter(({ severity }) => severity === "warning");
+  if (crash !== null) warnings.push(...warnOfIncompleteJournal(stored));
   // Report causes before effects. Errors in the nodes normally come first, because they caused Maelstrom's
   // crash (a timeout, for example). If a node exited, the exit is a separate bug and comes first instead.
   const isEffect = errors.length > 0 && crash?.kind !== "node-exited";

@@ -65,12 +65,20 @@ export function detectUnfinished(stored: StoredRun, run: Run, crash: TestCrash |
  * Whether Maelstrom stored a history, but never checked it. That happens if a node has exited, and only
  * jepsen.log would say so.
  */
-export function lacksMaelstromsResults(
-  { trace, results, journal, nodeLogs }: StoredRun,
-  log: RunLog | null,
-): boolean {
-  const isMaelstroms = trace === null && (journal !== null || nodeLogs.size > 0);
+export function lacksMaelstromsResults(stored: StoredRun, log: RunLog | null): boolean {
+  const { trace, results, nodeLogs } = stored;
+  const isMaelstroms = trace === null && (hasJournalFiles(stored) || nodeLogs.size > 0);
   return isMaelstroms && results === null && log?.stage !== "analysing";
+}
+
+/** Even part of a journal shows that Maelstrom made the run. */
+export function hasJournalFiles({ journal, isJournalIncomplete }: StoredRun): boolean {
+  return journal !== null || isJournalIncomplete === true;
+}
+
+export function warnOfIncompleteJournal({ isJournalIncomplete }: StoredRun): readonly Finding[] {
+  if (!isJournalIncomplete) return [];
+  return [plainFinding("assumed", "warning", { headline: phrase("journal-incomplete") })];
 }
 
 export function explainMissingResults(): Finding {

@@ -97,6 +97,14 @@ describe("a journal", () => {
     });
   });
 
+  test("is null if it has a gap, or fewer events than Maelstrom counted", () => {
+    writeStripe("0.fressian", (writer) => writeEvent(writer, 0, 0, "send", 0, {}));
+    expect(readJournal(directory, disk, { eventCount: 1 })).toHaveLength(1);
+    expect(readJournal(directory, disk, { eventCount: 2 })).toBeNull();
+    writeStripe("2.fressian", (writer) => writeEvent(writer, 2, 0, "send", 1, {}));
+    expect(readJournalFromDisk(directory)).toBeNull();
+  });
+
   test("is null if its folder is empty or missing", () => {
     expect(readJournalFromDisk(directory)).toBeNull();
     rmSync(join(directory, "net-journal"), { recursive: true });

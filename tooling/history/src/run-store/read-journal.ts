@@ -33,34 +33,49 @@ interface StripeEvent extends JournalEvent {
 /** The journal repeats a message in its send and receive events. We keep one copy. */
 type MessagesById = Map<number, JournalEvent["message"]>;
 
+interface JournalExpectation {
+  /**
+   * Whether Maelstrom may have been stopped before it flushed its buffers. If so, an unreadable stripe makes
+   * the journal incomplete, and is no error.
+   */
+  readonly mayBeCutOff?: boolean;
+  /** The number of events according to results.edn. Without it, only gaps in the sequence show a loss. */
+  readonly eventCount?: number | undefined;
+}
+
+export function listJournalFiles(directory: string, files: Files): readonly string[] {
+  const folder = joinPath(directory, "net-journal");
+  return listWithExtension(files, folder, ".fressian").map((name) => joinPath(folder, name));
+}
+
 /**
- * Returns the events of a run's journal in order, or null if the run has no journal.
+ * Returns the events of a run's journal in order, or null if the journal is missing or incomplete. Part of a
+ * journal would mislead, because a missing event looks like a missing reply or a lost message.
  *
- * @param mayBeCutOff - whether Maelstrom may have been stopped before it flushed its buffers. If so, we
- * return null when any stripe is unreadable. In a partial journal, a missing event would look like a missing
- * reply.
  * @throws {StoreError} naming the file and the byte that cannot be read
  */
 export function readJournal(
   directory: string,
   files: Files,
-  { mayBeCutOff = false }: { readonly mayBeCutOff?: boolean } = {},
+  { mayBeCutOff = false, eventCount }: JournalExpectation = {},
 ): readonly JournalEvent[] | null {
   try {
-    return mergeStripes(directory, files);
+    return mergeStripes(directory, files, eventCount);
   } catch (error) {
     if (mayBeCutOff && error instanceof StoreError) return null;
     throw error;
   }
 }
 
-function mergeStripes(directory: string, files: Files): readonly JournalEvent[] | null {
-  const folder = joinPath(directory, "net-journal");
-  const names = listWithExtension(files, folder, ".fressian");
-  if (names.length === 0) return null;
+function mergeStripes(directory: string, files: Files, eventCount?: number): readonly JournalEvent[] | null {
+  const paths = listJournalFiles(directory, files);
+  if (paths.length === 0) return null;
   const messages: MessagesById = new Map();
-  const events = names.flatMap((name) => readStripe(joinPath(folder, name), messages, files));
+  const events = paths.flatMap((path) => readStripe(path, messages, files));
   events.sort((a, b) => a.sequence - b.sequence);
+  // Sequence numbers count up from zero.
+  const lastSequence = events.at(-1)?.sequence ?? -1;
+  if (events.length < (eventCount ?? lastSequence + 1)) return null;
   const origin = events.reduce((earliest, { time }) => Math.min(earliest, time), Number.POSITIVE_INFINITY);
   return events.map(({ type, time, message }) => ({ type, time: time - origin, message }));
 }

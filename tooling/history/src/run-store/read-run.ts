@@ -18,7 +18,7 @@ import {
   readText,
   TRACE_FILE,
 } from "./files.ts";
-import { type JournalEvent, readJournal } from "./read-journal.ts";
+import { type JournalEvent, listJournalFiles, readJournal } from "./read-journal.ts";
 import { readLastLines, readLines } from "./read-lines.ts";
 import { restorePollResults } from "./restore-polls.ts";
 import { StoreError, withStoreError } from "./store-error.ts";
@@ -32,6 +32,8 @@ export interface StoredRun extends ParsedHistory {
   readonly trace: Trace | null;
   /** Maelstrom's network journal. Null for our runs, whose messages are in the trace. */
   readonly journal: readonly JournalEvent[] | null;
+  /** Whether the folder contains only part of a journal. If so, `journal` is null. */
+  readonly isJournalIncomplete?: boolean;
   /** The arguments of `maelstrom test`, if the folder records them. */
   readonly arguments: readonly string[] | null;
   /** The command line that repeats one of our runs. */
@@ -81,17 +83,29 @@ export function readStoredRun(directory: string, files: Files): StoredRun {
   // Skip the results of an aborted run. There is no history to compare them with, so a damaged file should
   // not cause an error.
   const hasResults = !isAborted && files.isFile(joinPath(directory, "results.edn"));
+  const results = hasResults ? readResults(directory, files) : null;
+  const eventCount = countJournalEvents(results);
+  const journal = readJournal(directory, files, { mayBeCutOff: isAborted, eventCount });
   return {
     directory,
     ...parsed,
     history: restorePollResults(parsed.history, directory, files),
-    results: hasResults ? readResults(directory, files) : null,
+    results,
     trace,
-    journal: readJournal(directory, files, { mayBeCutOff: isAborted }),
+    journal,
+    isJournalIncomplete: journal === null && listJournalFiles(directory, files).length > 0,
     arguments: readMaelstromArguments(directory, files),
     command: readCommand(directory, files),
     ...(trace === null ? readNodeLogs(directory, files) : { nodeLogs: extractNodeLogs(trace) }),
   };
+}
+
+/** Returns the number of sends and receives that Maelstrom counted, if its results say. */
+function countJournalEvents(results: DatumRecord | null): number | undefined {
+  const counts = isRecord(results?.net) ? results.net.all : undefined;
+  if (!isRecord(counts)) return undefined;
+  const { "send-count": sends, "recv-count": receives } = counts;
+  return typeof sends === "number" && typeof receives === "number" ? sends + receives : undefined;
 }
 
 /**

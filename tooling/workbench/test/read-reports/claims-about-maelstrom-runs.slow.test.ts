@@ -10,13 +10,13 @@
 import { join } from "node:path";
 import { listFolder } from "@gossip-glomers/config/stray-files";
 import type { Finding } from "@gossip-glomers/diagnostics";
-import { chooseDecoder, STORIES } from "@gossip-glomers/diagnostics/testing/proofs";
+import { chooseDecoder, STORIES, verifyFindings } from "@gossip-glomers/diagnostics/testing/proofs";
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { workloadNames } from "@gossip-glomers/engine/data";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { isUnanswered, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { readTrace } from "@gossip-glomers/history/store";
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import type { TestSubject } from "../../src/program/resolved-subject.ts";
 import { runTest } from "../../src/run/run-test.ts";
@@ -78,6 +78,30 @@ function verifyCulprits(findings: readonly Finding[], full: Run): readonly strin
 test.each(listFolder(STORIES))("all claims hold about the recorded run %s", (name) => {
   const { header, events } = readTrace(join(STORIES, name));
   verifyReducedRun(header.workload, events);
+});
+
+/** Each thread of Maelstrom writes one file of the journal, and a shared store may lack any of them. */
+describe.each<[string, (event: TraceEvent) => boolean]>([
+  ["what n0 sent", (event) => event.kind !== "send" || event.src !== "n0"],
+  ["the deliveries", (event) => event.kind !== "recv"],
+])("if the journal lacks %s", (_, isJournaled) => {
+  test.each([
+    "echo--answers-the-one-before",
+    "broadcast--ack-clears-outbox-under-latency",
+    "g-counter--adds-during-a-cas-are-forgotten",
+    "lin-kv--drops-requests-until-a-heartbeat",
+  ])("the report on %s says so, and all its claims hold", (name) => {
+    const { header, events } = readTrace(join(STORIES, name));
+    const { workload } = header;
+    const full = applyRealTiming(events);
+    const { findings } = checkRun(
+      RUN_FOLDER,
+      { ...NO_OVERRIDES, workload },
+      storeAsMaelstrom(full, isJournaled),
+    );
+    expect(verifyFindings(findings, full.events, chooseDecoder(workload, full.events)).problems).toEqual([]);
+    expect(findings.map(({ story }) => story.phrases.headline.id)).toContain("journal-incomplete");
+  });
 });
 
 test.each(FAULTY_NODES)("all claims hold about a $workload node that $bug", async ({ workload, server }) => {

@@ -76,9 +76,13 @@ function widenNemesisOperations(events: readonly TraceEvent[]): readonly TraceEv
   return widened.sort((a, b) => a.at - b.at);
 }
 
-/** The files omit drops, the writers of messages, the times of logs and exits, and all exits but one. */
-export function storeAsMaelstrom(run: Run): Files {
-  const files = new Map([[`${RUN_FOLDER}/net-journal/0.fressian`, encodeJournal(run)]]);
+/**
+ * The files omit drops, the writers of messages, the times of logs and exits, and all exits but one.
+ *
+ * @param isJournaled - which events to keep, for a store that has lost some files of its journal
+ */
+export function storeAsMaelstrom(run: Run, isJournaled: (event: TraceEvent) => boolean = () => true): Files {
+  const files = new Map([[`${RUN_FOLDER}/net-journal/0.fressian`, encodeJournal(run, isJournaled)]]);
   function writeLines(name: string, lines: readonly string[]): void {
     files.set(`${RUN_FOLDER}/${name}`, new TextEncoder().encode(`${lines.join("\n")}\n`));
   }
@@ -95,11 +99,12 @@ function printOperation(op: Operation): string {
   return printEdn(operationDatum(op));
 }
 
-function encodeJournal({ events, messages }: Run): Uint8Array {
+function encodeJournal({ events, messages }: Run, isJournaled: (event: TraceEvent) => boolean): Uint8Array {
   const writer = new FressianWriter();
-  for (const [sequence, event] of events.entries()) {
-    const message = event.kind === "send" || event.kind === "recv" ? messages.get(event.id) : undefined;
-    if (message === undefined) continue;
+  const traffic = events.filter((event) => event.kind === "send" || event.kind === "recv");
+  for (const [sequence, event] of traffic.entries()) {
+    const message = messages.get(event.id);
+    if (message === undefined || !isJournaled(event)) continue;
     const { id, src, dest, body } = message;
     writer.struct("ev", 4, () => {
       writer.integer(sequence).integer(event.at).datum(event.kind);
