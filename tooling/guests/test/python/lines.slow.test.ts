@@ -43,6 +43,33 @@ function createNode(writer: string): string {
     asyncio.run(main())`;
 }
 
+/** A node that hands its messages to a thread pool. `ending` is the rest of its handler. */
+function createPoolNode(ending: string, submission = "pool.submit(handle, request)"): string {
+  return `
+    import json, sys
+    from concurrent.futures import ThreadPoolExecutor
+
+    seen = {}
+
+    def reply(request, **body):
+        body["in_reply_to"] = request["body"]["msg_id"]
+        print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
+
+    def handle(request):
+        kind = request["body"]["type"]
+        ${ending}
+
+    pool = ThreadPoolExecutor(max_workers=1)
+    for line in sys.stdin:
+        request = json.loads(line)
+        ${submission}`;
+}
+
+const ANSWER_INIT_INLINE = `if request["body"]["type"] == "init":
+            reply(request, type="init_ok")
+        else:
+            pool.submit(handle, request)`;
+
 describeOnPythons("a recorded program", (createProgram) => {
   /** Returns the first reply to "generate", and the lines of its handler that a listing may show. */
   async function record(files: Parameters<typeof createProgram>[0]) {
@@ -134,6 +161,109 @@ describeOnPythons("a recorded program", (createProgram) => {
     const { source, listing } = await record(createNode(writer));
     expect(source).toBe('await ship(request, {"type": kind + "_ok", "id": request["id"]})');
     expect(listing).toEqual([`${source} | sends`]);
+  });
+
+  /** Returns the messages of a run, and every execution that sent or handled one. */
+  async function recordAll(source: string, flags: readonly string[]) {
+    const program = createProgram(source);
+    const recorder = new Recorder();
+    const { events } = await loadJudged(program)(flags, 1, recorder);
+    const sent = events.filter((event) => event.kind === "send");
+    const executions = recorder.select({ messages: new Set(sent.map(({ id }) => id)), visits: [] });
+    const text = readFileSync(join(program.root, "node.py"), "utf8").split("\n");
+    return { sent, executions, quote: ({ line }: { line: number }) => text[line - 1]?.trim() };
+  }
+
+  const WRITE_THEN_CAS = ["-w", "lin-kv", "--at", "1s n0 write [0 1]", "--at", "2s n0 cas [0 [1 2]]"];
+  const SHARED_REPLY = 'reply(request, type=kind + "_ok")';
+
+  test.each([
+    [
+      "a job",
+      `if kind == "init":\n            return reply(request, type="init_ok")\n        ${SHARED_REPLY}`,
+      undefined,
+    ],
+    ["the submitter", SHARED_REPLY, ANSWER_INIT_INLINE],
+    ["the same line", SHARED_REPLY, undefined],
+  ])("credits a pool's reply to the job that made it, if %s answers init", async (_, ending, submission) => {
+    const flags = [...WRITE_THEN_CAS, "--node-count", "1"];
+    const { sent, executions, quote } = await recordAll(createPoolNode(ending, submission), flags);
+    const reply = sent.find((message) => typeOf(message) === "cas_ok") ?? expect.unreachable();
+    const senders = executions.flatMap(({ lines }) =>
+      lines.filter(({ messages }) => messages.includes(reply.id)),
+    );
+    expect(senders.map(quote)).toEqual([SHARED_REPLY]);
+    expect([undefined, SHARED_REPLY]).toContain(reply.source && quote(reply.source));
+  });
+
+  test("credits a reply that a writer takes from a queue to the line that returned it", async () => {
+    const { source, listing } = await record(`
+      import json, queue, sys, threading
+
+      outbox = queue.Queue()
+
+      def drain():
+          while True:
+              print(json.dumps(outbox.get()), flush=True)
+
+      def initialize(body):
+          return {"type": "init_ok"}
+
+      def generate(body):
+          return {"type": "generate_ok", "id": body["msg_id"]}
+
+      threading.Thread(target=drain, daemon=True).start()
+      for line in sys.stdin:
+          request = json.loads(line)
+          body = {"init": initialize, "generate": generate}[request["body"]["type"]](request["body"])
+          outbox.put({"src": "n0", "dest": request["src"], "body": {**body, "in_reply_to": request["body"]["msg_id"]}})`);
+    expect(listing).toContain('return {"type": "generate_ok", "id": body["msg_id"]} | sends');
+    expect(source).toBeUndefined();
+  });
+
+  test("does not call a pool thread's idle time a wait of its job's last line", async () => {
+    const node = createPoolNode(`${SHARED_REPLY}\n        seen[kind] = True`, ANSWER_INIT_INLINE);
+    const { executions, quote } = await recordAll(node, [...WRITE_THEN_CAS, "--node-count", "1"]);
+    const lines = executions.flatMap(({ lines }) => lines);
+    expect(lines.map(quote)).toContain("seen[kind] = True");
+    expect(lines.filter(({ waited }) => waited !== undefined).map(quote)).toEqual([]);
+  });
+
+  test("records a pool thread that gets only replies under the requests that they answer", async () => {
+    const node = `
+      import json, sys
+      from concurrent.futures import ThreadPoolExecutor
+
+      requests = {}
+
+      def send(src, dest, **body):
+          print(json.dumps({"src": src, "dest": dest, "body": body}), flush=True)
+
+      def answer(request, **body):
+          send(request["dest"], request["src"], in_reply_to=request["body"]["msg_id"], **body)
+
+      def finish(message):
+          answer(requests.pop(message["body"]["in_reply_to"]), type="generate_ok", id=message["id"])
+
+      pool = ThreadPoolExecutor(max_workers=1)
+      for line in sys.stdin:
+          message = json.loads(line)
+          kind = message["body"]["type"]
+          if kind == "generate":
+              requests[message["id"]] = message
+              send(message["dest"], "n1", type="ping", msg_id=message["id"])
+          elif kind == "ping_ok":
+              pool.submit(finish, message)
+          else:
+              answer(message, type=kind + "_ok")`;
+    const flags = ["--node-count", "2", "--at", "1s n0 generate", "--at", "2s n0 generate"];
+    const { sent, executions } = await recordAll(node, flags);
+    const listIds = (type: string): number[] =>
+      sent.filter((message) => typeOf(message) === type).map(({ id }) => id);
+    const handled = listIds("generate_ok").map(
+      (id) => executions.find(({ lines }) => lines.some(({ messages }) => messages.includes(id)))?.message,
+    );
+    expect(handled.slice(0, 2)).toEqual(listIds("generate").slice(0, 2));
   });
 
   test.each([

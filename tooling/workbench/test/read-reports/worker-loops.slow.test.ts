@@ -393,3 +393,15 @@ serve({
   expect(merge, out).toMatch(/of values.*seen\.has/s);
   expect(merge, out).not.toMatch(/value = |false/);
 });
+
+test.skipIf(!hasGo)(
+  "the idle time of a library's goroutine pool is not shown as a wait of a job's last line",
+  async () => {
+    const args = script("lin-kv", 1, "1s n0 write [0 1]", "2s n0 read [0 nil]");
+    const module = fixture("listings/library-pool/node");
+    const { out } = await glomers(createProject({}), "test", ...args, "--module", module, "--seed", "1");
+    expect(out).toContain('value = request.Body["key"]');
+    expect(out).not.toContain("waited");
+  },
+  GO_BUILD_TIMEOUT_MS,
+);

@@ -244,11 +244,12 @@ export class ProcessRecorder implements ProcessObserver {
   /** Picks the execution that the current goroutine's next line belongs to. */
   #enterDraft(call: RunningCall, statement: Statement, isWokenByTimer: boolean): Draft {
     let known = this.#goroutines.get(this.#current);
-    // A library's ticker calls the user's function again and again, on one goroutine.
-    const isNewTick = call.latest === undefined && call.caller === undefined && isWokenByTimer;
-    if (isNewTick && known !== undefined) {
+    // A library's ticker or pool calls the user's functions again and again on one goroutine, which is idle
+    // between the calls.
+    const isCalledByLibrary = call.latest === undefined && call.caller === undefined;
+    if (isCalledByLibrary) this.#log.waits.discard(this.#current);
+    if (isCalledByLibrary && isWokenByTimer && known !== undefined) {
       known.draft.running.delete(this.#current);
-      this.#log.waits.discard(this.#current);
       known = undefined;
     }
     const cause = isWokenByTimer ? undefined : this.#cause;

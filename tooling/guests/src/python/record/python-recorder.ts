@@ -63,7 +63,14 @@ interface Strand {
 /** A write to stdout that begins a message. */
 interface Write {
   readonly strand: Strand;
+  /**
+   * If the strand may only be writing what it took from a queue, the strand that put it there. Otherwise the
+   * same as `strand`.
+   */
+  readonly client: Strand;
+  /** The first `ownDepth` frames belong to `strand`, and the rest to `client`. */
   readonly stack: readonly Frame[];
+  readonly ownDepth: number;
   /** How many frames at the top of the stack are send helpers, judging by names such as `send`. */
   readonly forwarderCount: number;
 }
@@ -144,6 +151,8 @@ export class PythonRecorder implements ProcessObserver {
         const strand = this.#getStrand(readNumber(effect, 1));
         const caller = this.#calls.get(readString(effect, 4))?.latest ?? strand.starter;
         strand.starter = undefined;
+        // The thread's previous call returned to a library, such as a pool, where it may have been idle.
+        if (caller === undefined) this.#log.waits.discard(readNumber(effect, 1));
         this.#calls.set(readString(effect, 2), new RunningCall(readString(effect, 3), caller));
         break;
       }
@@ -164,6 +173,8 @@ export class PythonRecorder implements ProcessObserver {
           strand: this.#getStrand(readNumber(effect, 1)),
           stack: this.#files.readStack(effect, 2),
           forwarderCount: readNumber(effect, 3),
+          client: this.#getStrand(readNumber(effect, 4)),
+          ownDepth: readNumber(effect, 5),
         };
         break;
       default:
@@ -173,11 +184,14 @@ export class PythonRecorder implements ProcessObserver {
 
   noteSend(message: SendEvent): void {
     if (this.#write === undefined) return;
-    const { strand, stack, forwarderCount } = this.#write;
+    const { strand, client, stack, ownDepth, forwarderCount } = this.#write;
     this.#write = undefined;
-    const exact = message.source && findVisit(strand, message.source);
-    const returned = exact && !this.#isPlumbing(exact) ? undefined : this.#findReturn(strand, message);
-    const visits = stack.slice(forwarderCount).flatMap((frame) => findVisit(strand, frame) ?? []);
+    const { source } = message;
+    const lines = stack.map((frame, depth) => findVisit(depth < ownDepth ? strand : client, frame));
+    const exact = source && lines.find((line) => line !== undefined && covers(line.statement, source));
+    const results = client === strand ? strand.results : [...client.results, ...strand.results];
+    const returned = exact && !this.#isPlumbing(exact) ? undefined : this.#findReturn(results, message);
+    const visits = lines.slice(forwarderCount).filter((line) => line !== undefined);
     // Do not attribute the send to a dispatch line such as `handle(json.loads(line))`. That line calls the
     // handler, not a send helper. We recognise it because it starts before the message is known.
     const isInHandler = ({ draft }: DraftLine) => draft.message !== null || draft === visits[0]?.draft;
@@ -206,12 +220,12 @@ export class PythonRecorder implements ProcessObserver {
   }
 
   /** When a dispatcher sends a reply, finds the innermost line that returned that reply. */
-  #findReturn(strand: Strand, reply: SendEvent): DraftLine | undefined {
+  #findReturn(results: readonly Result[], reply: SendEvent): DraftLine | undefined {
     const { body } = reply;
     const handler = this.#log.findHandlerOfRequest(reply);
     if (handler === undefined || !isExactRecord(body)) return undefined;
     const isInReply = (key: string): boolean => Object.hasOwn(body, key) || ENVELOPE_KEYS.includes(key);
-    const fitting = strand.results.filter(
+    const fitting = results.filter(
       ({ line, keys }) => line.draft === handler && !this.#isPlumbing(line) && keys.every(isInReply),
     );
     return fitting.find(({ identity }) => identity === fitting.at(-1)?.identity)?.line;

@@ -34,10 +34,14 @@ def find_sender(data: bytes, frame: FrameType | None) -> tuple[str, int] | tuple
     message_type = match[1].decode(errors="replace")
     strand = scheduler.current.strand
     stack = sources.list_own_positions(frame)
+    own_depth = len(stack)
     index = _choose(stack, message_type)
-    if index is None and strand.client is not None and (message_type == "init_ok" or _is_only_writer(stack)):
+    # A pool's submitter passes on every type of message, so note each one, even if the worker has the sending line.
+    _note_served(strand.source_stack, message_type)
+    sender = strand
+    if index is None and strand.client is not None and (message_type == "init_ok" or _may_only_write(stack)):
+        sender = strand.client
         stack += strand.source_stack
-        strand = strand.client
         index = _choose(stack, message_type)
     elif index is None and not message_type.endswith("_ok") and _only_forwards(stack):
         # The helper runs as its own task, as in `gather(*(send(peer) for peer in peers))`.
@@ -48,10 +52,11 @@ def find_sender(data: bytes, frame: FrameType | None) -> tuple[str, int] | tuple
         depths = [
             depth for depth, (code, _) in enumerate(stack) if not FORWARDER_NAME.fullmatch(code.co_name)
         ]
-        channel.emit("stack", strand.number, sources.encode_stack(stack), min(depths, default=0))
+        frames = sources.encode_stack(stack)
+        channel.emit("stack", strand.number, frames, min(depths, default=0), sender.number, own_depth)
     if index is None:
         return ()
-    strand.latest_send = (stack[index], stack[index - 1]) if index > 0 else None
+    sender.latest_send = (stack[index], stack[index - 1]) if index > 0 else None
     return stack[index][0].co_filename, stack[index][1]
 
 
@@ -61,24 +66,29 @@ def _only_forwards(stack: list[Position]) -> bool:
     )
 
 
-def _is_only_writer(stack: list[Position]) -> bool:
-    """Whether a worker has only written what it was given, as a thread that empties an outbox does."""
+def _may_only_write(stack: list[Position]) -> bool:
+    """Whether a worker may have only written what it was given, as a thread that empties an outbox does."""
     return scheduler.current.strand.decoded_count == 0 and all(
         sources.is_library(code.co_filename) or _served_types[code.co_filename, line] is None
         for code, line in stack
     )
 
 
+def _note_served(stack: list[Position], message_type: str) -> None:
+    for code, line in stack:
+        if _served_types.setdefault((code.co_filename, line), message_type) != message_type:
+            _served_types[code.co_filename, line] = None
+
+
 def _choose(stack: list[Position], message_type: str) -> int | None:
+    _note_served(stack, message_type)
     caller = speller = None
     is_below_handler = False
     for index, (code, line) in enumerate(stack):
         path = code.co_filename
         if sources.is_library(path):
             continue
-        is_shared = _served_types.setdefault((path, line), message_type) != message_type
-        if is_shared:
-            _served_types[path, line] = None
+        is_shared = _served_types[path, line] is None
         if speller is None and _spells(stack[index], message_type):
             speller = index
         # Beneath a handler, a shared line is the dispatcher.
