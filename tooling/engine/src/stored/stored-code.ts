@@ -34,6 +34,7 @@ const isLine = objectWith({
   writes: optional(listOf(isText)),
   assigns: optional(listOf(isText)),
   origins: optional(listOf(isNumber)),
+  lastWrites: optional(listOf(isNumber)),
   values: listOf(objectWith({ name: isText, text: isText, before: optional(isText) })),
   messages: listOf(isNumber),
   arrivals: optional(listOf(objectWith({ id: isNumber, sentOrder: isNumber, order: isNumber }))),

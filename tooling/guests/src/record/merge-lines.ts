@@ -57,6 +57,8 @@ export function mergeLines(first: ExecutedLine, second: ExecutedLine): ExecutedL
   }
   if (takesSecondAction && second.action !== undefined) merged.action = second.action;
   if (second.arrivals !== undefined) merged.arrivals = [...(first.arrivals ?? []), ...second.arrivals];
+  if (second.lastWrites !== undefined)
+    merged.lastWrites = [...(first.lastWrites ?? []), ...second.lastWrites];
   if (second.logged !== undefined) merged.logged = [...(first.logged ?? []), ...second.logged];
   if (second.waited !== undefined) merged.waited = (first.waited ?? 0) + second.waited;
   if (second.resumption !== undefined) merged.resumption = second.resumption;

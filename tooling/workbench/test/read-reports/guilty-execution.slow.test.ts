@@ -97,6 +97,29 @@ test("a register's failed write is listed up to the error that its timeout sent"
   expect(rows).toMatch(/store = \{0 => 2\} \(was[\s\S]*→ c\d+ error \{"code":11\}/);
 });
 
+test("the write that a wrong read returns is listed, although its line wrote other values before and after", async () => {
+  const source = `import { answer, on, post } from "./wire.mjs";
+    const store = {};
+    const changes = [];
+    function put(key, value) {
+      store[key] = value;
+    }
+    on.write = (request) => {
+      const { key, value } = request.body;
+      put(key, value);
+      const name = "change" + changes.push([key, value]);
+      setTimeout(() => post("n0", { type: "saved", name }), 1500);
+      answer(request);
+    };
+    on.saved = ({ body }) => {
+      put(...changes[body.name.slice(6) - 1]);
+    };
+    on.read = (request) => answer(request, { value: store[request.body.key] });`;
+  const calls = ["1s n0 write [0 1]", "2s n0 write [0 2]", "2.7s n0 write [5 9]", "3s n0 read [0 nil]"];
+  const rows = await listRows(source, script("lin-kv", 1, ...calls));
+  expect(rows).toMatch(/store\[key\] = 2 \(was 1\)[\s\S]*store\[key\] = 1 \(was 2\)[\s\S]*read_ok/);
+});
+
 test("a failed send is listed with the tick of the timer that sent its error", async () => {
   const source = `import { answer, on, post } from "./wire.mjs";
     const logs = {};

@@ -23,6 +23,7 @@ export class Relevance {
   /** The `order` by which the failure had happened. */
   readonly end: number;
   readonly #run: RunRecords;
+  readonly #key: string | undefined;
   readonly #failing: ReadonlySet<Draft>;
   readonly #cited: ReadonlySet<Draft>;
   readonly #replyState: ReadonlySet<string>;
@@ -45,6 +46,7 @@ export class Relevance {
         this.#readKeys.add(toServiceKey(message));
     }
     this.missingValue = run.isValueMissing ? run.value : undefined;
+    this.#key = run.isValueMissing ? undefined : run.value;
     this.isAboutTotal =
       run.value === undefined &&
       failing.some(({ type }) => type === "read") &&
@@ -90,11 +92,14 @@ export class Relevance {
     return getOrAdd(this.#mentions, id, () => hasInPayload(this.#run.messages.get(id), this.#run.value));
   }
 
-  /** Whether the failure is about a key, and the access names only other keys. Workloads number their keys. */
-  hasOtherKey({ path }: Access): boolean {
-    const { value, isValueMissing } = this.#run;
-    const keys = path.flatMap((step) => /^#\d+\."?(\d+)"?$/.exec(step)?.[1] ?? []);
-    return value !== undefined && !isValueMissing && keys.length > 0 && !keys.includes(value);
+  /** Whether the failure is about a key, and the access names it. */
+  hasKey(access: Access): boolean {
+    return this.#key !== undefined && listKeys(access).includes(this.#key);
+  }
+
+  /** Whether the failure is about a key, and the access names only other keys. */
+  hasOtherKey(access: Access): boolean {
+    return this.#key !== undefined && listKeys(access).length > 0 && !this.hasKey(access);
   }
 
   /** Whether the line writes a variable that the wrong reply was built from, on any node. */
@@ -120,6 +125,11 @@ export class Relevance {
     const forwarded = new Set(calls.flatMap((line) => line.messages));
     return new Set([...handlers, ...drafts.filter(({ message }) => forwarded.has(message ?? -1))]);
   }
+}
+
+/** Returns the steps of an access that may be a workload's keys. Workloads number their keys. */
+function listKeys({ path }: Access): string[] {
+  return path.flatMap((step) => /^#\d+\."?(\d+)"?$/.exec(step)?.[1] ?? []);
 }
 
 function toServiceKey(call: SendEvent): string {
