@@ -18,7 +18,7 @@ import { type BuildSettings, buildModules } from "../javascript/build/build-modu
 import { locateImport } from "../javascript/build/compile-errors.ts";
 import { listLocalExports } from "../javascript/build/hoist-exports.ts";
 import { ModuleGraph } from "../javascript/build/module-graph.ts";
-import { findProgramFolder } from "../javascript/build/program-folder.ts";
+import { findProgramFolder, isInSiblingPackage } from "../javascript/build/program-folder.ts";
 import { resolveUrl } from "../javascript/build/resolve.ts";
 import type { SourceFile } from "../javascript/build/source-file.ts";
 import { isTypeScript } from "../javascript/compile/file-kinds.ts";
@@ -53,8 +53,9 @@ export async function buildServerProgram(
   const graph = new ModuleGraph(entry, { isExternal: (file) => isPackageFile(file, folder) });
   for (const file of computedFiles) graph.add(file);
   const isBuild = (file: string): boolean => graph.sources.get(file)?.texts !== undefined;
-  const hasSource = (file: string): boolean =>
-    isBuild(file) || (isAuthorsFile(entry, folder) && isAuthorsFile(file, folder));
+  const isOwn = (file: string): boolean =>
+    isAuthorsFile(file, isInSiblingPackage(file, folder) ? findProgramFolder(file) : folder);
+  const hasSource = (file: string): boolean => isBuild(file) || (isOwn(entry) && isOwn(file));
   const modules = (await buildModules(graph, settings)).map((module): CompiledModule => {
     const file = join(folder, module.path);
     // Node.js treats any file with `import` or `export` as an ES module.

@@ -1,6 +1,7 @@
 /** A report must cite the user's source lines, even though most runs capture no stack traces. */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import type { RunCode } from "@gossip-glomers/history";
 import { broadcast, message, type Node } from "@gossip-glomers/protocol";
 import { writeFiles } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, test } from "vitest";
@@ -81,6 +82,51 @@ test("the report, the JSON and the stored run name the line, and the page gets i
   expect((await glomers(directory.path, "check", "store/latest")).out).toContain(location);
   const json = await glomers(directory.path, "test", "--module", "server.js", ...OPTIONS, "--json");
   expect(json.out).toMatch(new RegExp(`"file": ?"server.js",\\s*"line": ?${findLine("read")}\\b`));
+});
+
+const WRAPPING_COUNTER = `let count = 0;
+export function nextId() {
+  count = (count + 1) % 3;
+  return count;
+}`;
+
+const ID_PROGRAM = `import { createInterface } from "node:readline";
+createInterface({ input: process.stdin }).on("line", (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const reply = { type: body.type + "_ok", id: nextId(), in_reply_to: body.msg_id };
+  console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+});`;
+
+const ID_SERVER = `import { uniqueIds } from "@gossip-glomers/protocol";
+export function server(node) {
+  node.serve(uniqueIds, { generate: () => ({ id: nextId() }) });
+}`;
+
+describe.each([
+  ["program", ID_PROGRAM],
+  ["server module", ID_SERVER],
+])("for a %s in a workspace, the listing", (_, source) => {
+  test.each([
+    ["shows a sibling package", "counter", true],
+    ["omits an installed package", "node_modules/counter", false],
+  ])("%s", async (_title, folder, isShown) => {
+    const directory = writeModule(
+      "packages/app/node.js",
+      `import { nextId } from "../${folder}/index.js";\n${source}`,
+    );
+    writeFiles(join(directory.path, "packages"), {
+      "app/package.json": '{ "name": "app", "type": "module" }',
+      [`${folder}/package.json`]: '{ "name": "counter", "type": "module" }',
+      [`${folder}/index.js`]: WRAPPING_COUNTER,
+    });
+    const args = "-w unique-ids --module packages/app/node.js --node-count 1 --time-limit 2 --seed 1";
+    const { code, out } = await glomers(directory.path, "test", ...args.split(" "));
+    expect(code, out).toBe(1);
+    expect(out.includes("count = (count + 1) % 3;"), out).toBe(isShown);
+    const { sources }: RunCode = JSON.parse(directory.readCurrentRun("code.json"));
+    const expected = ["packages/app/node.js", ...(isShown ? ["packages/counter/index.js"] : [])];
+    expect(sources.map(({ file }) => file).sort()).toEqual(expected);
+  });
 });
 
 test("a bundle without a source map gets no lines", async () => {

@@ -121,7 +121,8 @@ test("a syntax error in a cached package fails every build", async () => {
 test("two versions of glomers neither share nor replace each other's entries", async () => {
   const project = new Project();
   await project.build();
-  expect(await project.countCompiledPackages(project.openCache("two"))).toBe(3);
+  // The linked package is the user's own code, which has no entry.
+  expect(await project.countCompiledPackages(project.openCache("two"))).toBe(2);
   expect(await project.countCompiledPackages()).toBe(0);
 });
 

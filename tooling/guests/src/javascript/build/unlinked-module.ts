@@ -4,10 +4,11 @@ import { getOrAdd } from "@gossip-glomers/history";
 import { ImportType } from "es-module-lexer";
 import { isBeingDebugged } from "../../debugger.ts";
 import { readProgramFile, toUserPath } from "../../files.ts";
-import { isTypeScript } from "../compile/file-kinds.ts";
+import { isInstalled, isTypeScript } from "../compile/file-kinds.ts";
 import type { BuildRoot, CompiledModule, Origin } from "../run/program.ts";
 import { createDebugInfo } from "./debug-info.ts";
 import type { PackageScopes } from "./package-scopes.ts";
+import { isInSiblingPackage } from "./program-folder.ts";
 import type { SourceFile } from "./source-file.ts";
 
 const COMMONJS_NAMES = /\b(require|module|exports|__dirname|__filename)\b/;
@@ -18,7 +19,7 @@ export type UncompiledModule = Omit<CompiledModule, "code">;
 
 export function locateModule(file: string, { folder, directory }: BuildRoot): ModuleLocation {
   const path = relative(folder, file).replaceAll(sep, "/");
-  const isDependency = /^\.\.\/|(^|\/)node_modules\//.test(path);
+  const isDependency = path.startsWith("../") ? !isInSiblingPackage(file, folder) : isInstalled(path);
   return { path, userPath: toUserPath(file, directory), isDependency };
 }
 
