@@ -24,7 +24,7 @@ import {
 import type { AbsentApis } from "./absent-apis.ts";
 import { type ProcessParts, readWallClock } from "./process.ts";
 import { getRandomStream } from "./random-streams.ts";
-import { acceptThreadValues, BUILTIN_TYPES, mayHoldBinary, replacePrototypes } from "./shared-types.ts";
+import { acceptThreadValues, BUILTIN_TYPES, replacePrototypes } from "./shared-types.ts";
 import { DeepSnapshot, ObjectSnapshot } from "./snapshot.ts";
 import { REASONS, type Unsupported } from "./unsupported.ts";
 
@@ -227,8 +227,7 @@ export class Realm {
       this.#channel = { sender: port1, receiver: moveMessagePortToContext(port2, this.#context) };
     }
     this.#channel.sender.postMessage(value);
-    const clone: unknown = receiveMessageOnPort(this.#channel.receiver)?.message;
-    return mayHoldBinary(clone, this.global) ? this.adopt(clone) : clone;
+    return this.adopt(receiveMessageOnPort(this.#channel.receiver)?.message);
   }
 }
 

@@ -27,9 +27,6 @@ export const BUILTIN_TYPES = [
   "URIError",
 ] as const;
 
-const MAX_CHECKED_DEPTH = 16;
-const MAX_CHECKED_LENGTH = 100_000;
-
 const isOrdinaryInstance = Function.prototype[Symbol.hasInstance];
 
 /** Makes `instanceof` inside `realm` accept values that the host thread created. */
@@ -66,30 +63,6 @@ export function replacePrototypes<T>(root: T, replacements: ReadonlyMap<unknown,
     if (replacement !== undefined) Object.setPrototypeOf(object, replacement);
   }
   return root;
-}
-
-/**
- * A quick check that spares most clones the slower `replacePrototypes`. It does not track visited objects, so
- * it answers true for a cycle, and for anything else that is very deep or long.
- */
-export function mayHoldBinary(value: unknown, realm: typeof globalThis): boolean {
-  const plainConstructor = realm.Object;
-  function visit(item: unknown, depth: number): boolean {
-    if (typeof item !== "object" || item === null) return false;
-    if (depth > MAX_CHECKED_DEPTH) return true;
-    if (Array.isArray(item)) {
-      if (item.length > MAX_CHECKED_LENGTH) return true;
-      for (let index = 0; index < item.length; index++) if (visit(item[index], depth + 1)) return true;
-      return false;
-    }
-    if (item.constructor === plainConstructor) {
-      for (const key in item) if (visit(Reflect.get(item, key), depth + 1)) return true;
-      return false;
-    }
-    if (types.isMap(item) || types.isSet(item)) return visit([[...item.keys()], [...item.values()]], depth);
-    return !types.isDate(item);
-  }
-  return visit(value, 0);
 }
 
 /** Whether the error came from the simulator or a built-in module, rather than from the user's program. */
