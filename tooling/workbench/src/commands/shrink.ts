@@ -5,6 +5,7 @@ import { OptionError, option, positiveNumber, selectWorkload, textOption } from 
 import { defineCommand } from "../cli/command.ts";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import { createProgram } from "../program/program.ts";
+import { announceFailure, SHRINKING } from "../run/progress.ts";
 import { chooseBudget, REAL_TIME_SECONDS } from "../shrink/budget.ts";
 import { reproduceFailure } from "../shrink/reproduce.ts";
 import { leadsWith } from "../shrink/same-failure.ts";
@@ -65,12 +66,14 @@ Exit codes:
     const diagnosis = subject.kind === "bin" ? readLeadingError(folder, named) : null;
     const found = await reproduceFailure(stored, diagnosis, interruption.signal);
     if (found === null) {
+      if (interruption.cause !== null) return interruption.cause.code;
       output.print("The run does not fail, so there is nothing to shrink.");
-      return interruption.cause?.code ?? exitCode.valid;
+      return exitCode.valid;
     }
     if (diagnosis !== null && found.outcome.kind === "judged" && !leadsWith(found.outcome, diagnosis)) {
       output.printError("note: the stored failure did not recur, so another failure of this seed is shrunk");
     }
+    announceFailure(found.outcome, SHRINKING, output);
     const budget = chooseBudget(subject, options.budgetSeconds);
     const small = await shrinkAndReport(found, budget, resolve(directory, options.store), context);
     return interruption.cause?.code ?? exitCodeForOutcome(small.outcome);

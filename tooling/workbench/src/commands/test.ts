@@ -39,7 +39,7 @@ import { describeTest } from "../result/describe-run.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
 import { createEventLogger } from "../run/event-logger.ts";
 import { printRun } from "../run/print-run.ts";
-import { createProgressObserver, renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../run/progress.ts";
+import { announceFailure, createProgressObserver, SEEKING_CAUSE, SHRINKING } from "../run/progress.ts";
 import { runAndStore } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
@@ -181,10 +181,6 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   const { subject, options, seed } = test;
   const root = resolve(directory, options.store);
   const argv = withoutOptions(context.argv, [verboseOption]);
-  function showHeadline({ outcome }: CompletedRun, activity: string): void {
-    const headline = output.interactive ? renderEarlyHeadline(outcome) : null;
-    if (headline !== null) output.status(`${headline}\n${activity}`);
-  }
   const config = {
     signal: interruption.signal,
     again: buildRepeatCommand(argv, context.programArgs, seed, getCliName()),
@@ -202,14 +198,18 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
       interruption.releaseSignals();
       return searchProgress(output);
     },
-    onJudged: (judged: CompletedRun) => showHeadline(judged, SEEKING_CAUSE),
+    onJudged(judged: CompletedRun) {
+      // From here on, Ctrl-C stops only the reruns, so that the verdict is still stored and reported.
+      interruption.reclaimSignals();
+      if (subject.kind !== "bin") announceFailure(judged.outcome, SEEKING_CAUSE, output);
+    },
   };
   const storeConfig = { root, version, onCreated: watch?.claimRun };
   const run = await runAndStore(test, config, storeConfig).finally(() => interruption.reclaimSignals());
   await saveCode(run, run.folder, interruption.signal);
   function onStart(): void {
-    if (output.interactive) showHeadline(run, SHRINKING);
-    else output.print(`✗ incorrect behaviour; ${SHRINKING}`);
+    // A pipe already has its line of progress.
+    if (output.interactive) announceFailure(run.outcome, SHRINKING, output);
   }
   const surroundings = { signal: interruption.signal, version, onStart };
   const showsScreen = !verbose && context.results?.isJson !== true;

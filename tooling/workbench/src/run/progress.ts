@@ -1,5 +1,5 @@
 /** Prints progress for real-time runs and other slow work. */
-import type { RunOutcome } from "@gossip-glomers/engine";
+import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { Observer, Progress } from "@gossip-glomers/simulator";
@@ -87,6 +87,17 @@ function describeWait(inFlight: number): string {
 export function renderBar(fraction: number): string {
   const filled = Math.floor(BAR_WIDTH * Math.min(fraction, 1));
   return "█".repeat(filled).padEnd(BAR_WIDTH, "░");
+}
+
+/**
+ * Says that a run has failed, before slow work on its report. Does nothing for other runs. A pipe gets no
+ * headline, because it would stay above the report, whose shrunk run may have a different one.
+ */
+export function announceFailure(outcome: RunOutcome, activity: string, output: ProgressOutput): void {
+  if (outcome.kind === "crashed" || !hasFailed(outcome.judged.status)) return;
+  const verdict = outcome.judged.status === "crashed" ? "✗ a node exited" : "✗ incorrect behaviour";
+  if (output.interactive) output.status(`${renderEarlyHeadline(outcome) ?? verdict}\n${activity}`);
+  else output.print(`${verdict}; ${activity}`);
 }
 
 /**

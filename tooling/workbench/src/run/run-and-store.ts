@@ -37,7 +37,7 @@ export interface StoreConfig {
 interface RunAndStoreConfig extends RunControls {
   readonly signal: AbortSignal;
   readonly again: string;
-  /** Receives the run once it has its verdict, before any experiments. */
+  /** Receives the run once it has its verdict, before the reruns that explain it. */
   readonly onJudged?: (run: CompletedRun) => void;
 }
 
@@ -67,7 +67,9 @@ export async function runAndStore(
   try {
     const judged = await excuseRealIo(unsaved.run, config);
     onJudged?.(judged);
-    const run = await withExperiments(await withSourceLines(judged, config), config.signal);
+    // The hook is for the check that decides the verdict, and not for that of a rerun.
+    const { beforeJudging: _beforeJudging, ...rerunControls } = config;
+    const run = await withExperiments(await withSourceLines(judged, rerunControls), config.signal);
     return { ...run, folder: unsaved.save(run) };
   } finally {
     unsaved.close();

@@ -71,12 +71,14 @@ interface ScreenedSeed extends SeedResult {
 /**
  * Runs the seeds concurrently. In virtual time, the results and their order are the same for any `jobs`
  * value.
+ *
+ * @returns the failures that had their verdict, but that `onResult` did not get because of an interruption
  */
 export async function runSeeds(
   seeds: readonly number[],
   { code, signal, jobs, allowsShortEndings, drawCase, shouldStop }: SeedsConfig,
   onResult: (result: SeedResult) => void,
-): Promise<void> {
+): Promise<readonly CompletedRun[]> {
   const { subject } = code;
   if (subject.kind === "bin") {
     const concurrency = jobs ?? PROCESS_RUNS_PER_PROCESSOR * availableParallelism();
@@ -87,9 +89,12 @@ export async function runSeeds(
         ),
       );
     });
-    return;
+    return [];
   }
   if (subject.pool.program.language === "javascript") delayOptimization();
+
+  /** By seed. A failure stays here during its rerun, and until the earlier seeds have ended. */
+  const unreported = new Map<number, CompletedRun>();
 
   async function screenAs(
     guest: ResolvedGuest,
@@ -116,7 +121,10 @@ export async function runSeeds(
     // Collecting source lines requires a rerun, so collect them only if the run may be reported.
     const isNotable = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
     const mayBeReported = isNotable && options.hasShortEnding !== true;
-    return mayBeReported ? withSourceLines(await excuseRealIo(run, controls), controls) : run;
+    if (!mayBeReported) return run;
+    const judged = await excuseRealIo(run, controls);
+    if (!controls.signal.aborted && asFailure(judged) !== null) unreported.set(seed, judged);
+    return withSourceLines(judged, controls);
   }
   const endings = new ShortEndings(code.workload);
   function planSeed(seed: number): PlannedSeed {
@@ -127,6 +135,7 @@ export async function runSeeds(
     screenSeed(planned, signal, (testCase) => screenAs(subject, testCase, cancellation));
   function record(screened: ScreenedSeed): void {
     endings.add(screened.ending, !("outcome" in screened.result));
+    unreported.delete(screened.result.seed);
     onResult(screened);
   }
   // Choose the options for a whole batch up front, so that they do not depend on which runs finish first.
@@ -137,6 +146,7 @@ export async function runSeeds(
     await mapConcurrentlyInOrder(cases, jobs ?? availableParallelism(), shouldStop, screen, record);
     start = end;
   }
+  return signal.aborted ? [...unreported.values()].sort((a, b) => a.seed - b.seed) : [];
 }
 
 /** Like `runSeed`, but tries each run with a short ending first, if the plan says so. */

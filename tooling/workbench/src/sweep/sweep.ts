@@ -132,7 +132,7 @@ export async function runSweep(
   const { jobs, allowsShortEndings } = options;
   const config = { code, signal: interruption.signal, jobs, allowsShortEndings, drawCase, shouldStop };
   let shortEndingCount = 0;
-  await runSeeds(seeds, config, ({ result, secondFailure }) => {
+  const unreported = await runSeeds(seeds, config, ({ result, secondFailure }) => {
     if (interruption.cause !== null) return;
     const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;
     if (service !== null) {
@@ -151,6 +151,8 @@ export async function runSweep(
     if (shouldStop()) return;
     showProgress(() => sweepProgressLine(tally, seeds.length, performance.now() - start));
   });
+
+  for (const run of unreported) if (tally.failures < options.maxFailures) record(run);
 
   output.status(null);
   const unavailable = await results.settleUnavailableRuns(interruption.signal);

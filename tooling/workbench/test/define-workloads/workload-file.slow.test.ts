@@ -33,12 +33,12 @@ function copyLockWorkload(): string {
   return path;
 }
 
-/** Returns the project of a failed run, and the first line of its report. */
+/** Returns the project of a failed run, and the headline of its report. */
 async function createFailedRun(): Promise<{ readonly path: string; readonly headline: string }> {
   const path = copyLockWorkload();
   const { code, out } = await glomers(path, "test", ...SERVER, ...CONTENDED, ...BUG);
   expect(code).toBe(1);
-  return { path, headline: out.split("\n")[0] ?? "" };
+  return { path, headline: /^INVALID .*/m.exec(out)?.[0] ?? expect.unreachable(out) };
 }
 
 function findAgain(out: string): readonly string[] {

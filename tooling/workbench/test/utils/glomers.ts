@@ -237,6 +237,15 @@ export function glomersAtSmallTerminal(directory: string, ...args: readonly stri
   return runInProcess({ env: environment }, directory, args, SMALL_TERMINAL);
 }
 
+/** Runs `glomers` in this process, with an interruption that the test controls. */
+export function glomersWithInterruption(
+  interruption: Interruption,
+  directory: string,
+  ...args: readonly string[]
+): Promise<CliResult> {
+  return runInProcess({ env: environment, interruption }, directory, args);
+}
+
 /** Runs `glomers` in this process, at a terminal whose user presses Ctrl-C once its status line shows `text`. */
 export function glomersInterruptedAt(
   text: string,
