@@ -81,7 +81,7 @@ export async function download(url: URL, path: string, context: DownloadContext)
 
 /** Formats a URL without its credentials. */
 export function redactUrl(url: URL): string {
-  return url.href.replace(/\/\/[^/@]*@/, "//");
+  return url.href.replace(/^(\w+:\/\/)[^/@]*@/, "$1");
 }
 
 function createHeaders({ username, password }: URL): Record<string, string> {
