@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { render } from "@gossip-glomers/diagnostics";
 import { type Datum, type DatumRecord, EdnList, isRecord, keyword } from "@gossip-glomers/history";
 import { readResults } from "@gossip-glomers/history/store";
 import type { WorkloadName } from "@gossip-glomers/protocol";
@@ -102,6 +103,37 @@ describe("stored results", () => {
       ["workload.valid?", EXPECTED_DIFFERENCES.checkerGaveUp],
       ["valid?", EXPECTED_DIFFERENCES.checkerGaveUp],
     ]);
+  });
+
+  test("may be invalid if only a checker failed that we lack, which is then named", () => {
+    const stored = { ...valid, "crash-log": { "valid?": false }, clock: { "valid?": true }, "valid?": false };
+    const { differences, expected } = compare("lin-kv", valid, stored);
+    expect(differences).toEqual([]);
+    expect(expected.map(({ reason }) => render([reason]))).toEqual([
+      "The stored verdict differs only because the run did not pass :crash-log, which glomers does not check.",
+    ]);
+  });
+
+  test("of another Jepsen test are compared only in the figures that both sides have", () => {
+    const ours = { ...valid, workload: { "valid?": true, failures: [], count: 1 } };
+    const stored = { ...valid, workload: { "valid?": true, linear: {}, count: 2 } };
+    const listFields = (results: DatumRecord) =>
+      compare("lin-kv", ours, results).differences.map(({ field }) => field);
+    expect(listFields(stored)).toEqual(["workload.count"]);
+    expect(listFields({ ...stored, net: {} })).toContain("workload.failures");
+  });
+
+  test.each<[what: string, stored: DatumRecord]>([
+    ["may be the checker of the history", { stats: { "valid?": true } }],
+    ["is in a run of ours or Maelstrom's", { ...valid, net: { "valid?": true } }],
+    ["is not the only one", { ...valid, stats: { "valid?": false } }],
+  ])("disagree, naming the failed checker, if that %s", (_, stored) => {
+    const { differences } = compare("echo", valid, {
+      ...stored,
+      linear: { "valid?": false },
+      "valid?": false,
+    });
+    expect(differences.map(({ field }) => field).slice(-2)).toEqual(["valid?", "linear.valid?"]);
   });
 
   test("disagree if they are unknown for no known reason", () => {

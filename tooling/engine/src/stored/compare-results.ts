@@ -50,8 +50,8 @@ type AnyDifference = Difference | ExpectedDifference;
  * The known reasons why stored results may differ from ours. Maelstrom's analysis depends on the machine, and
  * its early versions detected fewer anomalies.
  *
- * If one result is valid and the other is invalid, that always counts as a disagreement. For differences in
- * transactional anomaly kinds, see `compareKinds` in `checkers`.
+ * If one result of a checker is valid and the other is invalid, that always counts as a disagreement. For
+ * differences in transactional anomaly kinds, see `compareKinds` in `checkers`.
  */
 export const EXPECTED_DIFFERENCES: Readonly<
   Record<"plotsFailed" | "checkerGaveUp" | "olderElle" | "droppedTimeout", Phrase>
@@ -146,12 +146,18 @@ function compareWorkload(
   // A checker that failed has incomplete figures.
   if (ourFigures.error !== undefined || storedFigures.error !== undefined) return verdictDifferences;
   if (isTransactional(workload)) {
-    const isPlainJepsen = stored.net === undefined && stored.availability === undefined;
-    return [...verdictDifferences, ...compareTransactional(ourFigures, storedFigures, isPlainJepsen)];
+    return [
+      ...verdictDifferences,
+      ...compareTransactional(ourFigures, storedFigures, isFromPlainJepsen(stored)),
+    ];
   }
 
+  // Another Jepsen test composes its own checkers, so a figure that only one side has is no disagreement.
+  const isCompared = (name: string): boolean =>
+    !isFromPlainJepsen(stored) || (name in ourFigures && name in storedFigures);
   function normalize(figures: DatumRecord): DatumRecord {
-    const deterministic = keepDeterministic(workload, figures);
+    const entries = Object.entries(keepDeterministic(workload, figures));
+    const deterministic = Object.fromEntries(entries.filter(([name]) => isCompared(name)));
     return timed && !hasOtherFigures ? deterministic : stripTimeFields(deterministic);
   }
   return [...verdictDifferences, ...diff("workload", normalize(ourFigures), normalize(storedFigures))];
@@ -281,22 +287,44 @@ function countCases(result: DatumRecord, kind: string): Datum {
 const PLOT_PARTS: readonly string[] = ["perf", "timeline"];
 
 /**
- * Compares the overall verdicts. A difference is expected in two cases:
+ * Compares the overall verdicts. A difference is expected in three cases:
  *
  * - Maelstrom failed to draw its graphs, but its other checkers agree with us.
  * - Maelstrom's workload checker gave up, and either we found an anomaly or the other checkers agree with us.
+ * - A Jepsen test has further checkers of its own, such as a search of its logs, and the others agree with us.
  */
 function compareVerdict(ours: DatumRecord, stored: DatumRecord): readonly AnyDifference[] {
   const differences = diff("valid?", ours["valid?"] ?? null, stored["valid?"] ?? null);
   const ourVerdict = toValidity(ours["valid?"]);
-  const havePlotsFailed = PLOT_PARTS.some((name) => (getPart(stored, name)["valid?"] ?? true) !== true);
+  const havePlotsFailed = PLOT_PARTS.some((name) => !hasPassed(stored, name));
   if (havePlotsFailed && ourVerdict === verdictWithout(stored, PLOT_PARTS)) {
     return markExpected(differences, EXPECTED_DIFFERENCES.plotsFailed);
   }
   const isExplainedByGivingUp =
     hasGivenUp(stored.workload) &&
     (ourVerdict === false || ourVerdict === verdictWithout(stored, ["workload"]));
-  return isExplainedByGivingUp ? markExpected(differences, EXPECTED_DIFFERENCES.checkerGaveUp) : differences;
+  if (isExplainedByGivingUp) return markExpected(differences, EXPECTED_DIFFERENCES.checkerGaveUp);
+  if (differences.length === 0) return differences;
+
+  const checkers = Object.keys(stored).filter((name) => ours[name] === undefined && !hasPassed(stored, name));
+  // Without a part named `workload`, one of these may be the checker of the history, which we do repeat.
+  const areFurtherCheckers = checkers.length > 0 && isFromPlainJepsen(stored) && isRecord(stored.workload);
+  if (areFurtherCheckers && ourVerdict === verdictWithout(stored, checkers))
+    return markExpected(differences, phrase("excuse-other-checkers", { checkers }));
+  const reasons = checkers.flatMap((name) =>
+    diff(`${name}.valid?`, null, getPart(stored, name)["valid?"] ?? null),
+  );
+  return [...differences, ...reasons];
+}
+
+/** Whether results are from a Jepsen test other than Maelstrom. */
+function isFromPlainJepsen(results: DatumRecord): boolean {
+  return results.net === undefined && results.availability === undefined;
+}
+
+/** A part without a verdict counts as passed. */
+function hasPassed(results: DatumRecord, name: string): boolean {
+  return (getPart(results, name)["valid?"] ?? true) === true;
 }
 
 function getPart(results: DatumRecord, name: string): DatumRecord {

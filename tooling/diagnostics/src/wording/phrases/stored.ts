@@ -1,7 +1,7 @@
 /** Phrases for stored runs. They describe how a run ended, and what the engine had to assume. */
 
 import type { Nanoseconds, UnquotedLine } from "@gossip-glomers/history";
-import { pluralize } from "../english.ts";
+import { joinWithAnd, pluralize } from "../english.ts";
 import type { HistoryValue, Renderer } from "../params.ts";
 import { formatTime } from "../time.ts";
 
@@ -153,6 +153,8 @@ export const STORED_RUN_WORDING = {
     "The stored verdict is unknown only because the test could not draw its graphs (gnuplot was missing or failed).",
   "excuse-gave-up":
     "The test's own checker ran out of time or memory on this history and reached no verdict, but glomers reached one.",
+  "excuse-other-checkers": (p: { checkers: readonly string[] }): string =>
+    `The stored verdict differs only because the run did not pass ${joinWithAnd(p.checkers.map((name) => `:${name}`))}, which glomers does not check.`,
   "excuse-older-elle":
     "These results are from a Jepsen test with an older version of Elle, which knows fewer kinds of anomalies. glomers also found everything that it found.",
   "excuse-elle-timeout":
