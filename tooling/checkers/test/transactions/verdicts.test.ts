@@ -249,6 +249,15 @@ test.each(["read-atomic", "strong-session-read-atomic", "causal-cerone", "causal
   },
 );
 
+test("the result does not repeat a long read for each of its aborted elements", () => {
+  const elements = Array.from({ length: 4_000 }, (_, i) => i);
+  const aborted = elements.map((element) => fail(`[[:append 0 ${element}]]`));
+  const run = runOfHistory(serial(...aborted, ok(`[[:r 0 [${elements.join(" ")}]]]`)));
+  const { result, analysis } = checkListAppend(run, { consistencyModels: ["read-committed"] });
+  expect(analysis.kind === "transactions" && analysis.reported.get("G1a")?.length).toBe(4_000);
+  expect(result).toHaveProperty("anomalies.G1a.length", 250);
+});
+
 describe("long histories of simulated stores", () => {
   const transactionCount = 3_000;
   const maxSteps = 100 * transactionCount;

@@ -2,14 +2,21 @@
 import { type Datum, type DatumRecord, EdnList, keyword } from "@gossip-glomers/history";
 import type { ElleAnomalyName } from "../../anomaly-names.ts";
 import type { Validity } from "../../verdict.ts";
+import { elementsOf, type Transaction } from "../transaction.ts";
 import type { ElleAnalysis, Workload } from "./analysis.ts";
 import { boundaryOf, impossibleModels } from "./model/boundary.ts";
-import type { Anomalies } from "./witness.ts";
+import type { Anomalies, AnomalyCase } from "./witness.ts";
 
 /** Elle lists these among the anomalies, but they only say that it could not decide. */
 const INCONCLUSIVE: ReadonlySet<string> = new Set(["empty-transaction-graph", "cycle-search-timeout"]);
 
 const CYCLE_EXISTS_SUFFIX = /-cycle-exists$/;
+
+/**
+ * The result lists the cases of an anomaly until their transactions contain this many values. Each case repeats
+ * whole transactions, so one read of n aborted appends would otherwise print n² values.
+ */
+const MAX_LISTED_VALUES = 1_000_000;
 
 export interface MaelstromVerdict {
   readonly valid: Validity;
@@ -58,6 +65,23 @@ function withoutRedundantProofs(anomalies: Anomalies): Anomalies {
   );
 }
 
+function listRecords(cases: readonly AnomalyCase[]): readonly DatumRecord[] {
+  const records: DatumRecord[] = [];
+  let valueCount = 0;
+  for (const { record, witness } of cases) {
+    if (valueCount >= MAX_LISTED_VALUES) break;
+    records.push(record);
+    if (witness === null) continue;
+    valueCount += countValues(witness.reader);
+    if ("writer" in witness) valueCount += countValues(witness.writer);
+  }
+  return records;
+}
+
+function countValues({ steps }: Transaction): number {
+  return steps.reduce((count, { value }) => count + Math.max(1, elementsOf(value).length), 0);
+}
+
 /**
  * Builds the result map. The fields `not` and `also-not` reflect all anomalies, including those that the
  * requested models allow.
@@ -65,7 +89,7 @@ function withoutRedundantProofs(anomalies: Anomalies): Anomalies {
 function resultMap(reported: Anomalies, all: Anomalies): DatumRecord {
   const kinds = [...reported.keys()].sort();
   const casesOf = (kind: ElleAnomalyName): Datum =>
-    kind === "empty-transaction-graph" ? true : (reported.get(kind) ?? []).map(({ record }) => record);
+    kind === "empty-transaction-graph" ? true : listRecords(reported.get(kind) ?? []);
   const { not, alsoNot } = boundaryOf(impossibleModels(all.keys()));
   return {
     "anomaly-types": new EdnList(kinds.map(keyword)),
