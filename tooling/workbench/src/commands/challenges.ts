@@ -43,6 +43,7 @@ import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-o
 import { createProgramArgsError } from "../cli/operands.ts";
 import { ensureWritableFolder, findNearestExisting } from "../files.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
+import { Folder } from "../program/find/folder.ts";
 import { envOption, readProgramFlags } from "../program/find/program-options.ts";
 import { resultOptions } from "../result/options.ts";
 import { prepareStore } from "../store/prepare-store.ts";
@@ -186,11 +187,12 @@ Exit codes:
   async run(options, context) {
     if (options.hint !== null) return printHint(options.hint, options, context);
     if (options.save) return saveTable(options, context);
-    const table = await createProgramTable(options, context);
+    const folder = new Folder(context);
+    const table = await createProgramTable(options, context, folder);
     const assignments = table === null ? [] : listAssignments(table);
     const subjects = assignments.map(({ program }) => program.subject);
     assertOptionsApply(options, subjects);
-    if (options.list) return printList(options, table, context);
+    if (options.list) return printList(options, table, folder, context);
     if (table === null) return runTable(await createSolutionTable(options, context), options, context);
     if (options.watch) {
       // Watch rounds cannot prompt the user, so save the chosen programs for them.

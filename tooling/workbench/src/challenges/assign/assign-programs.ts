@@ -56,9 +56,9 @@ export interface Assignment {
 export async function createProgramTable(
   request: ProgramRequest,
   context: Context,
+  folder: Folder = new Folder(context),
 ): Promise<ProgramTable | null> {
   const { flags, hasParts, list } = request;
-  const folder = new Folder(context);
   const parts = PARTS.filter(({ id }) => request.ownIds.includes(id));
   const isForSolutions = flags.named === null && meansSolutions(request, parts, folder, context.directory);
   const table = isForSolutions ? null : chooseForParts(parts, request, folder);

@@ -71,9 +71,9 @@ async function compareChoices({ program, parts }: Naming, place: Place): Promise
   const ids = parts.map(({ id }) => id);
   const deletion: Undo = { by: "deleting", path: locateRecord(place) };
   // A workspace runs its solutions by default. The only way back to that default is to delete the record of
-  // remembered programs. Return early to skip the program search below, because it takes seconds in a
-  // workspace.
-  if (before.config === null && isInWorkspace(place.directory)) return { ids, kind, undo: deletion };
+  // remembered programs. Offer the same in a large project, where finding the previous default takes seconds.
+  if (before.config === null && (isInWorkspace(place.directory) || before.isSlowToSearch))
+    return { ids, kind, undo: deletion };
 
   const affected = listAffectedParts(parts);
   const after = before.withRemembered(record);

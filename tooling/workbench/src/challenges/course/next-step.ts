@@ -14,6 +14,7 @@ import type { Context } from "../../cli/context.ts";
 import type { TemplateName } from "../../new/template-names.ts";
 import { findRepository } from "../../program/files/project-files.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
+import { listTemplateFiles } from "../../program/find/discovery/template.ts";
 import { Folder } from "../../program/find/folder.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
@@ -175,8 +176,13 @@ function listNextWords(
   context: Surroundings,
 ): readonly string[] | null {
   const own = findOwnProgram(next, context);
-  const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
   const isSameWorkload = getWorkload(next) === getWorkload(passed);
+  if (own === "not searched") {
+    // Leave the choice to the next command. But a project from `glomers new` serves only one workload.
+    if (isSameWorkload) return [...store, ...(args.length > 0 ? ["--", ...args] : [])];
+    return listTemplateFiles(context.directory).length > 0 ? null : store;
+  }
+  const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
   if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
   // Omit `--bin` or `--module` if glomers already remembers this program. Passing the flag would save the
   // program for the next part too. We have already printed an undo command, and it would miss that new entry.
@@ -192,14 +198,17 @@ function listNextWords(
 
 /**
  * Returns the program that `glomers challenges` would run for this part in this folder. Returns null if the
- * program was guessed without any evidence.
+ * program was guessed without any evidence. A hint is not worth searching a large project.
  */
 function findOwnProgram(
   part: Part,
   place: Pick<Context, "directory" | "env">,
-): ChosenProgram | "unclear" | null {
+): ChosenProgram | "unclear" | "not searched" | null {
   if (isInWorkspace(place.directory)) return null;
-  const choice = chooseProgram(NO_FLAGS, getGoal(part), new Folder(place));
+  const folder = new Folder(place);
+  const isRemembered = folder.remembered.some(({ row }) => row === part.id);
+  if (folder.config === null && !isRemembered && folder.isSlowToSearch) return "not searched";
+  const choice = chooseProgram(NO_FLAGS, getGoal(part), folder);
   if (!("subject" in choice)) return choice.contenders.length > 0 ? "unclear" : null;
   return choice.guess?.evidence === null ? null : choice;
 }
@@ -219,8 +228,10 @@ export function planStart(part: Part, program: string, context: Surroundings): S
   const folder = locateNodeFolder(part, program, context);
   if (findTemplateLanguage(folder) !== null) return { kind: "enter", part, folder };
   const repository = findRepository(context.directory);
-  if (repository !== null && findOwnProgram(part, { ...context, directory: repository }) !== null)
-    return { kind: "enter", part, folder: repository };
+  if (repository !== null) {
+    const own = findOwnProgram(part, { ...context, directory: repository });
+    if (own !== null && own !== "not searched") return { kind: "enter", part, folder: repository };
+  }
   const { language: template } = identifyProgram(program);
   return template === null ? { kind: "name program", part } : { kind: "create", part, folder, template };
 }

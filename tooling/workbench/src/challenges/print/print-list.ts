@@ -16,7 +16,8 @@ import { layOutCommand } from "../../cli/command-layout.ts";
 import type { Context, Output } from "../../cli/context.ts";
 import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
 import { CONFIG_FILE } from "../../program/find/config/config.ts";
-import { Folder } from "../../program/find/folder.ts";
+import { listTemplateFiles } from "../../program/find/discovery/template.ts";
+import type { Folder } from "../../program/find/folder.ts";
 import {
   listAssignments,
   listOpenQuestions,
@@ -37,6 +38,7 @@ const NO_PROGRESS: Progress = { statuses: new Map(), elsewhere: [] };
 export async function printList(
   options: ChallengesOptions,
   choices: ProgramTable | null,
+  folder: Folder,
   context: Context,
 ): Promise<ExitCode> {
   const { output } = context;
@@ -55,7 +57,7 @@ export async function printList(
   const borrowedIds = isOneTask ? listBorrowedIds(choices ?? new Map(), progress.statuses) : [];
   const table = choices && withoutPrograms(choices, borrowedIds);
   const statuses = new Map([...progress.statuses].filter(([id]) => !borrowedIds.includes(id)));
-  const start = table && planNewChallenge(table, elsewhere, context);
+  const start = table && planNewChallenge(table, elsewhere, folder, context);
   const hasTable = table !== null && options.flags.named === null;
 
   const paragraphs: string[] = [];
@@ -111,6 +113,7 @@ function withoutPrograms(table: ProgramTable, ids: readonly string[]): ProgramTa
 function planNewChallenge(
   table: ProgramTable,
   elsewhere: readonly FolderResult[],
+  folder: Folder,
   context: Context,
 ): NextStep | null {
   const official = [...table].filter(([{ limit }]) => limit !== null);
@@ -121,10 +124,18 @@ function planNewChallenge(
   const begunChallenge = official[lastBegun]?.[0].challenge;
   const [part] = official.slice(lastBegun + 1).find(([{ challenge }]) => challenge !== begunChallenge) ?? [];
   if (part === undefined) return null;
-  const [template] = new Folder(context).contents.templates.keys();
+  const template = findTemplateNode(folder, context.directory);
   if (template === undefined) return null;
   const step = planStart(part, resolve(context.directory, template), context);
   return { part, command: formatStep(step, context) };
+}
+
+/** Returns the entry file of a `glomers new` project. Searches the subfolders only if that is quick. */
+function findTemplateNode(folder: Folder, directory: string): string | undefined {
+  const [own] = listTemplateFiles(directory);
+  if (own !== undefined || folder.isSlowToSearch) return own;
+  const [below] = folder.contents.templates.keys();
+  return below;
 }
 
 /** Until something has run, the table has no column for the status. */

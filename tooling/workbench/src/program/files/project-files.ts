@@ -28,6 +28,8 @@ interface ScanOptions {
   readonly withIgnored?: boolean;
   /** Whether to list Git-tracked files even if they match `.gitignore`. */
   readonly withTracked?: boolean;
+  /** Lets a caller who scans a folder several times read it only once. */
+  readonly readFolder?: (path: string) => readonly Dirent[];
   /** Called with the absolute path of each scanned folder. */
   readonly onFolder?: (path: string) => void;
   /** Called for each folder beyond `MAX_FOLDERS`. */
@@ -35,33 +37,38 @@ interface ScanOptions {
 }
 
 /** Returns paths that are relative to `root`, the nearest first. Hidden files are left out. */
-export function listProjectFiles(
+export function listProjectFiles(root: string, options: ScanOptions = {}): readonly string[] {
+  return [...walkProjectFiles(root, options)];
+}
+
+/** Like `listProjectFiles`, but reads each folder only when the caller asks for its files. */
+export function* walkProjectFiles(
   root: string,
-  { withIgnored = false, withTracked = false, onFolder, onSkipped }: ScanOptions = {},
-): readonly string[] {
+  { withIgnored = false, withTracked = false, readFolder = listEntries, onFolder, onSkipped }: ScanOptions,
+): Iterable<string> {
   const repository = withTracked ? findRepository(root) : null;
   const isTracked = (path: string): boolean =>
     repository !== null && listTrackedPaths(root, repository).has(path);
-  const files: string[] = [];
   const folders = [{ path: root, inherited: readInheritedIgnoreFiles(root) }];
   // The iterator also visits the folders that the loop appends.
   for (const { path: folder, inherited } of folders) {
-    const entries = listEntries(folder);
+    const entries = readFolder(folder);
     if (folder !== root && entries.some(({ name }) => GENERATED_FOLDER_MARKS.has(name))) continue;
     onFolder?.(folder);
     const hasIgnoreFile = entries.some(({ name }) => name === ".gitignore");
     const ignoreFiles = hasIgnoreFile ? [...readIgnoreFile(folder), ...inherited] : inherited;
+    // Normalise the path once per folder, because `join` is slow over thousands of files.
+    const prefix = join(folder, "/");
     for (const entry of entries) {
-      const path = join(folder, entry.name);
+      const path = prefix + entry.name;
       const kind = entry.name.startsWith(".") ? "other" : classifyEntry(entry, path, root);
       if (kind === "other" || (!withIgnored && isIgnored(path, kind, ignoreFiles) && !isTracked(path)))
         continue;
-      if (kind === "file") files.push(toRelativePath(root, path));
+      if (kind === "file") yield toRelativePath(root, path);
       else if (folders.length < MAX_FOLDERS) folders.push({ path, inherited: ignoreFiles });
       else onSkipped?.();
     }
   }
-  return files;
 }
 
 export function listEntries(folder: string): readonly Dirent[] {

@@ -95,7 +95,13 @@ export function chooseProgram(flags: ProgramFlags, goal: Goal, folder: Folder): 
   if (entry !== undefined) return chooseEntry(entry, flags, folder);
   const remembered = folder.remembered.find(({ row }) => ids.includes(row));
   if (remembered !== undefined) return chooseByOptions(remembered.subject, "remembered", flags, folder);
-  return { ranked: rankPrograms(folder.contents, goal), contenders: [] };
+  return {
+    // Search only if the caller goes on to offer the user a program.
+    get ranked() {
+      return rankPrograms(folder.contents, goal);
+    },
+    contenders: [],
+  };
 }
 
 function chooseEntry({ options, line }: ConfigEntry, flags: ProgramFlags, folder: Folder): ChosenProgram {
@@ -235,8 +241,14 @@ function findLaunch(options: ProgramOptions, folder: Folder): Launch | undefined
     options.build?.startsWith("make") ?? (isSource(options.file) && !folder.isProgram(options.file));
   if (options.kind === "module" || !mayBePlanned) return undefined;
   const wanted = { ...options, file: folder.toRelativePath(options.file) };
-  const launches = folder.contents.candidates.flatMap(({ launch, fallback }) => [launch, fallback ?? launch]);
-  return launches.find((launch) => isDeepStrictEqual(launch.options, wanted));
+  const findAmong = (candidates: readonly Candidate[]): Launch | undefined =>
+    candidates
+      .flatMap(({ launch, fallback }) => [launch, fallback ?? launch])
+      .find((launch) => isDeepStrictEqual(launch.options, wanted));
+  // Java is the exception, because its class path includes jars from anywhere in the project.
+  const isLocal = !wanted.file.endsWith(".java") && folder.isSlowToSearch;
+  const nearby = isLocal ? findAmong(folder.findProgramsNear(wanted.file)) : undefined;
+  return nearby ?? findAmong(folder.contents.candidates);
 }
 
 /**

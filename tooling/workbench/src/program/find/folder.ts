@@ -1,13 +1,19 @@
-import { relative, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
+import { getOrAdd } from "@gossip-glomers/history";
 import type { Context } from "../../cli/context.ts";
 import { readHead } from "../../files.ts";
-import { MAX_FOLDERS } from "../files/project-files.ts";
-import { hasExecuteBit } from "../files/source-tree.ts";
+import { isLargeProject } from "../files/large-project.ts";
+import { listEntries, MAX_FOLDERS } from "../files/project-files.ts";
+import { createSourceTree, hasExecuteBit } from "../files/source-tree.ts";
 import type { Config } from "./config/config.ts";
 import { expandHome } from "./config/expand-home.ts";
 import { readConfig } from "./config/read-config.ts";
-import { type FolderContents, findPrograms } from "./discovery/find-programs.ts";
+import { type Candidate, listParentFolders } from "./discovery/candidate.ts";
+import { type FolderContents, findCandidates, findPrograms } from "./discovery/find-programs.ts";
 import { listRememberedPrograms, type RememberedProgram } from "./remembered.ts";
+
+/** Searching a large project takes seconds, so a process does it only once. */
+const largeContents = new Map<string, FolderContents>();
 
 /**
  * The programs in the working directory. The directory is scanned once, on first use. If the user names a
@@ -24,8 +30,26 @@ export class Folder {
   }
 
   get contents(): FolderContents {
-    this.#contents ??= findPrograms(this.#place.directory, this.#place.env);
+    const { directory, env } = this.#place;
+    this.#contents ??= isLargeProject(directory)
+      ? getOrAdd(largeContents, directory, () => findPrograms(directory, env))
+      : findPrograms(directory, env);
     return this.#contents;
+  }
+
+  /** Whether reading `contents` would take long. A hint or a note must then do without it. */
+  get isSlowToSearch(): boolean {
+    const { directory } = this.#place;
+    return this.#contents === undefined && !largeContents.has(directory) && isLargeProject(directory);
+  }
+
+  /** Finds the programs beside a file and in the folders above it, without searching the rest. */
+  findProgramsNear(file: string): readonly Candidate[] {
+    const { directory: root, env } = this.#place;
+    const files = listParentFolders(file).flatMap((folder) =>
+      listEntries(join(root, folder)).map(({ name }) => join(folder, name)),
+    );
+    return findCandidates(createSourceTree(root, files), env);
   }
 
   /** Returns notes on what the scan missed, if it has run. */
@@ -61,7 +85,7 @@ export class Folder {
   /** Returns a copy of this folder that uses `record` as its remembered programs. */
   withRemembered(record: readonly RememberedProgram[]): Folder {
     const folder = new Folder(this.#place);
-    folder.#contents = this.contents;
+    folder.#contents = this.#contents;
     folder.#supposedRecord = record;
     return folder;
   }

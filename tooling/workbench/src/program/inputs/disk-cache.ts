@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { readFileSync, realpathSync, statSync } from "node:fs";
+import { type Dirent, readFileSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { TsconfigCache } from "@gossip-glomers/guests/node";
 import { getOrAdd } from "@gossip-glomers/history";
@@ -32,12 +32,16 @@ export class DiskCache {
   readonly tsconfigs: TsconfigCache = new Map();
   readonly #listings = new Map<string, Listing>();
   readonly #unignored = new Map<string, ReadonlySet<string>>();
+  readonly #entries = new Map<string, readonly Dirent[]>();
   readonly #names = new Map<string, ReadonlySet<string>>();
   readonly #nodes = new Map<string, readonly Candidate[]>();
   readonly #texts = new Map<string, string>();
   readonly #realPaths = new Map<string, string>();
   readonly #mentions = new Map<string, Mentions>();
   readonly #hashes = new Map<string, string>();
+
+  readonly readFolder = (folder: string): readonly Dirent[] =>
+    getOrAdd(this.#entries, folder, () => listEntries(folder));
 
   listFiles(folder: string): Listing {
     return getOrAdd(this.#listings, folder, () => {
@@ -47,8 +51,10 @@ export class DiskCache {
       }
       const folders: string[] = [];
       const onFolder = (path: string) => folders.push(path);
-      const files = new Set(listProjectFiles(folder, { withTracked: true, onFolder }));
-      const all = listProjectFiles(folder, { withIgnored: true, onSkipped });
+      const files = new Set(
+        listProjectFiles(folder, { withTracked: true, readFolder: this.readFolder, onFolder }),
+      );
+      const all = listProjectFiles(folder, { withIgnored: true, readFolder: this.readFolder, onSkipped });
       return { files: [...files], ignored: all.filter((path) => !files.has(path)), folders, isComplete };
     });
   }
@@ -63,7 +69,7 @@ export class DiskCache {
   }
 
   listNames(folder: string): ReadonlySet<string> {
-    return getOrAdd(this.#names, folder, () => new Set(listEntries(folder).map(({ name }) => name)));
+    return getOrAdd(this.#names, folder, () => new Set(this.readFolder(folder).map(({ name }) => name)));
   }
 
   /**

@@ -15,9 +15,6 @@ export const TOOL_FOLDERS =
   /\/(\.git|node_modules|\.?venv|\.gradle|\.?zig-cache|\.stack-work|__pycache__)(\/|$)/;
 export const KERNEL_FOLDERS = /^\/(proc|sys|dev)(\/|$)/;
 
-/** Vendored libraries are not searched, because they are large and never refer to the project's files. */
-export const VENDORED = /(^|\/)(vendor|third[_-]party|deps)\//;
-
 /**
  * Shell scripts, Makefiles and Justfiles mention every program in a repository. We therefore search them only
  * if the program has a build step.

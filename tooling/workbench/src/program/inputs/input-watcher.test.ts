@@ -98,7 +98,8 @@ it("of a compiled program, it watches only the executable, also while a build re
 
 it("notices an edit in a project with too many sources to know all inputs", async () => {
   const sources = Array.from({ length: 1_001 }, (_, index) => [`many/${index}.py`, ""]);
-  const directory = createProject({ ...FILES, ...Object.fromEntries(sources) });
+  const script = "#!/usr/bin/env python3\nimport helper";
+  const directory = createProject({ ...FILES, ...Object.fromEntries(sources), "node.py": script });
   const notices = await watch(SUBJECTS["a script"], directory);
   expect(notices(() => edit(join(directory, "helper.py")))).toBe(true);
 });

@@ -76,14 +76,16 @@ export class InputWatcher {
     const data = new Set<string>();
     const versions: string[] = [];
     for (const scope of this.#scopes) {
-      const own = selectOwnInputs(listInputs(scope, disk), scope, disk);
+      const inputs = listInputs(scope, disk);
+      const own = selectOwnInputs(inputs, scope, disk);
       // Compare content rather than times, because a build may regenerate a source in every round.
       const comparesContent = runsCommand(scope.subject, scope.directory);
       // Also watch other nodes' sources in the same folders, because a dynamic import may load them.
       for (const file of [...own.code, ...own.neighbours]) {
         sentinels.add(file);
         versions.push(comparesContent ? `${file} ${disk.hashFile(file)}` : stampFile(file));
-        if (isWithin(file, scope.store)) sentinels.add(dirname(file));
+        // Notice new files here too, because the folders added below exclude the store and a large project.
+        if (isWithin(file, scope.store) || !inputs.isComplete) sentinels.add(dirname(file));
       }
       const folders = own.folders.flatMap((folder) => disk.listFiles(folder).folders);
       for (const folder of folders.filter((path) => !isWithin(path, scope.store))) sentinels.add(folder);

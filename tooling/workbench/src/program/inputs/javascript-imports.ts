@@ -25,11 +25,18 @@ const IMPORT_META = -2;
 /**
  * Returns the absolute paths of a file's imports, excluding installed packages. Returns null if the list may
  * be incomplete, as with a computed import or a `tsconfig.json` alias.
+ *
+ * @param skipsOurLibraries - whether to assume that the user does not edit the project's copy of our libraries
  */
-export function resolveImports(file: string, disk: DiskCache): readonly string[] | null {
+export function resolveImports(
+  file: string,
+  disk: DiskCache,
+  skipsOurLibraries: boolean,
+): readonly string[] | null {
   const folder = dirname(disk.resolveLinks(file));
   const imported: string[] = [];
   for (const specifier of listSpecifiers(disk.readText(file))) {
+    if (skipsOurLibraries && OUR_LIBRARIES.test(specifier ?? "")) continue;
     const files = specifier === undefined ? null : resolveSpecifier(specifier, folder, disk);
     if (files === null) return null;
     imported.push(...files);

@@ -8,14 +8,17 @@
  *
  * We look for mentioned paths only in code that the program may load. Tests and scripts mention other
  * packages, whose tests mention still more, so searching all code would pull in the whole repository.
+ *
+ * From a large project, we take only that code and the paths that it mentions.
  */
 import { homedir } from "node:os";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { listAncestors } from "../../files.ts";
 import { expandIfSet } from "../expand-references.ts";
+import { isLargeProject, MAX_FILES, MAX_SOURCES, VENDORED } from "../files/large-project.ts";
 import { isWithin } from "../files/project-files.ts";
-import { isSource } from "../files/source-tree.ts";
+import { isManifest, isSource } from "../files/source-tree.ts";
 import { statIfPresent } from "../files/stat.ts";
 import { CONFIG_FILE } from "../find/config/config.ts";
 import type { DiskCache } from "./disk-cache.ts";
@@ -29,17 +32,12 @@ import {
   SETTINGS,
   TASK_FILES,
   TOOL_FOLDERS,
-  VENDORED,
 } from "./file-kinds.ts";
 import { LoadableCode } from "./loadable-code.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
 import { getImportSigns, type ImportSigns, listOtherEntries, mayImport } from "./other-entries.ts";
 import { findCompilerReferences, findReferences } from "./references.ts";
 import { type InputScope, isInProject } from "./scope.ts";
-
-/** Bounds the work, because the working directory may be any folder. */
-const MAX_FILES = 10_000;
-const MAX_SOURCES = 1_000;
 
 /** All paths are absolute. */
 export interface Inputs {
@@ -58,7 +56,7 @@ export interface Inputs {
    * The entry files of the project's other nodes. `files` excludes them, unless this program may import them.
    */
   readonly otherEntries: readonly string[];
-  /** False if there were too many files to list. `files` then contains the ones nearest to the program. */
+  /** False if there were too many files to list. `files` then favours the code that the program may load. */
   readonly isComplete: boolean;
 }
 
@@ -67,10 +65,12 @@ export function listInputs(scope: InputScope, disk: DiskCache): Inputs {
 }
 
 function isTooLarge(root: string, disk: DiskCache): boolean {
-  if (root === homedir()) return true;
-  const { files, isComplete } = disk.listFiles(root);
-  const sources = files.filter((path) => isSource(path) && !VENDORED.test(path));
-  return !isComplete || sources.length > MAX_SOURCES;
+  return root === homedir() || isLargeProject(root) || !disk.listFiles(root).isComplete;
+}
+
+/** Git may ignore a source because it is private or generated. Build output is no input. */
+function isIgnoredSource(name: string): boolean {
+  return isSource(name) && !OUTPUT_FOLDERS.test(name);
 }
 
 class InputSearch {
@@ -90,14 +90,18 @@ class InputSearch {
   readonly #namedPaths = new Set<string>();
   readonly #compilerFiles = new Set<string>();
   readonly #folders = new Set<string>();
+  /** The folders that were too large to add whole. */
+  readonly #largeFolders = new Set<string>();
+  readonly #isRootTooLarge: boolean;
   #isComplete: boolean;
 
   constructor(scope: InputScope, disk: DiskCache) {
     this.#scope = scope;
     this.#disk = disk;
-    this.#loadable = new LoadableCode(scope, disk);
     this.#hasBuild = scope.subject.build !== undefined;
-    this.#isComplete = !isTooLarge(scope.root, disk);
+    this.#isRootTooLarge = isTooLarge(scope.root, disk);
+    this.#isComplete = !this.#isRootTooLarge;
+    this.#loadable = new LoadableCode(scope, disk, this.#isRootTooLarge);
     const entries = this.#isComplete ? listOtherEntries(scope, disk) : [];
     for (const entry of entries) this.#otherEntries.set(entry, getImportSigns(entry));
   }
@@ -134,6 +138,7 @@ class InputSearch {
       if (text === path || isInProject(text, this.#scope)) ownMentions.push(found);
       this.#followImports(text);
     }
+    this.#addLoadableCode();
     const files = [...this.#files].sort();
     return {
       files,
@@ -156,6 +161,10 @@ class InputSearch {
 
   #addFolder(folder: string): void {
     if (this.#folders.has(folder)) return;
+    if (this.#isRootTooLarge && isLargeProject(folder)) {
+      this.#largeFolders.add(folder);
+      return;
+    }
     if (this.#files.size >= MAX_FILES) {
       this.#isComplete = false;
       return;
@@ -163,7 +172,7 @@ class InputSearch {
     this.#folders.add(folder);
     const { files, ignored, isComplete } = this.#disk.listFiles(folder);
     this.#isComplete &&= isComplete && this.#files.size + files.length <= MAX_FILES;
-    const ignoredSources = ignored.filter((name) => isSource(name) && !OUTPUT_FOLDERS.test(name));
+    const ignoredSources = ignored.filter(isIgnoredSource);
     for (const name of [...files.slice(0, MAX_FILES), ...ignoredSources.slice(0, MAX_FILES)]) {
       const path = join(folder, name);
       const isStored = isWithin(path, this.#scope.store) && !isSource(path);
@@ -173,6 +182,19 @@ class InputSearch {
       const followsCode = this.#isComplete && isInProject(path, this.#scope);
       this.#addUnnamed(path, followsCode ? isRelevant : PACKAGE_MANIFESTS.test(name));
     }
+  }
+
+  /** Adds the code in the large folders that the program may load without naming its path. */
+  #addLoadableCode(): void {
+    const hasUnreadCode = this.#texts.size > MAX_SOURCES;
+    if (!hasUnreadCode && this.#loadable.isKnownByPath) return;
+    const code = [...this.#largeFolders].flatMap((folder) => {
+      const { files, ignored } = this.#disk.listFiles(folder);
+      const names = [...files, ...ignored.filter(isIgnoredSource)];
+      return names.filter((name) => isSource(name) || isManifest(name)).map((name) => `${folder}/${name}`);
+    });
+    const loaded = hasUnreadCode ? code : this.#loadable.select(code);
+    for (const path of loaded.slice(0, MAX_FILES)) this.#addFile(path, false);
   }
 
   #addUnnamed(path: string, isCode: boolean): void {

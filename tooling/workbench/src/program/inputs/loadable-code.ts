@@ -55,14 +55,33 @@ function listStartLanguages({ subject, directory, path }: InputScope): readonly 
 export class LoadableCode {
   readonly #scope: InputScope;
   readonly #disk: DiskCache;
+  readonly #isLarge: boolean;
   readonly #loadableGroups: Set<Group>;
   /** Files that are not loadable yet, because no code we have scanned loads them. */
   readonly #dormantFiles = new Map<Group, string[]>();
 
-  constructor(scope: InputScope, disk: DiskCache) {
+  constructor(scope: InputScope, disk: DiskCache, isLarge: boolean) {
+    this.#isLarge = isLarge;
     this.#scope = scope;
     this.#disk = disk;
     this.#loadableGroups = new Set(listStartLanguages(scope));
+  }
+
+  /** Whether the code read so far loads only files that it imports by path. */
+  get isKnownByPath(): boolean {
+    return this.#loadableGroups.size === 0;
+  }
+
+  /** Returns those of the files that the code read so far may load, directly or through the others. */
+  select(files: readonly string[]): readonly string[] {
+    const selected = new Set(files.filter((file) => this.offer(file)));
+    // The iterator also visits the files that the loop adds.
+    for (const file of selected) {
+      // There is no need to read a file if every file in its language is loadable anyway.
+      if (this.#loadableGroups.has(getLanguage(file))) continue;
+      for (const path of this.follow(file).offered) selected.add(path);
+    }
+    return [...selected];
   }
 
   /**
@@ -97,7 +116,9 @@ export class LoadableCode {
     // Imports are not enough here, because a TypeScript runner also reads the files that `tsconfig.json`
     // names.
     if (this.#scope.subject.kind === "bin" && /\.[cm]?tsx?$/.test(file)) return null;
-    return resolveImports(file, this.#disk);
+    // `glomers new` adds our libraries as `file:` dependencies, which make every JavaScript file loadable. That is
+    // too costly in a large project.
+    return resolveImports(file, this.#disk, this.#isLarge);
   }
 
   #listGroupsLoadedBy(file: string): readonly Group[] {

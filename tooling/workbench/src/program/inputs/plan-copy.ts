@@ -7,11 +7,12 @@ import { dirname, isAbsolute, join, normalize, relative, sep } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import { listAncestors } from "../../files.ts";
 import type { FileCopy } from "../executable.ts";
+import { VENDORED } from "../files/large-project.ts";
 import { listProjectFiles } from "../files/project-files.ts";
 import { isSource } from "../files/source-tree.ts";
 import { statIfPresent } from "../files/stat.ts";
 import { DiskCache } from "./disk-cache.ts";
-import { KERNEL_FOLDERS, TOOL_FOLDERS, VENDORED } from "./file-kinds.ts";
+import { KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
 import { listInputs } from "./list-inputs.ts";
 import type { Mentions } from "./mentions.ts";
 import { type InputScope, isInProject } from "./scope.ts";
@@ -75,6 +76,7 @@ export function planCopy(
     const folders: string[] = [];
     const names = listProjectFiles(scope.directory, {
       withIgnored: true,
+      readFolder: disk.readFolder,
       onFolder: (path) => folders.push(path),
     });
     const files = names.map((name) => join(scope.directory, name));

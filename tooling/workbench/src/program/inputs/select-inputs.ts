@@ -73,7 +73,12 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
   function listData(): readonly string[] {
     const workspaceFiles = isGo ? inputs.files.filter((file) => file.endsWith("/go.work")) : [];
     const others = isCommand ? commandFiles : folders.flatMap((folder) => [...disk.listUnignored(folder)]);
-    return [...workspaceFiles, ...inputs.compilerFiles, ...others].filter(isData).slice(0, MAX_DATA_FILES);
+    // A large project is missing from `folders`, so take the files that its code names.
+    const namedData =
+      isCommand || inputs.isComplete ? [] : inputs.namedFiles.filter((file) => isWithin(file, codeRoot));
+    return [...workspaceFiles, ...inputs.compilerFiles, ...namedData, ...others]
+      .filter(isData)
+      .slice(0, MAX_DATA_FILES);
   }
   return { code: [...code], neighbours, listData, folders };
 }
