@@ -67,13 +67,14 @@ function readFontFaces(): string {
 }
 
 /**
- * A separate bundle for the TypeScript compiler, which is loaded on demand with `require`. Fully minified,
- * because identifiers are half its size.
+ * Separate bundles for the TypeScript compiler and the parsers, which are loaded on demand with `require`. Fully
+ * minified, because identifiers are half their size.
  */
 const compiler: Options = {
   ...bin({
     "typescript-compiler":
       "node_modules/@gossip-glomers/guests/dist/javascript/compile/typescript-compiler.cjs",
+    parsers: "node_modules/@gossip-glomers/guests/dist/javascript/compile/parsers.cjs",
   }),
   format: "cjs",
   minify: true,
@@ -83,7 +84,7 @@ const compiler: Options = {
 const configureMain = (): Options => ({
   ...commandLine,
   // Keep the output of the concurrent compiler build.
-  clean: ["!typescript-compiler.cjs"],
+  clean: ["!typescript-compiler.cjs", "!parsers.cjs"],
   define: { BUILT_FONT_FACES: JSON.stringify(readFontFaces()) },
 });
 

@@ -25,8 +25,13 @@ export {
 export { BUDGETS } from "./host/budgets.ts";
 export type { IoReach } from "./host/io-reach.ts";
 export { findAliasedImport } from "./javascript/build/find-alias.ts";
-export { identifyOtherRuntime } from "./javascript/build/other-runtime.ts";
+export {
+  chooseOtherRuntime,
+  identifyOtherRuntime,
+  readRuntimeSigns,
+} from "./javascript/build/other-runtime.ts";
 export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
+export { readTopLevel } from "./javascript/compile/top-level.ts";
 export {
   type CompilerOutput,
   findCompilerOutput,

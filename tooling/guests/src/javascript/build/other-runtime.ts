@@ -52,12 +52,35 @@ export function identifyOtherRuntime(
   texts: readonly string[],
   folders: readonly string[],
 ): OtherRuntime | null {
-  const code = texts.map(removeProse);
-  const has = (pattern: RegExp): boolean => code.some((text) => pattern.test(text));
+  return chooseOtherRuntime(texts.flatMap(readRuntimeSigns), folders);
+}
+
+/** Returns the sources of the patterns above that one file matches. */
+export function readRuntimeSigns(text: string): readonly string[] {
+  const code = removeProse(text);
+  const inCode = RUNTIMES.flatMap(({ api, specifier, featureTest, stdio }) => [
+    api,
+    specifier,
+    featureTest,
+    stdio,
+  ]);
+  const matches = [
+    ...RUNTIMES.map(({ shebang }) => shebang).filter((shebang) => shebang.test(text)),
+    ...[...inCode, READS_AS_NODE].filter((pattern) => pattern.test(code)),
+  ];
+  return matches.map(({ source }) => source);
+}
+
+/** Like `identifyOtherRuntime`, for a caller whose programs share files, and who reads each file's signs once. */
+export function chooseOtherRuntime(
+  found: readonly string[],
+  folders: readonly string[],
+): OtherRuntime | null {
+  const has = ({ source }: RegExp): boolean => found.includes(source);
   for (const { name, shebang, api, specifier, featureTest } of RUNTIMES) {
     const hasFallbackForNode = has(featureTest) && has(READS_AS_NODE);
     const usesApi = (has(api) && !hasFallbackForNode) || has(specifier);
-    if (usesApi || texts.some((text) => shebang.test(text))) return { name, isRequired: true, usesApi };
+    if (usesApi || has(shebang)) return { name, isRequired: true, usesApi };
   }
   const preferred = RUNTIMES.find(
     (signs) => has(signs.stdio) || folders.some((folder) => hasProjectFile(folder, signs)),

@@ -6,7 +6,7 @@ import { planProcessLaunch } from "../../cargo/plan-build.ts";
 import { isWithin } from "../../files/project-files.ts";
 import { readSource, type SourceTree } from "../../files/source-tree.ts";
 import { type Candidate, createLaunch, listProjectFolders } from "./candidate.ts";
-import { canReply, mentionsProtocol, readCodeSigns } from "./code-signs.ts";
+import { canReply, readCodeSigns, readFileSigns, type SourceText } from "./code-signs.ts";
 
 const MODULE_DECLARATION = /\bmod\s+\w+\s*;|\binclude!/;
 
@@ -18,26 +18,32 @@ const OUTWARD_PATH = /(?<![\w:])(::)?(?!std::)[a-z_]\w*::|\buse\s+(?!std\b)|\bex
 
 export function findCargoPrograms(tree: SourceTree): readonly Candidate[] {
   const manifests = tree.manifests.filter((path) => basename(path) === MANIFEST);
-  return manifests.flatMap((manifest) => findCratePrograms(tree, manifest));
+  if (manifests.length === 0) return [];
+  const rustFiles = tree.sources
+    .filter((path) => path.endsWith(".rs"))
+    .map((path) => ({ path, text: readSource(tree, path) }));
+  return manifests.flatMap((manifest) => findCratePrograms(tree, manifest, rustFiles));
 }
 
-function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Candidate[] {
+function findCratePrograms(
+  tree: SourceTree,
+  manifestPath: string,
+  rustFiles: readonly SourceText[],
+): readonly Candidate[] {
   const folder = dirname(manifestPath);
   const { root } = tree;
-  const rustFiles = tree.sources.filter((path) => path.endsWith(".rs"));
   const binaries = listBinaries(
     join(root, folder),
-    rustFiles.map((path) => join(root, path)),
+    rustFiles.filter(({ path }) => isWithin(path, folder)).map(({ path }) => join(root, path)),
   );
   if (binaries.length === 0) return [];
   const parents = listProjectFolders(tree, manifestPath, MANIFEST);
   const workspace = parents.find((parent) => isWorkspace(join(root, parent))) ?? folder;
   const entries = new Set(binaries.map(({ entry }) => relative(root, entry)));
-  const workspaceFiles = rustFiles
-    .filter((path) => isWithin(path, workspace))
-    .map((path) => ({ path, text: readSource(tree, path) }));
+  const workspaceFiles = rustFiles.filter(({ path }) => isWithin(path, workspace));
   const modules = workspaceFiles.filter(({ path }) => isWithin(path, folder) && !entries.has(path));
-  const workspaceHasProtocol = workspaceFiles.some(({ text }) => mentionsProtocol(text));
+  const workspaceSigns = workspaceFiles.map(readFileSigns);
+  const workspaceHasProtocol = workspaceSigns.some(({ isNode }) => isNode);
   return binaries.map((binary) => {
     const entry = relative(root, binary.entry);
     const text = readSource(tree, entry);
@@ -56,7 +62,7 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
       // Search the whole workspace for signs of the protocol. This crate may lack the text `init_ok`, because
       // Serde derives it from `InitOk`. The message envelope may also be defined in another crate.
       isNode: signs.isNode || workspaceHasProtocol,
-      canReply: signs.canReply || (usesOtherCode && canReply(workspaceFiles)),
+      canReply: signs.canReply || (usesOtherCode && canReply(workspaceSigns)),
       entry,
       launch: planProcessLaunch(binary, root),
       fallback: null,

@@ -15,7 +15,15 @@ import { type Candidate, forChallenge, withEnv } from "./candidate.ts";
 import { hasWorkloadSigns } from "./code-signs.ts";
 import type { CommandTarget } from "./command-targets.ts";
 import type { FolderContents } from "./find-programs.ts";
-import { type Fit, type Goal, getPartLetter, namesWorkload, rateClaim, readClaim } from "./name-fit.ts";
+import {
+  type Claim,
+  type Fit,
+  type Goal,
+  getPartLetter,
+  namesWorkload,
+  rateClaim,
+  readClaim,
+} from "./name-fit.ts";
 import { isForGoal, narrowLetters, type OwnerCommand } from "./owner-commands.ts";
 
 export type Evidence =
@@ -314,13 +322,21 @@ export function isTemplateProgram({ entry }: Candidate): boolean {
   return languageNames.some((name) => LANGUAGES[name].source === entry);
 }
 
-function readCandidateClaim({ entry, workloads, binaryNames }: Candidate) {
+/** Cached, because every part ranks every candidate. */
+const claimsByCandidate = new WeakMap<Candidate, Claim | null>();
+
+function readCandidateClaim(candidate: Candidate): Claim | null {
+  const known = claimsByCandidate.get(candidate);
+  if (known !== undefined) return known;
+  const { entry, workloads, binaryNames } = candidate;
   const assumedWorkload = workloads.length === 1 ? workloads[0] : undefined;
   // Use binary names as evidence only for Cargo, where each program has its own name. Go just names a root
   // package's binary after the checkout folder.
   const declaredNames = entry.endsWith(".rs") && !entry.endsWith("src/main.rs") ? binaryNames : [];
   const claims = [entry, ...declaredNames].map((name) => readClaim(name, assumedWorkload));
-  return claims.find((claim) => claim !== null) ?? null;
+  const claim = claims.find((found) => found !== null) ?? null;
+  claimsByCandidate.set(candidate, claim);
+  return claim;
 }
 
 function rateCandidate(candidate: Candidate, goal: Goal): Fit {

@@ -1,6 +1,6 @@
 /** Decides how a script starts: in virtual time, or with the interpreter that its project uses. */
 import { extname, join } from "node:path";
-import { identifyOtherRuntime, isPythonProgram } from "@gossip-glomers/guests/node";
+import { chooseOtherRuntime, isPythonProgram } from "@gossip-glomers/guests/node";
 import { hasExecuteBit, type SourceTree } from "../../files/source-tree.ts";
 import { COMMANDS } from "../../runtimes/deno-and-bun.ts";
 import { formatPythonProcess } from "../../runtimes/python.ts";
@@ -26,13 +26,13 @@ export const SERVER_EXPORT = /^export (function server\b|const server\b.*(=>|Ser
 
 type Launches = Pick<Candidate, "launch" | "fallback" | "challengeLaunch">;
 
-/** @param imported - the files that the script imports, directly or not */
+/** @param runtimeSigns - the results of `readRuntimeSigns` for the script and all that it imports */
 export function planScriptLaunch(
   tree: SourceTree,
   script: SourceText,
-  imported: readonly SourceText[],
+  runtimeSigns: readonly string[],
 ): Launches {
-  if (JAVASCRIPT.test(script.path)) return planJavaScriptLaunch(tree, script, imported);
+  if (JAVASCRIPT.test(script.path)) return planJavaScriptLaunch(tree, script, runtimeSigns);
   const { path } = script;
   if (isPythonProgram(join(tree.root, path))) {
     const launch = createLaunch("bin", formatPythonProcess(path, tree.root));
@@ -46,13 +46,13 @@ export function planScriptLaunch(
 function planJavaScriptLaunch(
   tree: SourceTree,
   script: SourceText,
-  imported: readonly SourceText[],
+  runtimeSigns: readonly string[],
 ): Launches {
   const { path, text } = script;
   const inVirtualTime = createLaunch("module", path);
   if (SERVER_EXPORT.test(text)) return { launch: inVirtualTime, fallback: null };
-  const runtime = identifyOtherRuntime(
-    [script, ...imported].map((file) => file.text),
+  const runtime = chooseOtherRuntime(
+    runtimeSigns,
     listParentFolders(path).map((folder) => join(tree.root, folder)),
   );
   const command = joinWords([...(runtime === null ? ["node"] : COMMANDS[runtime.name]), toOperand(path)]);

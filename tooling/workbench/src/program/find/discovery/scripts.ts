@@ -6,13 +6,15 @@
  * so it counts as a program if it has a top-level statement. JavaScript files with only declarations are not
  * programs.
  */
-import { basename, dirname, extname, join } from "node:path";
-import { initSync, parse } from "es-module-lexer";
+import { basename, extname, join } from "node:path";
+import { readRuntimeSigns, readTopLevel } from "@gossip-glomers/guests/node";
+import { getOrAdd } from "@gossip-glomers/history";
+import { MAX_SOURCES } from "../../files/large-project.ts";
 import { hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
 import { expandAliases } from "./aliases.ts";
 import { type Candidate, createLaunch, joinWords, toOperand } from "./candidate.ts";
-import { NO_SIGNS, readCodeSigns, type SourceText } from "./code-signs.ts";
-import { hasStatement, importsOnlyTypes, onlyDeclares } from "./declarations.ts";
+import { combineSigns, mentionsProtocol, NO_SIGNS, readFileSigns, type SourceText } from "./code-signs.ts";
+import { collectFacts, type Imports, removeExtension, resolveImports } from "./import-graph.ts";
 import { INTERPRETERS, JAVASCRIPT, planScriptLaunch, SERVER_EXPORT } from "./script-launch.ts";
 import { identifyTemplate } from "./template.ts";
 
@@ -41,12 +43,25 @@ const RUN_SERVER_IMPORT = /\brunServer\b[\w\s,]*\}\s*from\s*["']@gossip-glomers\
  */
 const TEMPLATE_START = /^(await )?(maelstrom\.)?serve\b/m;
 
-type Imports = ReadonlyMap<SourceText, readonly SourceText[]>;
+/** Matches an export up to its first call or semicolon. */
+const EXPORT = /\bexports?\b[^;(]*/g;
 
-interface Import {
-  readonly name: string;
-  /** The import statement's source text. Set only for ES imports. */
-  readonly statement?: string;
+const READS_INPUT = /stdin|readline|readSync|readFile|of console/i;
+
+/**
+ * Matches an import of any package except known schema libraries. We assume that such a package may read
+ * stdin.
+ */
+const UNKNOWN_PACKAGE = /\b(from|require)[\s(]*["'](?!\.|(npm:)?(zod|valibot|effect|arktype|@sinclair)\b)/;
+
+/** What loading one JavaScript file does. */
+interface Effects {
+  readonly hasDeclaration: boolean;
+  readonly runsStatement: boolean;
+  readonly runsInitializer: boolean;
+  /** Such a module is a program, although it calls nothing. */
+  readonly exportsServer: boolean;
+  readonly mayReadInput: boolean;
 }
 
 export function findScripts(tree: SourceTree): readonly Candidate[] {
@@ -54,41 +69,79 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
   const { imports, loads } = resolveImports(scripts);
   const libraries = new Set([...loads.values()].flat());
   const importedFiles = new Set([...imports.values()].flat());
-  function isEntry(script: SourceText): boolean {
-    if (SERVER_EXPORT.test(script.text)) return true;
-    if (TEMPLATE_START.test(script.text) && identifyTemplate(tree.root, script.path) !== null) return true;
+  const listProtocolMentions = collectFacts(scripts, imports, ({ text }) => mentionsProtocol(text));
+  const isNode = (script: SourceText): boolean => listProtocolMentions(script).includes(true);
+  const isTemplate = ({ path }: SourceText): boolean => identifyTemplate(tree.root, path) !== null;
+  // A file with a shebang or from a template is always a program, even when half edited.
+  const isMarkedAsProgram = (script: SourceText): boolean =>
+    script.text.startsWith("#!") || isTemplate(script);
+  const effectsByFile = new Map<SourceText, Effects>();
+  const getEffects = (file: SourceText): Effects => getOrAdd(effectsByFile, file, () => readEffects(file));
+
+  function classify(script: SourceText): "program" | "library" | "unimported" {
+    if (SERVER_EXPORT.test(script.text)) return "program";
+    if (TEMPLATE_START.test(script.text) && isTemplate(script)) return "program";
     // Skip a launcher that only starts a server, because testing the server directly is faster.
     const startsServer =
       passesServerToLibrary(script) && imports.get(script)?.some(({ text }) => SERVER_EXPORT.test(text));
-    if (startsServer || basename(script.path) === "__init__.py") return false;
-    if (libraries.has(script)) return MAIN_GUARD.test(script.text);
-    if (importedFiles.has(script) && !hasStatement(script.text)) return MAIN_GUARD.test(script.text);
-    return !isDeclarations(script);
+    if (startsServer || basename(script.path) === "__init__.py") return "library";
+    if (libraries.has(script) || (importedFiles.has(script) && !getEffects(script).runsStatement))
+      return MAIN_GUARD.test(script.text) ? "program" : "library";
+    return !JAVASCRIPT.test(script.path) || isMarkedAsProgram(script) ? "program" : "unimported";
   }
-  function isDeclarations(script: SourceText): boolean {
-    // A file with a shebang or from a template is always a program, even when half edited.
-    if (!JAVASCRIPT.test(script.path) || script.text.startsWith("#!")) return false;
-    const texts = listReachable(script, loads).map(({ text }) => text);
-    return onlyDeclares(texts) && identifyTemplate(tree.root, script.path) === null;
-  }
-  return scripts.filter(isEntry).map((script) => {
-    // Include type-only imports, because message types also show what a program handles.
-    const imported = listReachable(script, imports).slice(1);
-    return {
-      ...readCodeSigns(script, imported),
-      ...planScriptLaunch(tree, script, imported),
-      entry: script.path,
-      binaryNames: [removeExtension(basename(script.path))],
-    };
-  });
+
+  // A large project has thousands of tools, which we would never run unasked. Keep a script with a shebang,
+  // because it may start a node.
+  const isLarge = tree.sources.length > MAX_SOURCES;
+  const wanted = scripts.filter((script) => !isLarge || isNode(script) || isMarkedAsProgram(script));
+  const kinds = new Map(wanted.map((script) => [script, classify(script)]));
+  const idle = wanted.filter((script) => kinds.get(script) === "unimported" && isIdle(getEffects(script)));
+  // Parsing is slow, so look into the imports only of a node that runs nothing itself.
+  const listEffects = collectFacts(idle.filter(isNode), loads, getEffects);
+  for (const script of idle) if (onlyDeclare(listEffects(script))) kinds.set(script, "library");
+  const programs = wanted.filter((script) => kinds.get(script) !== "library");
+  return createCandidates(tree, programs, imports);
 }
 
-/** Returns the script, followed by everything that it imports transitively. */
-function listReachable(script: SourceText, imports: Imports): readonly SourceText[] {
-  // Iterating over a `Set` also visits the entries added during the loop.
-  const reachable = new Set([script]);
-  for (const importer of reachable) for (const target of imports.get(importer) ?? []) reachable.add(target);
-  return [...reachable];
+/** @param imports - with type-only imports, because message types also show what a program handles */
+function createCandidates(
+  tree: SourceTree,
+  programs: readonly SourceText[],
+  imports: Imports,
+): readonly Candidate[] {
+  const listSigns = collectFacts(programs, imports, readFileSigns);
+  const javascript = programs.filter(({ path }) => JAVASCRIPT.test(path));
+  const listRuntimeSigns = collectFacts(javascript, imports, ({ text }) => readRuntimeSigns(text));
+  return programs.map((script) => ({
+    ...combineSigns(readFileSigns(script), listSigns(script)),
+    ...planScriptLaunch(tree, script, listRuntimeSigns(script).flat()),
+    entry: script.path,
+    binaryNames: [removeExtension(basename(script.path))],
+  }));
+}
+
+/** Assumes that a file with a syntax error runs something, so that its build can report the error. */
+function readEffects({ path, text }: SourceText): Effects {
+  const unknown = { hasDeclaration: false, runsStatement: true, runsInitializer: true, code: text };
+  const { code, ...effects } = readTopLevel(text, path) ?? unknown;
+  const mayReadInput = READS_INPUT.test(code) || UNKNOWN_PACKAGE.test(code);
+  const exportsServer = (code.match(EXPORT) ?? []).some((found) => /\b(server|createServer)\b/.test(found));
+  return { ...effects, exportsServer, mayReadInput };
+}
+
+/** Whether a file has only declarations, apart from what its imports do. */
+function isIdle(effects: Effects): boolean {
+  return effects.hasDeclaration && onlyDeclare([effects]);
+}
+
+/** Whether loading all these files starts nothing. */
+function onlyDeclare(files: readonly Effects[]): boolean {
+  if (files.some(({ runsStatement, exportsServer }) => runsStatement || exportsServer)) return false;
+  // Treat variable initializers as harmless, because they often just build a schema. But if the code may read
+  // stdin, an initializer could start a node.
+  return (
+    !files.some(({ runsInitializer }) => runsInitializer) || !files.some(({ mayReadInput }) => mayReadInput)
+  );
 }
 
 function passesServerToLibrary({ text }: SourceText): boolean {
@@ -125,106 +178,4 @@ function listScripts(tree: SourceTree): readonly SourceText[] {
     if ((hasInterpreter || text.startsWith("#!")) && !TESTS_A_NODE.test(text)) scripts.push({ path, text });
   }
   return expandAliases(scripts, tree.root);
-}
-
-/**
- * Maps each script to the scripts that it imports. `loads` is the same map without type-only imports. Looks
- * for each import in the importer's folder, then in the parent folders.
- */
-function resolveImports(scripts: readonly SourceText[]): { imports: Imports; loads: Imports } {
-  const toKey = (script: SourceText, name: string): string => `${detectLanguage(script)} ${name}`;
-  const byName = new Map<string, SourceText>();
-  for (const script of scripts.filter((candidate) => !isProgramWithTypes(candidate))) {
-    const name = removeExtension(script.path);
-    byName.set(toKey(script, name), script);
-    if (/^(index|__init__)$/.test(basename(name))) byName.set(toKey(script, dirname(name)), script);
-  }
-  function lookUp(importer: SourceText, name: string): readonly SourceText[] {
-    // For a script without an extension, also search `lib`. It is usually a launcher in `bin` that adds `lib`
-    // to its load path.
-    const loadPath = extname(importer.path) === "" ? [".", "lib"] : ["."];
-    for (let folder = dirname(importer.path); ; folder = dirname(folder)) {
-      const targets = loadPath.map((base) => byName.get(toKey(importer, join(folder, base, name))));
-      const target = targets.find((script) => script !== undefined && script !== importer);
-      if (target !== undefined) return [target];
-      if (folder === ".") return [];
-    }
-  }
-  const imports = new Map<SourceText, readonly SourceText[]>();
-  const loads = new Map<SourceText, readonly SourceText[]>();
-  for (const script of scripts) {
-    const imported: SourceText[] = [];
-    const loaded: SourceText[] = [];
-    for (const { name, statement = "" } of listImports(script)) {
-      const targets = lookUp(script, name);
-      imported.push(...targets);
-      loaded.push(...targets.filter(({ text }) => !importsOnlyTypes(statement, text)));
-    }
-    imports.set(script, imported);
-    loads.set(script, loaded);
-  }
-  return { imports, loads };
-}
-
-/** Returns the language's usual extension, using the shebang if the file has none. */
-function detectLanguage({ path, text }: SourceText): string {
-  if (JAVASCRIPT.test(path)) return ".js";
-  if (extname(path) !== "") return extname(path);
-  if (/^#!.*\bruby/.test(text)) return ".rb";
-  return /^#!.*\b(python|uv\b)/.test(text) ? ".py" : ".js";
-}
-
-/**
- * Whether a file makes a top-level call and exports only types. It counts as a program even if other files
- * import it, because TypeScript erases those imports.
- */
-function isProgramWithTypes({ text }: SourceText): boolean {
-  const exports = text.match(/^export \S+/gm) ?? [];
-  const hasOnlyTypes = exports.length > 0 && exports.every((line) => /^export (type|interface)$/.test(line));
-  return hasOnlyTypes && /^(await )?[\w.]+\(/m.test(text);
-}
-
-function listImports({ path, text }: SourceText): readonly Import[] {
-  const language = detectLanguage({ path, text });
-  if (language === ".py") return listPythonImports(text).map((name) => ({ name }));
-  if (language === ".rb")
-    return listMatches(text, RUBY_REQUIRE).map((name) => ({ name: removeExtension(name) }));
-  const required = listMatches(text, COMMONJS_REQUIRE).map((name) => ({ name }));
-  const relative = [...listEsImports(text), ...required].filter(({ name }) => name.startsWith("."));
-  return relative.map((found) => ({ ...found, name: removeExtension(found.name) }));
-}
-
-const RUBY_REQUIRE = /\b(?:require|require_relative|load)[\s(]+["']([^"'\n]+)["']/g;
-const COMMONJS_REQUIRE = /\brequire\(\s*["']([^"'\n]+)["']/g;
-
-function listMatches(text: string, pattern: RegExp): readonly string[] {
-  return Array.from(text.matchAll(pattern), ([, name = ""]) => name);
-}
-
-/** Returns no imports for a file with a syntax error. If the file runs, its build reports the error. */
-function listEsImports(text: string): readonly Import[] {
-  initSync();
-  try {
-    const [imports] = parse(text);
-    return imports.map(({ n: name = "", ss: start, se: end }) => ({
-      name,
-      statement: text.slice(start, end),
-    }));
-  } catch {
-    return [];
-  }
-}
-
-/** In `from a import b`, either of `a` and `a.b` may be a file. */
-function listPythonImports(text: string): readonly string[] {
-  const names: string[] = [];
-  for (const [, parent = "", list = ""] of text.matchAll(/^[ \t]*(?:from +([\w.]+) +)?import +(.*)/gm)) {
-    const members = list.split(",").map((member) => /[\w.]+/.exec(member)?.[0] ?? "");
-    names.push(parent, ...members.map((member) => `${parent}.${member}`));
-  }
-  return names.map((name) => name.replace(/^\.+/, "").replaceAll(".", "/")).filter((name) => name !== "");
-}
-
-function removeExtension(path: string): string {
-  return path.replace(/\.([cm]?[jt]s|py|rb)$/, "");
 }
