@@ -34,8 +34,8 @@ export function explainStop(cause: StopCause, node = "a node"): readonly [proble
       ];
     case "memory":
       return [
-        `The nodes used more than ${cause.megabytes} MB of memory together; ${node} ran last`,
-        "If they only need more, set GLOMERS_MEMORY_MB.",
+        `The nodes and the record of the run used more than ${cause.megabytes} MB of memory; ${node} ran last`,
+        "Lower --rate or --time-limit. If the nodes only need more, set GLOMERS_MEMORY_MB.",
       ];
     case "interrupted":
       return [`The run was interrupted while ${node} was running without waiting`, loopAdvice];

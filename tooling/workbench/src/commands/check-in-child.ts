@@ -5,6 +5,7 @@
  * The child is the hidden command `glomers check-large`. It sends its output to the parent as notes, and
  * returns the exit code as its result.
  */
+
 import { fork } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { Readable, Writable } from "node:stream";
@@ -12,6 +13,7 @@ import { setPipeContent } from "@gossip-glomers/history/store";
 import type { Context, Output } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { chooseTighter, type MemoryLimit, type MemoryLimits } from "../large-history/limits.ts";
+import { stopGuardingMemory } from "../large-history/memory-guard.ts";
 import { serveOnlyTask } from "../process/child-side.ts";
 import { requestOnlyTask } from "../process/parent-side.ts";
 import { type CheckOptions, checkCommand } from "./check-runs.ts";
@@ -94,6 +96,7 @@ export async function checkInChild(
 /** Runs the check inside the child process. */
 export function checkForParent(context: Context): Promise<ExitCode> {
   context.interruption.releaseSignals();
+  stopGuardingMemory();
   return serveOnlyTask<CheckTask, CheckNote, ExitCode>(async (task, notify) => {
     for (const [index, path] of task.pipePaths.entries()) {
       setPipeContent(path, readFileSync(FIRST_PIPE_FD + index));

@@ -14,6 +14,7 @@ import { describeAttempt, describeStopPoints } from "../debug/render.ts";
 import { reproduceMistake } from "../debug/reproduce.ts";
 import { runDebugSession } from "../debug/session.ts";
 import { requireWorkload, resolveReplayedProgram, selectTarget } from "../debug/stored-run.ts";
+import { admitRun } from "../large-history/admit-run.ts";
 import { findLatestRun } from "../store/find-runs.ts";
 import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
 
@@ -53,6 +54,7 @@ Exit codes:
     const { output, directory, interruption } = context;
     const named = await resolveNamedWorkload(options.workload, directory);
     const folder = findLatestRun(resolve(directory, options.run), options.run);
+    await admitRun(folder, directory);
     const checked = checkRun(folder, { ...NO_OVERRIDES, workload: named?.workload ?? null }, disk);
     // Fail before the replay if the workload is unavailable. We need it to decide whether the failure
     // reproduces.

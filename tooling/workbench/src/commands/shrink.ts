@@ -4,13 +4,14 @@ import { resolve } from "node:path";
 import { OptionError, option, positiveNumber, selectWorkload, textOption } from "@gossip-glomers/engine";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
+import { admitRun } from "../large-history/admit-run.ts";
 import { createProgram } from "../program/program.ts";
 import { announceFailure, SHRINKING } from "../run/progress.ts";
 import { chooseBudget, REAL_TIME_SECONDS } from "../shrink/budget.ts";
 import { reproduceFailure } from "../shrink/reproduce.ts";
 import { leadsWith } from "../shrink/same-failure.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
-import { loadStoredCase, readLeadingError } from "../shrink/stored-case.ts";
+import { findStoredCase, loadStoredCase, readLeadingError } from "../shrink/stored-case.ts";
 import { findLatestRun } from "../store/find-runs.ts";
 import { loadInvariants } from "../workload/load-invariants.ts";
 import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
@@ -46,7 +47,9 @@ Exit codes:
     const { output, directory, interruption, readFile } = context;
     const named = await resolveNamedWorkload(options.workload, directory);
     const run = options.run ?? findLatestRun(resolve(directory, options.store), options.store);
-    const { folder, ...recorded } = loadStoredCase(run, options.store, directory, readFile, named);
+    const folder = findStoredCase(run, options.store, directory);
+    await admitRun(folder, directory);
+    const recorded = loadStoredCase(folder, readFile, named);
     const { invariantsFile } = options;
     if (invariantsFile === null && recorded.options.invariantsFile !== null) {
       throw new OptionError(

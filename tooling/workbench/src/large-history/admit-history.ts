@@ -9,7 +9,13 @@ import { statSync } from "node:fs";
 import { findHistoryFile, isAbortedRun, isFile, traceFile } from "@gossip-glomers/history/store";
 import { groupDigits } from "@gossip-glomers/report";
 import { formatBytes, measureDirectory } from "../store/size.ts";
-import { chooseTighter, countFreeBytes, type MemoryLimit, type MemoryLimits } from "./limits.ts";
+import {
+  chooseTighter,
+  countFreeBytes,
+  describeLimit,
+  type MemoryLimit,
+  type MemoryLimits,
+} from "./limits.ts";
 import { isPipe, measureHistory } from "./measure-history.ts";
 
 /**
@@ -77,16 +83,7 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
  * @param problem - the start of the message, such as "checking it used up". A description of the limit is
  * appended.
  */
-export function refuse(problem: string, { source, bytes }: MemoryLimit): Refusal {
-  const size = formatBytes(bytes);
-  const doubledMebibytes = Math.ceil((2 * bytes) / 2 ** 20);
-  const wordings: { readonly [Source in MemoryLimit["source"]]: readonly [limit: string, remedy: string] } = {
-    heap: [`Node's heap of ${size}`, `set NODE_OPTIONS=--max-old-space-size=${doubledMebibytes} or more`],
-    machine: [`this machine's ${size} of memory`, "use a larger machine"],
-    cgroup: [`this container's ${size} of memory`, "give it more"],
-    "ulimit -d": [`the ${size} that ulimit -d allows`, "raise that limit"],
-    "ulimit -v": [`the ${size} that ulimit -v allows`, "raise that limit"],
-  };
-  const [limit, remedy] = wordings[source];
-  return { kind: "refused", reason: `${problem} ${limit}. Check a shorter history, or ${remedy}.` };
+export function refuse(problem: string, limit: MemoryLimit): Refusal {
+  const { name, remedy } = describeLimit(limit);
+  return { kind: "refused", reason: `${problem} ${name}. Check a shorter history, or ${remedy}.` };
 }

@@ -1,7 +1,9 @@
 /** Finds this process's memory limits and where they come from. */
+
 import { existsSync, readFileSync } from "node:fs";
 import { totalmem } from "node:os";
 import { getHeapStatistics } from "node:v8";
+import { formatBytes } from "../store/size.ts";
 
 export interface MemoryLimit {
   readonly source: "heap" | "machine" | "cgroup" | "ulimit -d" | "ulimit -v";
@@ -54,4 +56,19 @@ export function chooseTighter(a: MemoryLimit, b: MemoryLimit): MemoryLimit {
 
 export function countFreeBytes({ bytes, reservedBytes }: MemoryLimit): number {
   return bytes - reservedBytes;
+}
+
+/** Names a limit, and says how to raise it. */
+export function describeLimit({ source, bytes }: MemoryLimit): { name: string; remedy: string } {
+  const size = formatBytes(bytes);
+  const doubledMebibytes = Math.ceil((2 * bytes) / 2 ** 20);
+  const wordings: { readonly [Source in MemoryLimit["source"]]: readonly [name: string, remedy: string] } = {
+    heap: [`Node's heap of ${size}`, `set NODE_OPTIONS=--max-old-space-size=${doubledMebibytes} or more`],
+    machine: [`this machine's ${size} of memory`, "use a larger machine"],
+    cgroup: [`this container's ${size} of memory`, "give it more"],
+    "ulimit -d": [`the ${size} that ulimit -d allows`, "raise that limit"],
+    "ulimit -v": [`the ${size} that ulimit -v allows`, "raise that limit"],
+  };
+  const [name, remedy] = wordings[source];
+  return { name, remedy };
 }

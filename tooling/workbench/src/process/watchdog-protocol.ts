@@ -20,12 +20,14 @@ export const SLOT = {
   run: 1,
   /** While a workload function is running, the id of that call. Otherwise 0. */
   workloadCall: 2,
+  /** While the process has more megabytes than this, the main thread must check its memory. 0 means never. */
+  largeMegabytes: 3,
 } as const;
 
 /**
- * The name of the global function that stops a stuck workload. It must be global, because the inspector can
- * only evaluate source text.
+ * The names of the functions that an interrupt calls. They must be global, because the inspector can only
+ * evaluate source text.
  */
-export const INTERRUPT_FUNCTION = "glomersStopWorkload";
+export const INTERRUPTS = { stopWorkload: "glomersStopWorkload", checkMemory: "glomersCheckMemory" } as const;
 
 export const STDERR_FD = 2;

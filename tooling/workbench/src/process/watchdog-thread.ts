@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { parentPort, workerData } from "node:worker_threads";
 import { explainStop, Watchdog, type WatchdogLimits } from "@gossip-glomers/engine/watchdog";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "@gossip-glomers/guests/thread-timer";
-import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
+import { INTERRUPTS, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
 
 const { status, seed, threadId }: WatchdogData = workerData;
 const threadTimer = new ThreadTimer();
@@ -25,8 +25,14 @@ function sample(): void {
   const isNew = !wasStuck;
   wasStuck = cause !== null;
   if (!isNew) return;
-  if (cause?.kind === "workload") interruptMainThread();
+  if (cause?.kind === "workload") interruptMainThread(INTERRUPTS.stopWorkload);
   if (cause?.kind === "step") reportBlockedThread(cause.seconds);
+}
+
+function sampleMemory(): void {
+  const largeMegabytes = Atomics.load(status, SLOT.largeMegabytes);
+  const isLarge = largeMegabytes > 0 && process.memoryUsage.rss() / 2 ** 20 > largeMegabytes;
+  if (isLarge) interruptMainThread(INTERRUPTS.checkMemory);
 }
 
 /** Writes straight to the descriptor, because `console.error` goes through the blocked main thread. */
@@ -35,14 +41,14 @@ function reportBlockedThread(seconds: number): void {
   writeSync(STDERR_FD, `glomers: ${problem} ${advice}\n`);
 }
 
-function interruptMainThread(): void {
+function interruptMainThread(functionName: string): void {
   // Node can be built without an inspector. Skip the interrupt then, so that this thread keeps watching the
   // event loop.
   if (!process.features.inspector) return;
   const { Session }: typeof import("node:inspector") = createRequire(import.meta.url)("node:inspector");
   const session = new Session();
   session.connectToMainThread();
-  session.post("Runtime.evaluate", { expression: `globalThis.${INTERRUPT_FUNCTION}?.()` });
+  session.post("Runtime.evaluate", { expression: `globalThis.${functionName}?.()` });
   session.disconnect();
 }
 
@@ -50,3 +56,4 @@ parentPort?.on("message", (limits: WatchdogLimits) => {
   watchdog = new Watchdog(limits);
 });
 setInterval(sample, SAMPLE_INTERVAL_MS);
+setInterval(sampleMemory, SAMPLE_INTERVAL_MS);

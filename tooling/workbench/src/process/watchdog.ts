@@ -10,6 +10,8 @@
  *   locates the loop.
  * - A heartbeat, which a timer advances while `simulate` runs. If it stalls, the watchdog prints the seed.
  *
+ * It also interrupts the main thread to check the memory, because a checker blocks the event loop too.
+ *
  * Guests run in worker threads, which the main thread can watch and end by itself.
  */
 import { closeSync } from "node:fs";
@@ -18,7 +20,7 @@ import { explainStuckWorkload, publishRunningCall, runUnguarded } from "@gossip-
 import type { WatchdogLimits } from "@gossip-glomers/engine/watchdog";
 import { isBeingDebugged } from "@gossip-glomers/guests/node";
 import { getThreadId } from "@gossip-glomers/guests/thread-timer";
-import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
+import { INTERRUPTS, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
 
 /** Prints the message and exits. The stuck function resumes if this returns. */
 export type EndlessLoopHandler = (message: string) => void;
@@ -32,6 +34,9 @@ const THREAD_URL = new URL(
   import.meta.url.endsWith(".ts") ? "../../dist/watchdog-thread.js" : "./watchdog-thread.js",
   import.meta.url,
 );
+
+/** By default, a thread reserves so much address space for code that it cannot start under `ulimit -v`. */
+const THREAD_LIMITS = { codeRangeSizeMb: 16 };
 
 const status = new Int32Array(new SharedArrayBuffer(Object.keys(SLOT).length * Int32Array.BYTES_PER_ELEMENT));
 const sharedSeed = new Float64Array(new SharedArrayBuffer(Float64Array.BYTES_PER_ELEMENT));
@@ -57,7 +62,9 @@ export function watchRun(seed: number, timeoutMs = STALL_TIMEOUT_MS): () => void
 /** Watches all workloads of this thread from now on. */
 export function watchWorkloads(limitSeconds: number, handler: EndlessLoopHandler): void {
   publishRunningCall(status.subarray(SLOT.workloadCall));
-  Reflect.set(globalThis, INTERRUPT_FUNCTION, () => runUnguarded(() => stopWorkload(limitSeconds, handler)));
+  Reflect.set(globalThis, INTERRUPTS.stopWorkload, () =>
+    runUnguarded(() => stopWorkload(limitSeconds, handler)),
+  );
   setLimit("workloadSeconds", limitSeconds);
 }
 
@@ -65,11 +72,34 @@ function stopWorkload(limitSeconds: number, handler: EndlessLoopHandler): void {
   // A function that is paused at a breakpoint is not stuck.
   if (isBeingDebugged()) return;
   const error = explainStuckWorkload(limitSeconds);
-  if (error === null) return;
+  if (error !== null) exitFromInterrupt(handler, error.message);
+}
+
+/**
+ * Calls `explain` regularly while the process is larger than `largeBytes`, and exits if it returns a message.
+ */
+export function watchMemory(
+  largeBytes: number,
+  explain: () => string | null,
+  exit: EndlessLoopHandler,
+): void {
+  Reflect.set(globalThis, INTERRUPTS.checkMemory, () =>
+    runUnguarded(() => {
+      const message = explain();
+      if (message !== null) exitFromInterrupt(exit, message);
+    }),
+  );
+  Atomics.store(status, SLOT.largeMegabytes, largeBytes / 2 ** 20);
+  thread ??= startThread();
+}
+
+function exitFromInterrupt(exit: EndlessLoopHandler, message: string): void {
+  // Ensure that no further interrupt runs within the exit listeners.
+  Reflect.deleteProperty(globalThis, INTERRUPTS.checkMemory);
   // The watchdog's inspector session cannot close during this call, so Node would print "Waiting for the
   // debugger to disconnect". Suppress that message by closing stderr in the last exit listener.
   process.on("exit", () => closeSync(STDERR_FD));
-  handler(error.message);
+  exit(message);
 }
 
 function setLimit(name: keyof WatchdogLimits, value: number): void {
@@ -82,7 +112,7 @@ function setLimit(name: keyof WatchdogLimits, value: number): void {
 function startThread(): Worker {
   const workerData: WatchdogData = { status, seed: sharedSeed, threadId: getThreadId() };
   // The flags of this process, such as --input-type or --import, are not meant for the thread.
-  const worker = new Worker(THREAD_URL, { execArgv: [], workerData });
+  const worker = new Worker(THREAD_URL, { execArgv: [], workerData, resourceLimits: THREAD_LIMITS });
   // Continue without a watchdog if the thread fails, for example because a user's bundle omits its file.
   worker.on("error", () => {});
   worker.unref();

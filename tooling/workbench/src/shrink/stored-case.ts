@@ -11,24 +11,22 @@ import { replaceMissingLink } from "../store/find-runs.ts";
 import type { NamedWorkload } from "../workload/stored-run-option.ts";
 import { withLatency } from "./changes.ts";
 
-interface StoredCase extends TestCase {
-  readonly folder: string;
+/**
+ * Returns a run's folder.
+ *
+ * @param name - the run's folder, or a seed, which selects the latest run in `store` with that seed
+ * @throws {OptionError} if there is no such run
+ */
+export function findStoredCase(name: string, store: string, directory: string): string {
+  const path = replaceMissingLink(resolve(directory, name));
+  return existsSync(path) ? path : findRunBySeed(name, resolve(directory, store));
 }
 
 /**
- * @param name - the run's folder, or a seed, which selects the latest run in `store` with that seed
  * @param named - replaces the recorded workload
- * @throws {OptionError} if there is no such run, its command was not recorded, or it needs a workload file
+ * @throws {OptionError} if the run's command was not recorded, or it needs a workload file
  */
-export function loadStoredCase(
-  name: string,
-  store: string,
-  directory: string,
-  readFile: ReadFile,
-  named: NamedWorkload | null,
-): StoredCase {
-  const path = replaceMissingLink(resolve(directory, name));
-  const folder = existsSync(path) ? path : findRunBySeed(name, resolve(directory, store));
+export function loadStoredCase(folder: string, readFile: ReadFile, named: NamedWorkload | null): TestCase {
   const recorded = readRecordedOptions(folder, disk);
   if (recorded === null) {
     throw new OptionError(
@@ -39,7 +37,7 @@ export function loadStoredCase(
   // The last -w wins.
   const argv = named === null ? testArguments : [...testArguments, "-w", named.reference];
   const options = parseTestArguments(argv, programArguments, readFile, named?.workload);
-  return { options: withRecordedLatency(options, folder), seed, folder };
+  return { options: withRecordedLatency(options, folder), seed };
 }
 
 /**

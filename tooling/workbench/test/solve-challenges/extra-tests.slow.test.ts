@@ -256,7 +256,7 @@ describe("a program in virtual time", () => {
     );
     const file = join(directory.path, "old", "latest", "run.json");
     writeFileSync(file, readFileSync(file, "utf8").replace(" --latency 0", ""));
-    const { options } = loadStoredCase("old/latest", "old", directory.path, () => "", null);
+    const { options } = loadStoredCase(join(directory.path, "old/latest"), () => "", null);
     expect(options).toMatchObject({ latencyMs: 0, isLatencyFixed: true });
   });
 });
