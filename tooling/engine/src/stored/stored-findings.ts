@@ -2,7 +2,14 @@
  * Saves and loads the findings of runs that use a workload file. Recomputing the findings would execute that
  * file. Whoever opens the run may not have the file, or may not trust it.
  */
-import { type Finding, phrase, plainFinding, type StepRole } from "@gossip-glomers/diagnostics";
+import {
+  type Finding,
+  type Phrase,
+  phrase,
+  plainFinding,
+  render,
+  type StepRole,
+} from "@gossip-glomers/diagnostics";
 import { type Files, joinPath, readText, type SavedFile } from "@gossip-glomers/history";
 import { isNumber, isText, listOf, nullable, objectWith, optional } from "./shapes.ts";
 
@@ -29,9 +36,35 @@ export function readStoredFindings(directory: string, files: Files): readonly Fi
 function readFindingsFile(path: string, files: Files): readonly Finding[] | null {
   try {
     const findings: unknown = JSON.parse(readText(files, path));
-    return Array.isArray(findings) && findings.every(isFinding) ? findings : null;
+    return Array.isArray(findings) && findings.every(isFinding) ? findings.map(replaceUnknownPhrases) : null;
   } catch {
     return null;
+  }
+}
+
+/**
+ * Replaces the phrases that this release has deleted or changed with their stored text. Reports render some
+ * phrases again, for example to draw the whole run.
+ */
+export function replaceUnknownPhrases(finding: Finding): Finding {
+  const { story } = finding;
+  const steps = story.steps.map((step) =>
+    canRender(step.phrase) ? step : { ...step, phrase: phrase("stored-text", { text: step.sentence }) },
+  );
+  const quotes = story.phrases.quotes.map((quote, index) =>
+    canRender(quote) ? quote : { ...quote, ...phrase("stored-text", { text: story.quotes?.[index] ?? "" }) },
+  );
+  // The cause is stored as one text, which `story.because` keeps.
+  const because = story.phrases.because.filter(canRender);
+  return { ...finding, story: { ...story, steps, phrases: { ...story.phrases, because, quotes } } };
+}
+
+function canRender(stored: Phrase): boolean {
+  try {
+    render(stored);
+    return true;
+  } catch {
+    return false;
   }
 }
 
@@ -110,7 +143,7 @@ const hasFindingShape = objectWith({
     count: isNumber,
     quotes: optional(listOf(isText)),
     alsoAt: optional(listOf(isText)),
-    phrases: objectWith({ headline: isPhrase }),
+    phrases: objectWith({ headline: isPhrase, because: listOf(isPhrase), quotes: listOf(isPhrase) }),
     others: listOf(
       objectWith({ ...CASE_FIELDS, label: isText, phrases: objectWith({ headline: optional(isPhrase) }) }),
     ),
@@ -118,8 +151,8 @@ const hasFindingShape = objectWith({
 });
 
 /**
- * Validates only the fields that reports read. For example, phrases need no full check, because reports show
- * the stored text instead of rendering it again.
+ * Validates only the fields that reports read. For example, phrases need no full check, because the stored
+ * text can replace them.
  */
 export function isFinding(value: unknown): value is Finding {
   return hasFindingShape(value);

@@ -6,7 +6,7 @@ import type { Finding } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath } from "@gossip-glomers/history";
 import { readJson } from "./json-file.ts";
 import { isText, listOf, nullable, objectWith, optional } from "./shapes.ts";
-import { isFinding } from "./stored-findings.ts";
+import { isFinding, replaceUnknownPhrases } from "./stored-findings.ts";
 
 export const PART_FILE = "row.json";
 
@@ -27,7 +27,8 @@ export interface StoredPart {
 /** Returns null if the file is missing or malformed, because the report works without it. */
 export function readStoredPart(directory: string, files: Files): StoredPart | null {
   const content = readJson(joinPath(directory, PART_FILE), files);
-  return isStoredPart(content) ? content : null;
+  if (!isStoredPart(content)) return null;
+  return { ...content, finding: content.finding && replaceUnknownPhrases(content.finding) };
 }
 
 const hasPartShape = objectWith({

@@ -177,6 +177,24 @@ describe("a stored run", () => {
     expect(existsSync(join(path, "ran"))).toBe(false);
   });
 
+  test("shows the stored text of phrases that this release lacks", async () => {
+    const { path } = await createFailedRun();
+    const file = join(path, "store/latest/findings.json");
+    const [finding] = JSON.parse(readFileSync(file, "utf8"));
+    const { story } = finding;
+    const deleted = { id: "deleted-phrase", params: {} };
+    Object.assign(story, { because: "An old cause.", quotes: ["An old quote."] });
+    Object.assign(story.phrases, { because: [deleted], quotes: [deleted] });
+    Object.assign(story.steps.at(-1), { sentence: "an old step", phrase: deleted });
+    writeFileSync(file, JSON.stringify([finding]));
+
+    const { code, out } = await glomers(path, "check", "store/latest");
+    expect(out).toMatch(/An old cause\.[\s\S]*an old step[\s\S]*An old quote\./);
+    expect(code).toBe(1);
+    rmSync(join(path, "store/latest/page.html"));
+    expect((await glomers(path, "open")).code).toBe(0);
+  });
+
   test("keeps its verdict if its explanation is damaged", async () => {
     const { path } = await createFailedRun();
     writeFileSync(join(path, "store/latest/findings.json"), '[{"kind": "x", "story": 3}]');

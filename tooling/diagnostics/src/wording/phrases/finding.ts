@@ -22,4 +22,6 @@ export const FINDING_WORDING = {
   // "At least", because the trace truncates long logs.
   "detail-stderr-repeated": (p: { node: string; count: number; line: string }): string =>
     `stderr of ${p.node}, at least ${p.count} lines like this while the request waited: ${p.line}`,
+  /** Stands in for a stored phrase that this release cannot render. */
+  "stored-text": (p: { text: string }): string => p.text,
 } as const;
