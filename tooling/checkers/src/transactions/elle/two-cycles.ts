@@ -31,7 +31,7 @@ const MAX_BUFFERED_CYCLES = 100 * MAX_WITNESSES;
 /**
  * The number of reader-writer pairs of hubs (graph.ts) that the search may compare. After that, it compares
  * each reader only with the `NEARBY_WRITERS` writers invoked just before it, and as many after it. It may
- * then count too few wrong replies. Verdicts and anomaly types do not depend on this search.
+ * then count too few wrong replies. Whether a history is valid does not depend on this search.
  */
 const HUB_BUDGET_PAIRS = 1_000_000;
 const NEARBY_WRITERS = 8;
