@@ -84,3 +84,8 @@ test("a replicated log refuses an entry that it could never send, and does not a
   expect(() => log.append(Number.NaN)).toThrow("the value is NaN");
   expect(applied).toEqual([]);
 });
+
+test("an inherited field is not checked, because JSON leaves it out", () => {
+  const value = Object.assign(Object.create({ seen: new Set() }), { count: 1 });
+  expect(describeNonJson("read_ok", value)).toBeNull();
+});

@@ -77,7 +77,10 @@ function findInObject(object: { readonly [key: string]: unknown }, depth: number
   const isPlain = isPlainObject(object);
   const kind = isPlain ? null : describeLossyClass(object);
   if (kind !== null) return { path: "", kind };
-  for (const key of Object.keys(object)) {
+  // V8 reads the fields of this loop without looking up their keys, which makes it faster than `Object.keys`.
+  for (const key in object) {
+    // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimises this call away here, but not `Object.hasOwn`
+    if (!Object.prototype.hasOwnProperty.call(object, key)) continue;
     const field = object[key];
     if (!isPlain && typeof field === "function") continue;
     const found = findNonJson(field, depth + 1);
