@@ -15,7 +15,7 @@ const SHARED_PARTS = join(import.meta.dirname, "../nodes/shared-parts.mjs");
 const SEND_ONCE = join(import.meta.dirname, "../../test/fixtures/send-once.mjs");
 const PACKAGES = join(import.meta.dirname, "../../../../packages");
 
-const OPERATIONS = 20_000;
+const OPERATIONS = 15_000;
 const RATE = 200;
 const RUNS = 200;
 
@@ -66,7 +66,7 @@ const ONE_KEY = "--key-count 1 --max-writes-per-key 1000000";
 const FAULTS = "--nemesis partition --nemesis-interval 1";
 
 const TEST_ROWS: readonly Row[] = [
-  ...["broadcast", "lin-kv", "kafka", "txn-list-append"].map((workload) =>
+  ...["broadcast", "g-counter", "kafka", "txn-list-append"].map((workload) =>
     createRow(`test ${workload}: valid`, valid, (size) => test(workload, size, ONE_NODE)),
   ),
   ...["echo", "unique-ids", "g-set", "lin-kv", "kafka", "txn-list-append"].map((workload) =>
@@ -93,7 +93,7 @@ const TEST_ROWS: readonly Row[] = [
     "test kafka: solution, partitions",
     valid,
     (size) => test("kafka", size, `${THREE_NODES} ${FAULTS}`, join(PACKAGES, "kafka")),
-    10_000,
+    OPERATIONS / 2,
   ),
   createRow(
     "test txn-rw-register: solution, partitions",
@@ -105,10 +105,14 @@ const TEST_ROWS: readonly Row[] = [
         `${THREE_NODES} ${FAULTS} --consistency-models read-committed`,
         join(PACKAGES, "txn"),
       ),
-    10_000,
+    OPERATIONS / 2,
   ),
-  createRow("test echo: many clients", valid, (size) =>
-    test("echo", size, `--node-count 1 --concurrency ${Math.ceil(size / 4)}`),
+  // Each operation takes time in proportion to the number of clients, so the number of operations is fixed.
+  createRow(
+    "test g-counter: many clients",
+    valid,
+    (size) => test("g-counter", 2_000, `--node-count 1 --concurrency ${size}`),
+    2_000,
   ),
   createRow("test echo: clones with shared parts", valid, (size) =>
     glomers(
