@@ -3,7 +3,15 @@
  * so a refusal can count as the type's one required success. But a broken handler refuses a missing key too,
  * so refusals count only if something outside the handler explains each of the type's other failures.
  */
-import { type Call, listFaults, type Operation, pairCalls, type Run } from "@gossip-glomers/history";
+import {
+  type Call,
+  countBefore,
+  groupBy,
+  listFaults,
+  type Operation,
+  pairCalls,
+  type Run,
+} from "@gossip-glomers/history";
 import { readErrorName } from "../run/error-name.ts";
 
 /** The errors with which a store aborts a request that conflicts with another. */
@@ -21,35 +29,50 @@ export function findBrokenFunctions(
   const calls = pairCalls(run.history).filter(({ invocation }) => invocation.process !== "nemesis");
   const successes = calls.filter(({ completion }) => completion?.type === "ok");
   const working = new Set(successes.map(({ invocation }) => invocation.f));
+  if (calls.every(({ invocation }) => working.has(invocation.f))) return new Set();
+  const successesByNode = groupBy(successes, ({ completion }) => completion && getNode(run, completion));
+  const concurrent = findConcurrentInvocations(calls);
   const broken = new Set<string>();
   for (const { invocation, completion } of calls) {
     if (completion === null || working.has(invocation.f) || broken.has(invocation.f)) continue;
     if (isExpected(completion) || readErrorName(completion) === "interrupted") continue;
-    if (mayBeUnavailable(run, invocation, completion, successes)) continue;
-    if (!mayHaveLostConflict(invocation, completion, calls)) broken.add(invocation.f);
+    const nodeSuccesses = successesByNode.get(getNode(run, completion)) ?? [];
+    if (mayBeUnavailable(run, invocation, completion, nodeSuccesses)) continue;
+    // The other request need not succeed: a refused cas holds a lock too, and two requests may abort each other.
+    const mayHaveLostConflict = CONFLICT_ERRORS.has(readErrorName(completion)) && concurrent.has(invocation);
+    if (!mayHaveLostConflict) broken.add(invocation.f);
   }
   return broken;
+}
+
+function getNode(run: Run, { index }: Operation): string | undefined {
+  return run.operationEvents.get(index)?.node;
 }
 
 /**
  * Whether the node had served no request since its start, or since the latest fault. It may then be cut off,
  * waiting for an election, or a follower.
+ *
+ * @param successes - the node's successful calls, in the order of their invocations
  */
 function mayBeUnavailable(run: Run, start: Operation, end: Operation, successes: readonly Call[]): boolean {
-  const getNode = ({ index }: Operation) => run.operationEvents.get(index)?.node;
-  const served = successes.findLast(
-    ({ completion }) =>
-      completion !== null && completion.index < start.index && getNode(completion) === getNode(end),
-  );
+  let position = countBefore(successes, ({ invocation }) => invocation.index, start.index) - 1;
+  // Skip the calls that were still in progress.
+  while ((successes[position]?.completion?.index ?? -1) > start.index) position--;
+  const served = successes[position];
   if (served === undefined) return true;
   return listFaults(run).some(({ from, to }) => from <= end.time && served.invocation.time <= to);
 }
 
-/** The other request need not succeed: a refused cas holds a lock too, and two requests may abort each other. */
-function mayHaveLostConflict(start: Operation, end: Operation, calls: readonly Call[]): boolean {
-  if (!CONFLICT_ERRORS.has(readErrorName(end))) return false;
-  return calls.some(
-    ({ invocation, completion }) =>
-      invocation !== start && invocation.index < end.index && start.index < (completion ?? end).index,
-  );
+/** Returns the invocations of the calls that overlap another call. Expects calls in the order of invocation. */
+function findConcurrentInvocations(calls: readonly Call[]): ReadonlySet<Operation> {
+  const concurrent = new Set<Operation>();
+  let latestEnd = -1;
+  for (const [position, { invocation, completion }] of calls.entries()) {
+    const end = completion?.index ?? Number.POSITIVE_INFINITY;
+    const nextStart = calls[position + 1]?.invocation.index ?? Number.POSITIVE_INFINITY;
+    if (invocation.index < latestEnd || nextStart < end) concurrent.add(invocation);
+    latestEnd = Math.max(latestEnd, end);
+  }
+  return concurrent;
 }

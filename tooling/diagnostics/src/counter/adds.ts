@@ -1,7 +1,9 @@
 /** The adds of a run, as the nodes saw them. */
 import { deltaOf, deltaOfCall } from "@gossip-glomers/checkers";
 import {
+  countBefore,
   exchangeOf,
+  getOrAdd,
   Journal,
   type Operation,
   pairCalls,
@@ -60,17 +62,19 @@ function findReplyPosition(run: Run, completion: Operation): TracePosition {
  * Bounds the sum of any subset of the adds, ignoring failed adds. `min` sums all decrements, and `max` sums
  * all increments. Unlike `listAdds`, this needs no trace.
  */
-export function boundPartialSums(run: Run): { readonly min: number; readonly max: number } {
-  let min = 0;
-  let max = 0;
-  for (const { invocation, completion } of pairCalls(run.history)) {
-    if (invocation.f !== "add" || completion?.type === "fail") continue;
-    const delta = deltaOfCall({ invocation, completion });
-    min += Math.min(delta, 0);
-    max += Math.max(delta, 0);
-  }
-  return { min, max };
-}
+export const boundPartialSums: (run: Run) => { readonly min: number; readonly max: number } = perRun(
+  (run) => {
+    let min = 0;
+    let max = 0;
+    for (const { invocation, completion } of pairCalls(run.history)) {
+      if (invocation.f !== "add" || completion?.type === "fail") continue;
+      const delta = deltaOfCall({ invocation, completion });
+      min += Math.min(delta, 0);
+      max += Math.max(delta, 0);
+    }
+    return { min, max };
+  },
+);
 
 /**
  * Whether `total` could be the sum of a subset of the adds. If not, a lost message, stale read or killed node
@@ -90,6 +94,29 @@ export function hasDecrements(adds: readonly Add[]): boolean {
 
 export function listAddsAt(run: Run, node: string): readonly Add[] {
   return listAdds(run).filter((add) => add.node === node);
+}
+
+/** From the arrival of an add until `until`, a node was handling that add or an earlier one. */
+interface BusyPeriod {
+  readonly from: TracePosition;
+  readonly until: TracePosition;
+}
+
+/** Groups the periods by node and delta, in the order of arrival. */
+const indexBusyPeriods = perRun((run) => {
+  const index = new Map<string, BusyPeriod[]>();
+  for (const { node, delta, arrival, acknowledgement } of listAdds(run)) {
+    const periods = getOrAdd(index, `${node} ${delta}`, (): BusyPeriod[] => []);
+    periods.push({ from: arrival, until: Math.max(acknowledgement, periods.at(-1)?.until ?? 0) });
+  }
+  return index;
+});
+
+/** Whether the node had received an add of `delta`, and not yet acknowledged it. */
+export function isHandlingAdd(run: Run, node: string, delta: number, position: TracePosition): boolean {
+  const periods = indexBusyPeriods(run).get(`${node} ${delta}`) ?? [];
+  const latest = periods[countBefore(periods, ({ from }) => from, position) - 1];
+  return latest !== undefined && position < latest.until;
 }
 
 export function isAcknowledged({ acknowledgement }: Add): boolean {

@@ -10,7 +10,7 @@
  * node batches adds in the background. The outcome of every add and update must be known, and each node must
  * store its own adds. If the total is too low, only a node that stored too little is blamed, and vice versa.
  */
-import { bodyField, Journal, type Run } from "@gossip-glomers/history";
+import { bodyField, countBefore, groupBy, Journal, type Run } from "@gossip-glomers/history";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import { listHandlerExchanges } from "../evidence/handler-exchanges.ts";
 import { listAftermath } from "../evidence/request-trail.ts";
@@ -106,21 +106,35 @@ function explainImbalance(run: Run, balance: Balance): Cause {
  * to blame.
  */
 function citeMisstoredAdd(run: Run, { node, changes }: Balance): Pick<Cause, "cited" | "isInternal"> {
-  const journal = Journal.of(run);
   const adds = listAddsAt(run, node).filter(({ delta }) => delta !== 0);
   const stored = changes.filter(({ call }) => call.isOk);
-  const isBalancedBefore = ({ arrival }: Add, index: number): boolean =>
-    sumDeltas(adds.slice(0, index)) ===
-    sumDeltas(stored.filter(({ call }) => journal.sendPosition(call.request) < arrival));
-  for (const add of adds.slice(Math.max(adds.findLastIndex(isBalancedBefore), 0))) {
-    const sent = listHandlerExchanges(run, add.operation).map(({ request }) => request);
-    const own = changes.filter(({ call }) => sent.includes(call.request));
+  const changesByRequest = groupBy(changes, ({ call }) => call.request);
+  for (const add of adds.slice(findLastBalancedIndex(run, adds, stored))) {
+    const exchanges = listHandlerExchanges(run, add.operation);
+    const own = exchanges.flatMap(({ request }) => changesByRequest.get(request) ?? []);
+    own.sort((a, b) => a.call.request.id - b.call.request.id);
     if (sumDeltas(own.filter(({ call }) => call.isOk)) === add.delta) continue;
     const decisive = own.filter((change) => change.call.isOk || change === own.at(-1));
     const updates = decisive.map(({ call }) => call.request);
     return { cited: [add.request, ...updates], isInternal: updates.length === 0 };
   }
   return { cited: stored.slice(-1).map(({ call }) => call.request), isInternal: true };
+}
+
+/** Finds the last add at whose arrival the node had stored exactly the earlier adds. Returns 0 if there is none. */
+function findLastBalancedIndex(run: Run, adds: readonly Add[], stored: readonly Change[]): number {
+  const journal = Journal.of(run);
+  let balancedIndex = 0;
+  let shortfall = 0;
+  let storedCount = 0;
+  for (const [index, { arrival, delta }] of adds.entries()) {
+    const sentCount = countBefore(stored, ({ call }) => journal.sendPosition(call.request), arrival);
+    shortfall -= sumDeltas(stored.slice(storedCount, sentCount));
+    storedCount = sentCount;
+    if (shortfall === 0) balancedIndex = index;
+    shortfall += delta;
+  }
+  return balancedIndex;
 }
 
 /** Lists the node's counter updates in the order it sent them. */

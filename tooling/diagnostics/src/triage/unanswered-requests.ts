@@ -12,6 +12,7 @@ import {
   type CallOutcome,
   type ClientRequest,
   clientRequests,
+  countBefore,
   type Fault,
   findOutcome,
   groupBy,
@@ -115,7 +116,7 @@ interface Loss {
   readonly at: Nanoseconds;
 }
 
-/** Lists the dropped messages that are neither from nor to a client. */
+/** Lists the dropped messages that are neither from nor to a client, in time order. */
 const listLosses: (run: Run) => readonly Loss[] = perRun((run) => {
   const losses: Loss[] = [];
   for (const { id, at } of run.drops.values()) {
@@ -125,20 +126,33 @@ const listLosses: (run: Run) => readonly Loss[] = perRun((run) => {
   return losses;
 });
 
+/** Lists the losses between two times, both inclusive. */
+function listLossesDuring(run: Run, from: Nanoseconds, to: Nanoseconds): readonly Loss[] {
+  const losses = listLosses(run);
+  const countLossesBefore = (time: Nanoseconds) => countBefore(losses, ({ at }) => at, time);
+  return losses.slice(countLossesBefore(from), countLossesBefore(to + 1));
+}
+
 /** Returns the requests that timed out although the node answered later requests. */
 export const findSkippedRequests: (run: Run) => readonly ClientRequest[] = perRun((run) => {
   const timedOut = clientRequests(run).filter((request) => request.hasTimedOut);
   return timedOut.filter((request) => wasOvertaken(run, request) && !hasOtherExplanation(run, request));
 });
 
+/** Groups the requests that got a reply by node, in time order. */
+const groupAnsweredByNode = perRun((run) => {
+  const answered = clientRequests(run).filter(({ reply }) => reply !== undefined);
+  answered.sort((a, b) => a.at - b.at);
+  return groupBy(answered, ({ node }) => node);
+});
+
 /**
  * Whether the node replied to a request that arrived while this one was open, or shortly after its timeout.
  */
 function wasOvertaken(run: Run, { node, at, until }: ClientRequest): boolean {
-  const arrivedMeanwhile = (other: ClientRequest) => at < other.at && other.at < until + SLOW_REPLY_NS;
-  return clientRequests(run).some(
-    (other) => other.node === node && other.reply !== undefined && arrivedMeanwhile(other),
-  );
+  const answered = groupAnsweredByNode(run).get(node) ?? [];
+  const latest = answered[countBefore(answered, (other) => other.at, until + SLOW_REPLY_NS) - 1];
+  return latest !== undefined && at < latest.at;
 }
 
 function hasOtherExplanation(run: Run, request: ClientRequest): boolean {
@@ -154,10 +168,7 @@ export function describeUnansweredRequests(run: Run): readonly Phrase[] {
   const counts = byType.map(([type, { length }]) => ({ type, count: length }));
   const total = phrase("requests-never-answered", { counts, node: first.node, at: first.at });
   const hasLoss = ({ node, at, until }: ClientRequest) =>
-    listLosses(run).some(
-      ({ message, at: lostAt }) =>
-        at <= lostAt && lostAt <= until && [message.src, message.dest].includes(node),
-    );
+    listLossesDuring(run, at, until).some(({ message }) => message.src === node || message.dest === node);
   return requests.every(hasLoss) ? [total, phrase("each-waited-during-loss")] : [total];
 }
 
@@ -191,7 +202,7 @@ function mayHaveWaitedForPeer(run: Run, request: ClientRequest): boolean {
     return kind === "late" || kind === "undelivered";
   };
   const wasPeerStopped = listStops(run).some((stop) => changesAround(request, stop));
-  const wasMessageLost = listLosses(run).some((loss) => isAround(request, loss.at));
+  const wasMessageLost = listLossesDuring(run, at - MAX_PEER_WAIT_NS, until + MAX_KILL_DELAY_NS).length > 0;
   return wasPeerStopped || wasMessageLost || rpcs.some(isSlow);
 }
 

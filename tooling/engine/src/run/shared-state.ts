@@ -6,12 +6,17 @@
  * everywhere else. We look for a read that returns another node's writes before the reading node has received
  * any message from a node or a service.
  */
-import { isClient, isExactRecord, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
+import { getOrAdd, isClient, isExactRecord, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
 
-/** A value that a client broadcast, added to a set or added to a counter. */
-interface ClientWrite {
-  readonly node: string;
-  readonly value: number;
+/** The values that clients broadcast, added to a set or added to a counter. */
+class Writes {
+  readonly values = new Set<unknown>();
+  sum = 0;
+
+  add(value: number): void {
+    this.values.add(value);
+    this.sum += value;
+  }
 }
 
 /** Returns the message for the user, or null if the trace shows no shared state. */
@@ -21,7 +26,9 @@ export function detectSharedState(events: readonly TraceEvent[], nodes: readonly
   const messages: (SendEvent | undefined)[] = [];
   /** The nodes that have so far received messages from clients only. */
   const isolated = new Set(nodes);
-  const writes: ClientWrite[] = [];
+  const allWrites = new Writes();
+  const writesByNode = new Map<string, Writes>();
+  const getWrites = (node: string) => getOrAdd(writesByNode, node, () => new Writes());
   for (const event of events) {
     if (isolated.size === 0) return null;
     if (event.kind === "recv") {
@@ -29,11 +36,15 @@ export function detectSharedState(events: readonly TraceEvent[], nodes: readonly
       if (message === undefined || !isExactRecord(message.body)) continue;
       const { src, dest, body } = message;
       const value = body.message ?? body.element ?? body.delta;
-      if (!isClient(src)) isolated.delete(dest);
-      else if (typeof value === "number") writes.push({ node: dest, value });
+      if (!isClient(src)) {
+        isolated.delete(dest);
+      } else if (typeof value === "number") {
+        allWrites.add(value);
+        getWrites(dest).add(value);
+      }
     } else if (event.kind === "send") {
       messages[event.id] = event;
-      if (isolated.has(event.src) && returnsRemoteWrites(event, writes)) {
+      if (isolated.has(event.src) && returnsRemoteWrites(event, allWrites, getWrites(event.src))) {
         return (
           `${event.src} returned data that clients had sent to other nodes, but no node had sent it a message yet. ` +
           "Keep all state inside `server`: the nodes share everything outside it, but only in virtual time."
@@ -45,21 +56,11 @@ export function detectSharedState(events: readonly TraceEvent[], nodes: readonly
 }
 
 /** Whether the message is a `read_ok` that includes writes sent only to other nodes. */
-function returnsRemoteWrites({ src, body }: SendEvent, writes: readonly ClientWrite[]): boolean {
+function returnsRemoteWrites({ body }: SendEvent, all: Writes, local: Writes): boolean {
   if (!isExactRecord(body) || body.type !== "read_ok") return false;
-  const localWrites = writes.filter(({ node }) => node === src);
   const returned = body.messages ?? body.value;
-  if (Array.isArray(returned)) {
-    // Ignore reads with invented values, which shared state cannot explain. The checker reports those.
-    const sentValues = new Set(writes.map(({ value }) => value));
-    if (!returned.every((value) => sentValues.has(value))) return false;
-    const localValues = new Set(localWrites.map(({ value }) => value));
-    return writes.some(({ value }) => returned.includes(value) && !localValues.has(value));
-  }
-  const total = sumValues(writes);
-  return returned === total && sumValues(localWrites) !== total;
-}
-
-function sumValues(writes: readonly ClientWrite[]): number {
-  return writes.reduce((total, { value }) => total + value, 0);
+  if (!Array.isArray(returned)) return returned === all.sum && local.sum !== all.sum;
+  // Ignore reads with invented values, which shared state cannot explain. The checker reports those.
+  if (!returned.every((value) => all.values.has(value))) return false;
+  return returned.some((value) => !local.values.has(value));
 }

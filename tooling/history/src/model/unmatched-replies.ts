@@ -44,9 +44,9 @@ class ReplyIndex {
     }
   }
 
-  /** Whether the client got a reply that it could match. The reply may come from any node. */
-  isAnswered({ request, msgId }: ClientRequest): boolean {
-    return this.#getGroup(request.src, msgId).some(({ id, src }) => id > request.id && src !== request.src);
+  /** Returns the reply that the client could match, if there is one. The reply may come from any node. */
+  findAnswer({ request, msgId }: ClientRequest): SendEvent | undefined {
+    return this.#getGroup(request.src, msgId).find(({ id, src }) => id > request.id && src !== request.src);
   }
 
   /** Whether this is the first reply to its request. `dest` and `in_reply_to` identify the request. */
@@ -64,14 +64,18 @@ export const findUnmatchedReplies: (run: Run) => readonly UnmatchedReply[] = per
   const messages = [...run.messages.values()];
   const index = new ReplyIndex(messages);
   const requests = listClientRequests(messages);
-  if (requests.every((pending) => index.isAnswered(pending))) return [];
+  const unanswered = requests.filter((pending) => index.findAnswer(pending) === undefined);
+  if (unanswered.length === 0) return [];
   const requestsByClient = groupBy(requests, ({ request }) => request.src);
   const byReceiver = groupBy(messages, ({ dest }) => dest);
-  const byInReplyTo = groupBy(messages, (message) => bodyField(message, "in_reply_to"));
+  // Leave out the answers to other clients. Each timeout starts a new client, whose msg_ids count from 1
+  // again, so these answers would be candidates for every earlier timeout.
+  const answers = new Set(requests.map((pending) => index.findAnswer(pending)));
+  const others = messages.filter((message) => !answers.has(message));
+  const byInReplyTo = groupBy(others, (message) => bodyField(message, "in_reply_to"));
   const attributed = new Set<SendEvent>();
   const unmatched: UnmatchedReply[] = [];
-  for (const pending of requests) {
-    if (index.isAnswered(pending)) continue;
+  for (const pending of unanswered) {
     const { id, src: client } = pending.request;
     // A client that sends its next request has stopped waiting.
     const sentRequests = requestsByClient.get(client) ?? [];
