@@ -1,1 +1,0 @@
-export { statIfPresent } from "@gossip-glomers/history/file-system";
