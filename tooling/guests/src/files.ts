@@ -5,8 +5,6 @@ import { join, relative, resolve, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/history";
 import { isFolder } from "@gossip-glomers/history/file-system";
 
-export { readHead } from "@gossip-glomers/history/file-system";
-
 /**
  * Reads a program's source file or manifest as Node does: as UTF-8, without its byte order mark. Invalid bytes
  * are replaced, because Node runs such a file too.

@@ -7,8 +7,6 @@ import { decodeText, InvalidTextError } from "@gossip-glomers/history";
 import { listAncestors, readBytes, writeAtomically } from "@gossip-glomers/history/file-system";
 import { makeFolder } from "@gossip-glomers/history/store";
 
-export { listAncestors, readHead } from "@gossip-glomers/history/file-system";
-
 /**
  * Reads the text file that an option such as `--script` names.
  *

@@ -13,12 +13,11 @@ import { adviseOnImport } from "@gossip-glomers/engine";
 import { parse } from "acorn";
 import { ImportType } from "es-module-lexer";
 import { CompileError } from "../compile-error.ts";
-import { readProgramFile } from "../files.ts";
 import { type BuildSettings, buildModules } from "../javascript/build/build-modules.ts";
 import { locateImport } from "../javascript/build/compile-errors.ts";
 import { listLocalExports } from "../javascript/build/hoist-exports.ts";
 import { ModuleGraph } from "../javascript/build/module-graph.ts";
-import { findProgramFolder, isInSiblingPackage } from "../javascript/build/program-folder.ts";
+import { findProgramFolder, isInSiblingPackage, readManifest } from "../javascript/build/program-folder.ts";
 import { resolveUrl } from "../javascript/build/resolve.ts";
 import type { SourceFile } from "../javascript/build/source-file.ts";
 import { isTypeScript } from "../javascript/compile/file-kinds.ts";
@@ -98,7 +97,7 @@ function findUses(
 
 function isLibraryImport({ url }: PackageImport): boolean {
   if (!url.startsWith("file:")) return false;
-  return LIBRARY_PACKAGES.has(readPackageName(findProgramFolder(fileURLToPath(url))));
+  return LIBRARY_PACKAGES.has(readManifest(fileURLToPath(url)).name);
 }
 
 /** @param programFolder - the folder of the entry point's package */
@@ -109,15 +108,7 @@ function isPackageFile(file: string, programFolder: string): boolean {
   if (packageFolder === programFolder || isTypeScript(file) || file.endsWith(".json")) return false;
   if (file.split(sep).includes("node_modules")) return true;
   const isBuilt = relative(packageFolder, file).startsWith(`dist${sep}`);
-  return isBuilt && LIBRARY_PACKAGES.has(readPackageName(packageFolder));
-}
-
-function readPackageName(folder: string): unknown {
-  try {
-    return JSON.parse(readProgramFile(join(folder, "package.json"))).name;
-  } catch {
-    return undefined;
-  }
+  return isBuilt && LIBRARY_PACKAGES.has(readManifest(file).name);
 }
 
 async function listPackageImports(module: CompiledModule, graph: ModuleGraph): Promise<PackageImport[]> {

@@ -5,12 +5,11 @@
  * folder, the same program has a different build command and different input files, so its digests would not
  * match.
  */
-import { readdirSync } from "node:fs";
 import { isAbsolute, join, relative, resolve } from "node:path";
 import { OptionError, type Part } from "@gossip-glomers/engine";
+import { listAncestors, listNames } from "@gossip-glomers/history/file-system";
 import type { PartStatus } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
-import { listAncestors } from "../files.ts";
 import { isWithin } from "../program/files/project-files.ts";
 import { NO_FLAGS } from "../program/find/choose-program.ts";
 import { Folder } from "../program/find/folder.ts";
@@ -177,12 +176,7 @@ function listFoldersBelow(
 
 /** Returns the absolute paths of all that is in a folder. */
 export function listEntries(directory: string): readonly string[] {
-  try {
-    return readdirSync(directory).map((name) => join(directory, name));
-  } catch {
-    // The folder may be accessible without being listable.
-    return [];
-  }
+  return listNames(directory).map((name) => join(directory, name));
 }
 
 /** Chooses programs only for parts with stored results, to avoid searching folders that have none. */

@@ -16,8 +16,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { findRepeatSubcommand, shellQuote } from "@gossip-glomers/engine/data";
 import { splitQuotedCommand } from "@gossip-glomers/history";
-import { readIfPresent } from "@gossip-glomers/history/file-system";
-import { listAncestors } from "../files.ts";
+import { listAncestors, readIfPresent } from "@gossip-glomers/history/file-system";
 import type { Context } from "./context.ts";
 
 type Surroundings = Pick<Context, "directory" | "entryPoint" | "env">;

@@ -5,9 +5,9 @@
 import { existsSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { InvalidValue, type Subject, splitShellWords } from "@gossip-glomers/engine";
+import { hasExecuteBit } from "@gossip-glomers/history/file-system";
 import { isFile } from "@gossip-glomers/history/store";
 import { rejectFailedSearchOnWindows } from "../cli/windows.ts";
-import { hasExecuteBit } from "./files/source-tree.ts";
 
 /**
  * Whether `--bin` is a command line. An existing file takes precedence, as in Maelstrom. A single word is

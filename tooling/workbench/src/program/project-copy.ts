@@ -5,7 +5,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { dirname, extname, join, resolve, sep } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
-import { listAncestors, readHead } from "../files.ts";
+import { listAncestors, readHead } from "@gossip-glomers/history/file-system";
 import type { Executable, FileCopy } from "./executable.ts";
 import { findRepository, isWithin, listProjectFiles } from "./files/project-files.ts";
 import { isSource } from "./files/source-tree.ts";

@@ -3,18 +3,10 @@
  * `vendor`, but Node.js, editors and our loaders look for them in `node_modules`.
  */
 
-import {
-  cpSync,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  mkdtempSync,
-  renameSync,
-  rmSync,
-} from "node:fs";
+import { cpSync, existsSync, lstatSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { readProgramFile } from "@gossip-glomers/guests/node";
-import { listAncestors } from "../files.ts";
+import { listAncestors } from "@gossip-glomers/history/file-system";
 import { LIBRARY_PACKAGES } from "../new/project.ts";
 
 const SCOPE = "@gossip-glomers";

@@ -1,8 +1,8 @@
 /** Finds the file that a trace, a stack trace or a compiler names. */
 import { isAbsolute, join, resolve } from "node:path";
-import { isRegularFile } from "@gossip-glomers/history/file-system";
+import { isRegularFile, listAncestors } from "@gossip-glomers/history/file-system";
 import type { ResolveLocation } from "@gossip-glomers/report/terminal";
-import { displayPath, listAncestors } from "../files.ts";
+import { displayPath } from "../files.ts";
 
 const JVM_SOURCE = /\.(java|kt|scala)$/;
 

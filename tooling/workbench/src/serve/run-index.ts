@@ -1,8 +1,9 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
+import { readHead } from "@gossip-glomers/history/file-system";
 import { findRuns } from "@gossip-glomers/history/store";
 import { type RunSummary, readTitle } from "@gossip-glomers/report/html";
-import { readHead, readTail } from "../files.ts";
+import { readTail } from "../files.ts";
 import { findCurrentRun } from "../store/find-runs.ts";
 import { isPageOutdated, PAGE_FILE } from "../store/write-page.ts";
 

@@ -1,6 +1,7 @@
 /** Warns when a successful build differs from the program that the user expects. */
 import { join } from "node:path";
-import { readHead, toUserPath } from "../../files.ts";
+import { readHead } from "@gossip-glomers/history/file-system";
+import { toUserPath } from "../../files.ts";
 import { SYMBOL_TABLE_SIGNATURES } from "../run/symbol-table.ts";
 import { type GoPackage, type GoProject, isOwnPackage, listPackages, toNativeProject } from "./project.ts";
 import { findUnmetRequirement } from "./required-version.ts";

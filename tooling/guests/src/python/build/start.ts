@@ -2,8 +2,7 @@
  * Detects Python programs, and plans how to start them as processes. Virtual time uses the same interpreter.
  */
 import { dirname, extname, join, resolve } from "node:path";
-import { hasExecuteBit, ifAccessible, isRegularFile } from "@gossip-glomers/history/file-system";
-import { readHead } from "../../files.ts";
+import { hasExecuteBit, ifAccessible, isRegularFile, readHead } from "@gossip-glomers/history/file-system";
 
 /** How much of a file to scan for imports, which come at the top. */
 const HEAD_BYTES = 2 ** 20;
@@ -35,14 +34,14 @@ export function planPythonStart(file: string, directory: string): PythonStart {
   if (environment === null && hasExecuteBit(path) && readShebang(path) !== "")
     return { interpreter: null, moduleName: null };
   // Python allows a relative import only in a file that was started as a module.
-  const isModule = !/^(\.\.)?\//.test(file) && /^from \./m.test(readIfPresent(path, HEAD_BYTES));
+  const isModule = !/^(\.\.)?\//.test(file) && /^from \./m.test(readHeadIfPresent(path, HEAD_BYTES));
   const moduleName = isModule ? file.replace(/\.py$/, "").replaceAll("/", ".") : null;
   return { interpreter: environment ?? "python3", moduleName };
 }
 
 /** Returns the shebang line, or "" if there is none. */
 export function readShebang(path: string): string {
-  return /^#!.*/.exec(readIfPresent(path, 256))?.[0] ?? "";
+  return /^#!.*/.exec(readHeadIfPresent(path, 256))?.[0] ?? "";
 }
 
 function findVirtualEnvironment(file: string, directory: string): string | null {
@@ -56,7 +55,7 @@ function findVirtualEnvironment(file: string, directory: string): string | null 
 }
 
 /** Returns "" for anything but a regular file, because reading a FIFO would block. */
-function readIfPresent(path: string, maxBytes: number): string {
+function readHeadIfPresent(path: string, maxBytes: number): string {
   if (!isRegularFile(path)) return "";
   return ifAccessible(() => readHead(path, maxBytes)) ?? "";
 }

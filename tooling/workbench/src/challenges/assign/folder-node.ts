@@ -1,7 +1,7 @@
 /** Recognises a folder that `glomers new` has written, by its source file. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
-import { listAncestors } from "../../files.ts";
+import { listAncestors } from "@gossip-glomers/history/file-system";
 import { LANGUAGES } from "../../new/project.ts";
 import { type LanguageName, languageNames, type TemplateName } from "../../new/template-names.ts";
 

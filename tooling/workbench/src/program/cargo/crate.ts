@@ -4,8 +4,8 @@
  */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
+import { listAncestors } from "@gossip-glomers/history/file-system";
 import { parse } from "smol-toml";
-import { listAncestors } from "../../files.ts";
 import { isWithin } from "../files/project-files.ts";
 import { readSource } from "../files/source-tree.ts";
 

@@ -2,8 +2,8 @@
 import { basename, dirname, join } from "node:path";
 import { InvalidValue, shellQuote } from "@gossip-glomers/engine";
 import { isGoProgram } from "@gossip-glomers/guests/node";
-import { isFolder, isRegularFile } from "@gossip-glomers/history/file-system";
-import { displayPath, listAncestors } from "../../files.ts";
+import { isFolder, isRegularFile, listAncestors } from "@gossip-glomers/history/file-system";
+import { displayPath } from "../../files.ts";
 import { isWithin, listEntries, listProjectFiles } from "../files/project-files.ts";
 import { hasJavaScriptNode } from "../find/package-manifest.ts";
 import { type CargoBinary, hasManifest, listBinaries, MANIFEST } from "./crate.ts";

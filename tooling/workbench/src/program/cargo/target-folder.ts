@@ -6,9 +6,8 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { findCacheFolder } from "@gossip-glomers/guests/node";
-import { writeAtomically } from "@gossip-glomers/history/file-system";
+import { statIfPresent, writeAtomically } from "@gossip-glomers/history/file-system";
 import { listEntries } from "../files/project-files.ts";
-import { statIfPresent } from "../files/stat.ts";
 import type { CargoBinary } from "./crate.ts";
 
 type NamedBinary = Pick<CargoBinary, "workspace" | "name">;

@@ -8,9 +8,8 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { readProgramFile } from "@gossip-glomers/guests/node";
-import { writeAtomically } from "@gossip-glomers/history/file-system";
+import { listAncestors, writeAtomically } from "@gossip-glomers/history/file-system";
 import { parse } from "smol-toml";
-import { listAncestors } from "../../files.ts";
 import type { CargoBinary, Table } from "./crate.ts";
 import { locateTargetFolder } from "./target-folder.ts";
 

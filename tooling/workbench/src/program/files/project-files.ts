@@ -1,9 +1,9 @@
 /** Lists the files that belong to a project, according to its `.gitignore`. */
-import { type Dirent, existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { type Dirent, existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
+import { listAncestors, listEntries as listUnsortedEntries } from "@gossip-glomers/history/file-system";
 import ignore, { type Ignore } from "ignore";
-import { listAncestors } from "../../files.ts";
 import { listTrackedPaths } from "./tracked-files.ts";
 
 /** Installed packages and caches, which are skipped even without a `.gitignore`. */
@@ -72,11 +72,7 @@ export function* walkProjectFiles(
 }
 
 export function listEntries(folder: string): readonly Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
-  } catch {
-    return [];
-  }
+  return listUnsortedEntries(folder).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 function classifyEntry(entry: Dirent, path: string, root: string): "file" | "folder" | "other" {

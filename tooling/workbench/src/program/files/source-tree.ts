@@ -3,8 +3,6 @@ import { readFileSync, statSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { hasExecuteBit } from "@gossip-glomers/history/file-system";
 
-export { hasExecuteBit } from "@gossip-glomers/history/file-system";
-
 const SOURCE_EXTENSIONS: ReadonlySet<string> = new Set(
   [
     "go rs py rb js mjs cjs jsx ts mts cts tsx java kt scala groovy clj cljs cljc bb c h cc cpp cxx hpp cs fs swift",

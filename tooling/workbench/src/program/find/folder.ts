@@ -1,10 +1,10 @@
 import { join, relative, resolve } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
+import { hasExecuteBit, readHead } from "@gossip-glomers/history/file-system";
 import type { Context } from "../../cli/context.ts";
-import { readHead } from "../../files.ts";
 import { isLargeProject } from "../files/large-project.ts";
 import { listEntries, MAX_FOLDERS } from "../files/project-files.ts";
-import { createSourceTree, hasExecuteBit } from "../files/source-tree.ts";
+import { createSourceTree } from "../files/source-tree.ts";
 import type { Config } from "./config/config.ts";
 import { expandHome } from "./config/expand-home.ts";
 import { readConfig } from "./config/read-config.ts";

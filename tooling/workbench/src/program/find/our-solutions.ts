@@ -2,8 +2,8 @@
 import { existsSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { PARTS } from "@gossip-glomers/engine";
+import { listAncestors } from "@gossip-glomers/history/file-system";
 import { isFile } from "@gossip-glomers/history/store";
-import { listAncestors } from "../../files.ts";
 import { readSource } from "../files/source-tree.ts";
 import { readPackageName } from "./package-manifest.ts";
 

@@ -1,9 +1,9 @@
 /** Supplies default options for `test`, `sweep` and `explore` in a `glomers new` project. */
 import { join, resolve } from "node:path";
 import { OptionReader, workloadNames } from "@gossip-glomers/engine";
+import { statIfPresent } from "@gossip-glomers/history/file-system";
 import type { Command, CommandLine } from "../../cli/command.ts";
 import { getSourceFile } from "../../new/project.ts";
-import { statIfPresent } from "../files/stat.ts";
 import { findModulePath } from "../resolve-subject.ts";
 import { guessProgram, NO_FLAGS } from "./choose-program.ts";
 import { type Candidate, forChallenge } from "./discovery/candidate.ts";

@@ -1,7 +1,6 @@
 /** Classifies the files around a program. */
 import { basename, extname } from "node:path";
-import { readHead } from "../../files.ts";
-import { hasExecuteBit } from "../files/source-tree.ts";
+import { hasExecuteBit, readHead } from "@gossip-glomers/history/file-system";
 
 /** Config files that tools read implicitly from a program's folder and its ancestors. */
 export const SETTINGS =

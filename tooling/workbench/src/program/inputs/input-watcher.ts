@@ -6,8 +6,8 @@
  */
 import { dirname } from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { statIfPresent } from "@gossip-glomers/history/file-system";
 import { isWithin } from "../files/project-files.ts";
-import { statIfPresent } from "../files/stat.ts";
 import { DiskCache } from "./disk-cache.ts";
 import { listInputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";

@@ -2,9 +2,8 @@
 import { isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { listAliases } from "@gossip-glomers/guests/node";
+import { listAncestors, statIfPresent } from "@gossip-glomers/history/file-system";
 import { initSync, parse } from "es-module-lexer";
-import { listAncestors } from "../../files.ts";
-import { statIfPresent } from "../files/stat.ts";
 import type { DiskCache } from "./disk-cache.ts";
 import { getStem, TOOL_FOLDERS } from "./file-kinds.ts";
 

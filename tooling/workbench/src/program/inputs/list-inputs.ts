@@ -14,12 +14,11 @@
 import { homedir } from "node:os";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
-import { listAncestors } from "../../files.ts";
+import { listAncestors, statIfPresent } from "@gossip-glomers/history/file-system";
 import { expandIfSet } from "../expand-references.ts";
 import { isLargeProject, MAX_FILES, MAX_SOURCES, VENDORED } from "../files/large-project.ts";
 import { isWithin } from "../files/project-files.ts";
 import { isManifest, isSource } from "../files/source-tree.ts";
-import { statIfPresent } from "../files/stat.ts";
 import { CONFIG_FILE } from "../find/config/config.ts";
 import type { DiskCache } from "./disk-cache.ts";
 import {

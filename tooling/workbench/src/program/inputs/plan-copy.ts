@@ -5,12 +5,11 @@
  */
 import { dirname, isAbsolute, join, normalize, relative, sep } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
-import { listAncestors } from "../../files.ts";
+import { listAncestors, statIfPresent } from "@gossip-glomers/history/file-system";
 import type { FileCopy } from "../executable.ts";
 import { VENDORED } from "../files/large-project.ts";
 import { listProjectFiles } from "../files/project-files.ts";
 import { isSource } from "../files/source-tree.ts";
-import { statIfPresent } from "../files/stat.ts";
 import { DiskCache } from "./disk-cache.ts";
 import { KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
 import { listInputs } from "./list-inputs.ts";

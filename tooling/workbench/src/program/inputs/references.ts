@@ -1,9 +1,8 @@
 /** Resolves the paths and imports in one file of a program to places on the disk. */
 import { basename, dirname, extname, join } from "node:path";
 import { listConfigFiles } from "@gossip-glomers/guests/node";
-import { listAncestors } from "../../files.ts";
+import { listAncestors, statIfPresent } from "@gossip-glomers/history/file-system";
 import { findRepository, isWithin } from "../files/project-files.ts";
-import { statIfPresent } from "../files/stat.ts";
 import type { DiskCache } from "./disk-cache.ts";
 import { NOTES, PACKAGE_MANIFESTS, SETTINGS, TOOL_FOLDERS } from "./file-kinds.ts";
 import { findModuleFiles, resolveAliases } from "./javascript-imports.ts";

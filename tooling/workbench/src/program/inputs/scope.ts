@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { findProgramFolder } from "@gossip-glomers/guests/node";
-import { readHead } from "../../files.ts";
+import { readHead } from "@gossip-glomers/history/file-system";
 import { isCommandLine } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
 import { identifyTemplate } from "../find/discovery/template.ts";

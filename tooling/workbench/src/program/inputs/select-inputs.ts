@@ -4,10 +4,10 @@
  */
 import { dirname } from "node:path";
 import { isGoProgram } from "@gossip-glomers/guests/node";
+import { statIfPresent } from "@gossip-glomers/history/file-system";
 import { listNamedFiles } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
 import { createSourceTree, isManifest, isSource } from "../files/source-tree.ts";
-import { statIfPresent } from "../files/stat.ts";
 import type { DiskCache } from "./disk-cache.ts";
 import { getStem, isFolderModule } from "./file-kinds.ts";
 import { listImportedPackages } from "./go-imports.ts";

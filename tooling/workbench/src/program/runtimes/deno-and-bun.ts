@@ -3,10 +3,11 @@ import { delimiter, dirname, join, relative, resolve } from "node:path";
 import util from "node:util";
 import { OptionError, type Subject, splitShellWords } from "@gossip-glomers/engine";
 import { identifyOtherRuntime, type OtherRuntime, readJavaScriptFiles } from "@gossip-glomers/guests/node";
-import { displayPath, listAncestors, readHead } from "../../files.ts";
+import { hasExecuteBit, listAncestors, readHead } from "@gossip-glomers/history/file-system";
+import { displayPath } from "../../files.ts";
 import { findOnPath } from "../command-line.ts";
 import type { Executable } from "../executable.ts";
-import { hasExecuteBit, readSource } from "../files/source-tree.ts";
+import { readSource } from "../files/source-tree.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
 import type { Confirmation, LocatedGuest } from "./runtime.ts";
 

@@ -2,8 +2,8 @@
 import { resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { isGoProgram, isJavaScriptProgram, isPythonProgram } from "@gossip-glomers/guests/node";
+import { statIfPresent } from "@gossip-glomers/history/file-system";
 import { isRustProgram } from "../cargo/find-binary.ts";
-import { statIfPresent } from "../files/stat.ts";
 import { GO } from "./go.ts";
 import { JAVASCRIPT } from "./javascript.ts";
 import { PYTHON } from "./python.ts";

@@ -11,7 +11,8 @@ import {
   findGoPackage,
   type GuestProgram,
 } from "@gossip-glomers/guests/node";
-import { displayPath, readHead } from "../../files.ts";
+import { readHead } from "@gossip-glomers/history/file-system";
+import { displayPath } from "../../files.ts";
 import { locateBuildCache } from "../build-cache.ts";
 import { isCommandLine } from "../command-line.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";

@@ -15,10 +15,10 @@ import {
   mayBeJavaScript,
   readProgramFile,
 } from "@gossip-glomers/guests/node";
-import { displayPath, readHead } from "../../files.ts";
+import { hasExecuteBit, readHead } from "@gossip-glomers/history/file-system";
+import { displayPath } from "../../files.ts";
 import { detectNodeVersion, stripsTypes } from "../../new/node-version.ts";
 import { isCommandLine } from "../command-line.ts";
-import { hasExecuteBit } from "../files/source-tree.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
 import { findBin, GENERATED_NODES } from "../find/package-manifest.ts";
 import { mayHaveBuildTool } from "./build-tools.ts";

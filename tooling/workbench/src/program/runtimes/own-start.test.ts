@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import { buildJavaScriptGuest } from "@gossip-glomers/guests/node";
+import { hasExecuteBit } from "@gossip-glomers/history/file-system";
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
 import { stripsTypes } from "../../new/node-version.ts";
 import { tryStart } from "../../run/try-start.ts";
-import { hasExecuteBit } from "../files/source-tree.ts";
 import { findStartProblem } from "./own-start.ts";
 
 const SHEBANG = "#!/usr/bin/env node\n";

@@ -5,10 +5,10 @@
 
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import { findAliasedImport, findCompilerOutput, type JavaScriptProgram } from "@gossip-glomers/guests/node";
-import { displayPath, readHead } from "../../files.ts";
+import { hasExecuteBit, readHead } from "@gossip-glomers/history/file-system";
+import { displayPath } from "../../files.ts";
 import { stripsTypes } from "../../new/node-version.ts";
 import { expandIfSet } from "../expand-references.ts";
-import { hasExecuteBit } from "../files/source-tree.ts";
 import { isBuiltOnlyByTsc, namesToolBesideTsc } from "./build-tools.ts";
 import { findIntendedRuntime, SHEBANG_BYTES } from "./deno-and-bun.ts";
 import type { LocatedGuest, StartProblem, TryStart } from "./runtime.ts";

@@ -2,12 +2,12 @@
 import { existsSync, realpathSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
-import { listNames } from "@gossip-glomers/history/file-system";
+import { hasExecuteBit, listNames } from "@gossip-glomers/history/file-system";
 import { locateBuildCache } from "../../build-cache.ts";
 import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../files/code-files.ts";
 import { listGlomersPaths } from "../../files/glomers-paths.ts";
 import { isWithin, listProjectFiles } from "../../files/project-files.ts";
-import { createSourceTree, hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { createSourceTree, readSource, type SourceTree } from "../../files/source-tree.ts";
 import { listTrackedPaths } from "../../files/tracked-files.ts";
 import type { Candidate } from "./candidate.ts";
 import { findCargoPrograms } from "./cargo.ts";

@@ -1,6 +1,7 @@
 import { basename, join } from "node:path";
+import { hasExecuteBit } from "@gossip-glomers/history/file-system";
 import { isWithin } from "../../files/project-files.ts";
-import { hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { readSource, type SourceTree } from "../../files/source-tree.ts";
 import { type Candidate, createSourceLaunch, joinWords, listProjectFolders, toOperand } from "./candidate.ts";
 import { readCodeSigns } from "./code-signs.ts";
 

@@ -1,7 +1,8 @@
 /** Decides how a script starts: in virtual time, or with the interpreter that its project uses. */
 import { extname, join } from "node:path";
 import { chooseOtherRuntime, isPythonProgram } from "@gossip-glomers/guests/node";
-import { hasExecuteBit, type SourceTree } from "../../files/source-tree.ts";
+import { hasExecuteBit } from "@gossip-glomers/history/file-system";
+import type { SourceTree } from "../../files/source-tree.ts";
 import { COMMANDS } from "../../runtimes/deno-and-bun.ts";
 import { formatPythonProcess } from "../../runtimes/python.ts";
 import {

@@ -9,8 +9,9 @@
 import { basename, extname, join } from "node:path";
 import { readRuntimeSigns, readTopLevel } from "@gossip-glomers/guests/node";
 import { getOrAdd } from "@gossip-glomers/history";
+import { hasExecuteBit } from "@gossip-glomers/history/file-system";
 import { MAX_SOURCES } from "../../files/large-project.ts";
-import { hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { readSource, type SourceTree } from "../../files/source-tree.ts";
 import { expandAliases } from "./aliases.ts";
 import { type Candidate, createLaunch, joinWords, toOperand } from "./candidate.ts";
 import { combineSigns, mentionsProtocol, NO_SIGNS, readFileSigns, type SourceText } from "./code-signs.ts";
