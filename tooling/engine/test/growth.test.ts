@@ -2,7 +2,7 @@
  * The work of running, judging and explaining a test must be proportional to its length. A repeated search of
  * the whole run is the usual mistake, so these tests count the array elements that searches visit.
  */
-import { gCounter, linKvWorkload, type Node, RpcError } from "@gossip-glomers/protocol";
+import { gCounter, kafka, linKvWorkload, type Node, RpcError } from "@gossip-glomers/protocol";
 import { expect, onTestFinished, test } from "vitest";
 import { parseTestArguments } from "../src/options/command-line.ts";
 import { inVirtualTime } from "../src/run/environment.ts";
@@ -62,6 +62,21 @@ function abortEveryCas(node: Node): void {
   });
 }
 
+function keepOneLog(node: Node): void {
+  const log: [number, number][] = [];
+  let committed: { [key: string]: number } = {};
+  node.serve(kafka, {
+    send: ({ msg }) => ({ offset: log.push([log.length, Number(msg)]) - 1 }),
+    poll: ({ offsets }) => ({
+      msgs: Object.fromEntries(Object.entries(offsets).map(([key, offset]) => [key, log.slice(offset)])),
+    }),
+    commit_offsets({ offsets }) {
+      committed = { ...committed, ...offsets };
+    },
+    list_committed_offsets: () => ({ offsets: committed }),
+  });
+}
+
 test.for<[string, string, (node: Node) => void]>([
   ["a counter on one node", "-w g-counter --node-count 1", countInMemory],
   [
@@ -80,6 +95,11 @@ test.for<[string, string, (node: Node) => void]>([
     (node) => countInService(node, { excess: 5 }),
   ],
   ["a request type that never succeeds", "-w lin-kv --node-count 1 --concurrency 10", abortEveryCas],
+  [
+    "one long log",
+    "-w kafka --node-count 1 --key-count 1 --max-writes-per-key 10000 --assign-share 0.3",
+    keepOneLog,
+  ],
 ])("the work on %s grows no faster than the run", async ([, flags, server]) => {
   const counter = countSearchSteps();
   async function measure(seconds: number): Promise<number> {

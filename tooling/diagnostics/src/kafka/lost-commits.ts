@@ -9,13 +9,14 @@
  * so we expect a node to list another node's commit only in the final phase, and only if the commit is old.
  */
 
-import type { Nanoseconds, Run } from "@gossip-glomers/history";
+import { countBefore, groupBy, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import {
   type AcknowledgedExchange,
   type Exchange,
   groupExchangesByKey,
+  isAcknowledged,
   listAcknowledged,
   listsLessThan,
 } from "../evidence/log-exchanges.ts";
@@ -66,19 +67,22 @@ function explainUnlisted(
 }
 
 function findLostCommits(run: Run, key: string, isDue: IsDue): readonly LostCommit[] {
-  const lowestFirst = listAcknowledged(run, "commit_offsets", key).toSorted(
-    (a, b) => (a.offset ?? 0) - (b.offset ?? 0),
-  );
-  const commits =
-    groupExchangesByKey(run)
-      .get(key)
-      ?.filter(({ type }) => type === "commit_offsets") ?? [];
+  const commits = (groupExchangesByKey(run).get(key) ?? []).filter(({ type }) => type === "commit_offsets");
+  const commitsByOffset = groupBy(commits, ({ offset }) => offset);
+  const acknowledged = commits.filter(isAcknowledged).sort((a, b) => a.reply.id - b.reply.id);
+  // The commits that were acknowledged before the current listing began. No later commit can be due.
+  const lowestFirst: AcknowledgedExchange[] = [];
+  const countUpTo = (offset: number) => countBefore(lowestFirst, (commit) => commit.offset ?? 0, offset + 1);
   const lost: LostCommit[] = [];
   for (const listing of listAcknowledged(run, "list_committed_offsets", key)) {
-    const sources = commits.filter(
-      ({ request, offset }) => request.id < listing.reply.id && offset === listing.offset,
+    const earlierCount = countBefore(acknowledged, ({ reply }) => reply.id, listing.request.id);
+    for (const commit of acknowledged.slice(lowestFirst.length, earlierCount))
+      lowestFirst.splice(countUpTo(commit.offset ?? 0), 0, commit);
+    const sources = (commitsByOffset.get(listing.offset) ?? []).filter(
+      ({ request }) => request.id < listing.reply.id,
     );
-    const lowest = lowestFirst.find(
+    const higher = lowestFirst.slice(listing.offset === null ? 0 : countUpTo(listing.offset));
+    const lowest = higher.find(
       (commit) =>
         listsLessThan(listing, commit) &&
         isDue(commit, listing) &&

@@ -22,6 +22,9 @@ function print({ front, back }: Queue): string {
   return `[${values.join(", ")}]`;
 }
 
+/** Caches the dequeued values, so that `canIgnore` does not search the whole history for each timeout. */
+const dequeuedByHistory = new WeakMap<object, ReadonlySet<Json | undefined>>();
+
 export default defineWorkload({
   name: "queue",
   messages: {
@@ -45,7 +48,14 @@ export default defineWorkload({
     // An unanswered enqueue cannot affect the verdict if its value was never dequeued.
     canIgnore(call, history) {
       if (call.type !== "enqueue" || typeof call.request.value === "object") return false;
-      return !history.some((other) => other.type === "dequeue" && other.reply?.value === call.request.value);
+      let dequeued = dequeuedByHistory.get(history);
+      if (dequeued === undefined) {
+        dequeued = new Set(
+          history.map((other) => (other.type === "dequeue" ? other.reply?.value : undefined)),
+        );
+        dequeuedByHistory.set(history, dequeued);
+      }
+      return !dequeued.has(call.request.value);
     },
     step: {
       enqueue: ({ front, back }, { value }) => ({ state: { front, back: { value, rest: back } } }),
