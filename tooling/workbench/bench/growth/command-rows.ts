@@ -1,7 +1,7 @@
 /** The rows that run nodes, read stored runs, search a repository, or use the test kit. */
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { WORKBENCH_BIN } from "../measure-search.ts";
@@ -17,7 +17,6 @@ const PACKAGES = join(import.meta.dirname, "../../../../packages");
 
 const OPERATIONS = 15_000;
 const RATE = 200;
-const RUNS = 200;
 
 /** Runs a command that prepares a row's input. */
 function runUnmeasured(project: string, args: readonly string[]): void {
@@ -67,11 +66,12 @@ const FAULTS = "--nemesis partition --nemesis-interval 1";
 
 const TEST_ROWS: readonly Row[] = [
   ...["broadcast", "g-counter", "kafka", "txn-list-append"].map((workload) =>
-    createRow(`test ${workload}: valid`, valid, (size) => test(workload, size, ONE_NODE)),
+    createRow(`test ${workload}: valid`, valid, (size) => test(workload, size, ONE_NODE), 2 * OPERATIONS),
   ),
   ...["echo", "unique-ids", "g-set", "lin-kv", "kafka", "txn-list-append"].map((workload) =>
     createRow(`test ${workload}: broken`, invalid, (size) => test(workload, size, THREE_NODES)),
   ),
+  createRow("test kafka: one key", valid, (size) => test("kafka", size, `${ONE_NODE} ${ONE_KEY}`)),
   createRow("test pn-counter: timeouts", valid, (size) =>
     test("pn-counter", size, "--node-count 1 --concurrency 200 --no-final-phase", UNREPLICATED, [
       "--silence=0.1",
@@ -123,7 +123,7 @@ const TEST_ROWS: readonly Row[] = [
     ),
   ),
   createRow("sweep: seeds", valid, (size) => sweep(size, "1"), 1_000),
-  createRow("sweep: failing seeds", invalid, (size) => sweep(size, "3"), RUNS),
+  createRow("sweep: failing seeds", invalid, (size) => sweep(size, "3"), 100),
   createRow(
     "explore: operations",
     valid,
@@ -168,6 +168,27 @@ function createStoreRow(
   };
 }
 
+/** A row whose input is a store with copies of one small run that failed in a sweep. */
+function createManyRunsRow(name: string, status: number, size: number, words: string): Row {
+  return {
+    name,
+    size,
+    status,
+    prepare(project, size) {
+      runUnmeasured(project, sweep(1, "3"));
+      const run = realpathSync(join(project, "store/latest"));
+      for (let copy = 1; copy < size; copy++) {
+        const timestamp = new Date(copy * 1_000).toISOString().replaceAll(/[-:]/g, "");
+        cpSync(run, join(dirname(run), timestamp), {
+          recursive: true,
+          filter: (path) => !path.endsWith(".html"),
+        });
+      }
+      return glomers(words);
+    },
+  };
+}
+
 async function fetchRunList(server: Child): Promise<void> {
   const [greeting] = await once(server.stdout, "data");
   try {
@@ -179,7 +200,6 @@ async function fetchRunList(server: Child): Promise<void> {
 }
 
 const storeLongRun = (size: number) => test("unique-ids", size, `${THREE_NODES} --json`);
-const storeManyRuns = (size: number) => sweep(size, "3");
 
 /** `debug` replays only runs of processes. */
 function storeRealTimeRun(size: number): readonly string[] {
@@ -192,13 +212,10 @@ const STORE_ROWS: readonly Row[] = [
   createStoreRow("open: long run", valid, OPERATIONS, storeLongRun, "open"),
   createStoreRow("shrink: long run", invalid, OPERATIONS, storeLongRun, "shrink"),
   createStoreRow("debug: long run", valid, OPERATIONS / 2, storeRealTimeRun, "debug --dry-run"),
-  createStoreRow("check: many runs", invalid, RUNS, storeManyRuns, "check store"),
-  createStoreRow("failures: many runs", invalid, RUNS, storeManyRuns, "failures"),
-  createStoreRow("clean: many runs", valid, RUNS, storeManyRuns, "clean --keep 1 --delete"),
-  {
-    ...createStoreRow("serve: many runs", valid, RUNS, storeManyRuns, "serve --port 0"),
-    interact: fetchRunList,
-  },
+  createManyRunsRow("check: many runs", invalid, 500, "check store"),
+  createManyRunsRow("failures: many runs", invalid, 2_000, "failures"),
+  createManyRunsRow("clean: many runs", valid, 2_000, "clean --keep 1 --delete"),
+  { ...createManyRunsRow("serve: many runs", valid, 2_000, "serve --port 0"), interact: fetchRunList },
 ];
 
 function writeSource(project: string, path: string, text: string): void {
