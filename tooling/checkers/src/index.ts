@@ -40,6 +40,7 @@ export type { RegisterResult } from "./linearizability/check-register.ts";
 export type { ClientRegisterOp } from "./linearizability/client-ops.ts";
 export { effectOf, type RegisterOp } from "./linearizability/register-op.ts";
 export { searchLinearization } from "./linearizability/strategy.ts";
+export { findWitnessAmongWrites } from "./linearizability/witness.ts";
 export { comparableKafkaResult, comparableLinKvResult } from "./maelstrom/comparable-results.ts";
 export { checkKafka, type KafkaAnalysis } from "./maelstrom/kafka.ts";
 export type { MaelstromFailure, MaelstromFailureKind } from "./maelstrom/kafka-failures.ts";

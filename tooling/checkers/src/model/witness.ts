@@ -86,7 +86,7 @@ export function isContradictory(
  * Runs a search in which all other candidates are optional. Returns true if the history is still
  * unlinearizable, or null if undecided.
  */
-type Trial = (required: readonly ModelEntry[]) => boolean | null;
+type Trial<Entry = ModelEntry> = (required: readonly Entry[]) => boolean | null;
 
 function createTrial(
   model: AnyModel,
@@ -121,8 +121,11 @@ function createTrial(
  * Each iteration finds the shortest contradictory prefix and keeps its last element. That element is needed,
  * because the prefix has no contradiction without it.
  */
-function minimize(candidates: readonly ModelEntry[], runTrial: Trial): readonly ModelEntry[] | null {
-  const needed: ModelEntry[] = [];
+export function minimize<Entry>(
+  candidates: readonly Entry[],
+  runTrial: Trial<Entry>,
+): readonly Entry[] | null {
+  const needed: Entry[] = [];
   let longest = candidates.length;
   for (;;) {
     // Invariant: adding the first `longest` candidates to `needed` gives a contradiction. Adding fewer than

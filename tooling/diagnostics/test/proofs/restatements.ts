@@ -10,6 +10,7 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   // The result of a checker, which has tests of its own
   "both-totals-are-allowed",
   "contradictions-not-ruled-out",
+  "register-witness-not-found",
   "cycle-has-no-order",
   "cycle-search-timeout",
   "detail-sequentially-consistent",

@@ -13,6 +13,8 @@ import {
 import { type Files, joinPath, readText, type SavedFile } from "@gossip-glomers/history";
 import { isNumber, isText, listOf, nullable, objectWith, optional } from "./shapes.ts";
 
+type Quote = Finding["story"]["phrases"]["quotes"][number];
+
 const FINDINGS_FILE = "findings.json";
 
 export function toFindingsFile(findings: readonly Finding[]): SavedFile {
@@ -51,9 +53,11 @@ export function replaceUnknownPhrases(finding: Finding): Finding {
   const steps = story.steps.map((step) =>
     canRender(step.phrase) ? step : { ...step, phrase: phrase("stored-text", { text: step.sentence }) },
   );
-  const quotes = story.phrases.quotes.map((quote, index) =>
-    canRender(quote) ? quote : { ...quote, ...phrase("stored-text", { text: story.quotes?.[index] ?? "" }) },
-  );
+  const quotes = story.phrases.quotes.map((quote, index): Quote => {
+    if (canRender(quote)) return quote;
+    const stored = phrase("stored-text", { text: story.quotes?.[index] ?? "" });
+    return quote.repeats === undefined ? stored : { ...stored, repeats: quote.repeats };
+  });
   // The cause is stored as one text, which `story.because` keeps.
   const because = story.phrases.because.filter(canRender);
   return { ...finding, story: { ...story, steps, phrases: { ...story.phrases, because, quotes } } };

@@ -116,6 +116,8 @@ export const REGISTER_WORDING = {
   "linearizable-until-operation": (p: { index: number }): string =>
     `It is linearizable up to operation ${p.index}.`,
   "linearizable-until": (p: { at: Nanoseconds }): string => `It is linearizable up to ${formatTime(p.at)}.`,
+  "register-witness-not-found":
+    "No small set of contradictory operations was found, so those below may not be enough to show the contradiction.",
   "contradictions-not-ruled-out":
     "No operation saw a value that was definitely overwritten or never written, but contradictions between later replies are not ruled out.",
   "advice-less-concurrency": "Run fewer operations at a time.",
