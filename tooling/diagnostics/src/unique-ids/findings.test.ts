@@ -52,6 +52,21 @@ describe("checkUniqueIds", () => {
     ]);
   });
 
+  test.each([
+    ["n1 n1 n1 n0", "n0 and n1 both", "n1 n1 n0", "2 nodes returned it 4 times"],
+    ["n1 n1 n1 n0 n2", "n0, n1 and n2 each", "n1 n0 n2", "3 nodes returned it 5 times"],
+    ["n4 n4 n3 n2 n1 n0", "n2, n3 and n4 each", "n4 n3 n2", "5 nodes returned it 6 times"],
+  ])("shows a reply of every node that the headline names: %s", (issuers, named, shown, totals) => {
+    const script = new Script();
+    for (const [step, node] of issuers.split(" ").entries())
+      script.operation(step * 10, step, node, "generate", null, { at: step * 10 + 4, type: "ok", value: 1 });
+    const [finding] = checkUniqueIds(runOfEvents(script.events), STRICT).findings;
+    expect(finding?.story.headline).toBe(`Duplicate ID: ${named} returned ID 1.`);
+    expect(finding?.story.because).toBe(`In total, ${totals}.`);
+    const replies = finding?.story.steps.filter(({ role }) => role === "answer");
+    expect(replies?.map(({ node }) => node)).toEqual(shown.split(" "));
+  });
+
   test("names the node if one node alone repeats itself", () => {
     const script = new Script();
     for (let at = 0; at < 50; at += 10) {

@@ -1,6 +1,6 @@
 /** Explains duplicate ids, and ids that Maelstrom cannot compare. */
 import type { UniqueIdsAnalysis, Validity } from "@gossip-glomers/checkers";
-import { type Datum, exchangeOf, type Operation, type Run } from "@gossip-glomers/history";
+import { type Datum, exchangeOf, groupBy, type Operation, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
@@ -62,21 +62,35 @@ function isLargeFloat(id: Datum): boolean {
   return String(float) === digits || BigInt(float) === BigInt(digits);
 }
 
+/** Prefers each node's first reply, because one node may repeat an id many times before another returns it. */
+function selectWitnesses(run: Run, operations: readonly Operation[]): readonly Operation[] {
+  const byNode = groupBy(operations, (operation) => findReplyingNode(run, operation));
+  const firstOfEachNode = [...byNode.values()].flatMap((ofNode) => ofNode.slice(0, 1));
+  const candidates = new Set([...firstOfEachNode, ...operations.slice(0, MAX_SHOWN_OPERATIONS)]);
+  return [...candidates].slice(0, MAX_SHOWN_OPERATIONS).sort((a, b) => a.index - b.index);
+}
+
 /** @param operations the operations that returned the id */
 function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRounded: boolean): FindingCase {
-  const cause = findCause(run, operations, mayBeRounded);
-  const shown = operations.slice(0, MAX_SHOWN_OPERATIONS);
-  const nodes = listIssuers(run, operations);
+  const shown = selectWitnesses(run, operations);
+  const cause = findCause(run, shown, mayBeRounded);
+  const nodeCount = listIssuers(run, operations).length;
+  // The headline names only the nodes that the diagram shows.
+  const nodes = nodeCount === 0 ? [] : listIssuers(run, shown);
+  const count = operations.length;
+  // The headline for a single node already has the count.
+  const needsTotals = nodeCount > 1 && count > shown.length;
+  const totals = needsTotals ? [phrase("duplicate-id-totals", { nodeCount, count })] : [];
   const value = nodeValue(run, operations[0]?.value ?? null);
   return buildCase({
-    headline: phrase("duplicate-id", { nodes, value, count: operations.length }),
-    facts: cause?.facts ?? [],
+    headline: phrase("duplicate-id", { nodes, value, count }),
+    facts: [...totals, ...(cause?.facts ?? [])],
     // The first reply was correct, so mark only the later replies as wrong.
     steps: listWitnessSteps(run, {
       operations: shown.map((operation, index) => ({ operation, reply: { isWrong: index > 0 } })),
       cause,
     }),
-    at: operations[1]?.time ?? 0,
+    at: shown[1]?.time ?? 0,
     // Name a node only if it alone issued the id. If several did, none is more to blame than the others.
     node: nodes.length === 1 ? (nodes[0] ?? null) : null,
     operations: shown.map(({ index }) => index),

@@ -4,7 +4,7 @@ import { firstWords } from "../excerpts.ts";
 import type { HistoryValue, Renderer } from "../params.ts";
 
 interface DuplicateIdParams {
-  /** Empty if the run has no trace. */
+  /** Up to three nodes that returned the id. Empty if the run has no trace. */
   readonly nodes: readonly string[];
   readonly value: HistoryValue;
   readonly count: number;
@@ -16,10 +16,12 @@ const MAX_ID_WORDS = 3;
 export const ID_WORDING = {
   "duplicate-id": ({ nodes, value, count }: DuplicateIdParams, renderer: Renderer): string => {
     const id = firstWords(renderer.value(value), MAX_ID_WORDS);
-    if (nodes.length > 2) return `Duplicate ID: ${nodes.length} nodes returned ID ${id}.`;
+    if (nodes.length > 2) return `Duplicate ID: ${listNodes(nodes)} each returned ID ${id}.`;
     if (nodes.length === 2) return `Duplicate ID: ${listNodes(nodes)} both returned ID ${id}.`;
     return `Duplicate ID: ${nodes[0] ?? "the cluster"} returned the same ID (${id}) ${formatTimes(count)}.`;
   },
+  "duplicate-id-totals": (p: { nodeCount: number; count: number }): string =>
+    `In total, ${p.nodeCount} nodes returned it ${formatTimes(p.count)}.`,
   "ids-have-no-order": (p: { values: readonly HistoryValue[] }, renderer: Renderer): string => {
     const ids = p.values.map((value) => firstWords(renderer.value(value), MAX_ID_WORDS));
     return `These IDs cannot be sorted: ${ids.join(" and ")}.`;
