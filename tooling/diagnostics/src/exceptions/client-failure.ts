@@ -17,7 +17,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { errorDefinition } from "@gossip-glomers/protocol/internal";
-import { nameNode } from "../evidence/operations.ts";
+import { findAskedNode } from "../evidence/operations.ts";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { ErrorReply } from "../wording/phrases/replies.ts";
@@ -45,11 +45,11 @@ export function isTimeout(run: Run, op: Operation): boolean {
 }
 
 /**
- * Returns the name of the node that replied. The client may have contacted a different node. Without a trace,
- * falls back to the process.
+ * Returns the name of the node that replied. The client may have contacted a different node. A history alone
+ * names only the client's process, so the fallback is "The cluster", for the start of a sentence.
  */
 export function findReplier(run: Run, op: Operation): string {
-  return senderOf(findLastExchange(run, op).reply) ?? nameNode(run, op);
+  return senderOf(findLastExchange(run, op).reply) ?? findAskedNode(run, op) ?? "The cluster";
 }
 
 /** Leaves room in the headline for the error's code and name. */

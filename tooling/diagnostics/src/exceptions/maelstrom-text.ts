@@ -27,6 +27,14 @@ export function readQuotedReply(message: string): ExactRecord | null {
   return isExactRecord(body) ? body : null;
 }
 
+const REQUEST = /the following request:\n\n([\s\S]*?)\n+And expected a response/;
+
+/** Returns the body of the request that got a malformed reply, or null if the text has none. */
+export function readQuotedRequest(message: string): ExactRecord | null {
+  const request = REQUEST.exec(message)?.[1];
+  return request === undefined ? null : readPrintedRecord(request);
+}
+
 /** The reason is printed by Clojure's schema library: `{:id missing-required-key}`, `{:value (not …)}`. */
 const VIOLATION = /This is malformed because:?\s+\{:(\S{1,40}) (\S+)/;
 

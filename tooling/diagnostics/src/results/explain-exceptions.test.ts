@@ -1,5 +1,5 @@
 import { exceptionally, Script } from "@gossip-glomers/checkers/testing";
-import { runOfEvents, runOfHistory } from "@gossip-glomers/history";
+import { type Operation, runOfEvents, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { checkExceptions } from "../../test/checkers-with-findings.ts";
 
@@ -42,7 +42,58 @@ describe("checkExceptions", () => {
     );
     const { findings } = checkExceptions(runOfHistory(history));
     expect(findings.map(({ story }) => story.headline)).toEqual([
-      `process 0's reply to an echo request ${problem}`,
+      `The cluster's reply to an echo request ${problem}`,
     ]);
+  });
+});
+
+describe("in a history without a trace", () => {
+  /** Explains one call for each exception. Each call has its own process, as after a crash in Jepsen. */
+  function explain(f: string, exceptions: readonly NonNullable<Operation["exception"]>[]) {
+    const script = new Script();
+    for (const [process, exception] of exceptions.entries())
+      script.operation(process * 10, process, "n0", f, 3, { at: process * 10 + 5, type: "info", exception });
+    const { history } = runOfEvents(script.events);
+    return checkExceptions(runOfHistory(history)).findings.map(({ story }) => story);
+  }
+
+  function rejectReply(request: string, reply: string, reason: string) {
+    const message =
+      `Malformed RPC response. Maelstrom sent node n0 the following request:\n\n${request}\n\n` +
+      `And expected a response of the form:\n\n{}\n\n... but instead received\n\n${reply}\n\n` +
+      `This is malformed because:\n\n${reason}\n\nSee doc/protocol.md for more guidance.`;
+    return { class: "clojure.lang.ExceptionInfo", message };
+  }
+
+  test("exceptions are grouped by class, and one without a message is named", () => {
+    const silent = { class: "java.lang.IllegalStateException", message: "" };
+    const lost = { class: "java.io.IOException", message: "connection lost." };
+    const headline = "A cas request ended with an error that this workload does not expect.";
+    expect(explain("cas", [silent, lost, silent, silent])).toMatchObject([
+      { headline, because: "The client threw java.lang.IllegalStateException.", count: 3 },
+      { headline, because: "Connection lost.", count: 1 },
+    ]);
+  });
+
+  test("a timeout is not blamed on the client's process", () => {
+    const [story] = explain("add", [{ class: "clojure.lang.ExceptionInfo", message: "Client read timeout" }]);
+    expect(story?.headline).toMatch(/^The cluster did not reply to an add request/);
+  });
+
+  test.each([
+    ["echo", "echo", '{:type (not (= "echo_ok" "echo"))}'],
+    ["assign", "list_committed_offsets", "{:offsets missing-required-key}"],
+  ])("a reply of the wrong type to %s is shown beside the right type", (f, type, reason) => {
+    const [story] = explain(f, [rejectReply(`{:type "${type}"}`, `{:type "${type}"}`, reason)]);
+    expect(story?.headline).toContain(`has the wrong type: expected "${type}_ok", got "${type}".`);
+    expect(story?.because).not.toContain("exactly the fields");
+  });
+
+  test.each([
+    ['{:value (not (integer? "3"))}', false],
+    ["{:value disallowed-key}", true],
+  ])("the advice on fields is given only if a field is missing or extra: %s", (reason, isGiven) => {
+    const [story] = explain("read", [rejectReply('{:type "read"}', '{:type "read_ok", :value "3"}', reason)]);
+    expect(story?.because.includes("exactly the fields")).toBe(isGiven);
   });
 });

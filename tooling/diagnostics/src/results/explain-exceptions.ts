@@ -11,7 +11,7 @@ import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import { explainForwardedRefusal } from "../causes/service-updates.ts";
 import { locateErrorReply } from "../crashes/crash.ts";
-import { findInvocation, operationMessageIds } from "../evidence/operations.ts";
+import { findAskedNode, findInvocation, operationMessageIds } from "../evidence/operations.ts";
 import {
   classifyFailure,
   findErrorReply,
@@ -32,15 +32,22 @@ const MAX_QUOTED_WORDS = 20;
 export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis): readonly Finding[] {
   const isMalformed = (op: Operation) => classifyFailure(run, op) === "malformed-reply";
   const others = operations.filter((op) => !isMalformed(op));
-  // Group by node and operation type, because the consequences differ. A failed read is harmless, but a
-  // failed update has an unknown outcome.
-  const groupOf = (op: Operation) => `${findReplier(run, op)} ${op.f}`;
+  const groupOf = (op: Operation) => identifyGroup(run, op);
   return [
     ...explainMalformedReplies(run, operations.filter(isMalformed)),
     ...buildFindingsByNode(run, "unexpected-exception", "warning", others, groupOf, (op) =>
       explainException(run, op),
     ),
   ];
+}
+
+/**
+ * Groups by node and operation type, because the consequences differ. A failed read is harmless, but a failed
+ * update has an unknown outcome. If the node is unknown, the exception's class takes its place.
+ */
+function identifyGroup(run: Run, op: Operation): string {
+  const source = findAskedNode(run, op) === undefined ? op.exception?.class : findReplier(run, op);
+  return `${source} ${op.f}`;
 }
 
 function explainException(run: Run, op: Operation): FindingCase {
@@ -84,7 +91,7 @@ function explainError(run: Run, op: Operation, node: string): CaseDraft {
     return {
       ...common,
       headline: phrase("ended-in-exception", { node, type: op.f }),
-      facts: [phrase("client-reported", { node, excerpt: firstWords(message, MAX_QUOTED_WORDS) })],
+      facts: describeException(op, node),
     };
   }
   const { request, reply } = findLastExchange(run, op);
@@ -101,6 +108,13 @@ function explainError(run: Run, op: Operation, node: string): CaseDraft {
     headline: phrase("replied-with-unexpected-error", { node, type: op.f, error }),
     quotes: error.isAbridged ? [quoteReplyInException(op) ?? quoteException(op)] : [],
   };
+}
+
+/** Quotes the exception's message, or names its class if it has no message. */
+function describeException({ exception }: Operation, node: string): readonly Phrase[] {
+  const excerpt = firstWords(exception?.message ?? "", MAX_QUOTED_WORDS);
+  if (excerpt !== "") return [phrase("client-reported", { node, excerpt })];
+  return exception?.class ? [phrase("client-threw", { name: exception.class })] : [];
 }
 
 /** Describes what the failure means for the check. Used as the advice if no cause is known. */

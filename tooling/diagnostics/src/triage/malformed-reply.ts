@@ -24,7 +24,7 @@ import {
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import { findReplier, quoteReplyInException } from "../exceptions/client-failure.ts";
-import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
+import { parseMaelstromViolation, readQuotedReply, readQuotedRequest } from "../exceptions/maelstrom-text.ts";
 import { sketchReply } from "../exceptions/reply-shapes.ts";
 import { findSchemaViolation, type InvalidReply } from "../exceptions/schema-violation.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -175,16 +175,31 @@ function adviseOnValue(value: ExactJson, sketch: string): readonly Phrase[] {
 /** Explains the reply from the history's exception, when the messages are unavailable. */
 function explainFromHistory(run: Run, op: Operation): FindingCase {
   const { reply } = findLastExchange(run, op);
-  const node = findReplier(run, op);
-  const violation = parseMaelstromViolation(op.exception?.message ?? "");
   const quote = reply === undefined ? quoteReplyInException(op) : quoteReply(reply);
   return {
-    headline: phrase("malformed-reply-in-history", { node, type: op.f, violation }),
-    because: [phrase("advice-reply-has-schema-fields"), UNUSABLE],
+    ...describeQuotedViolation(op, findReplier(run, op)),
     steps: listWitnessSteps(run, { operations: [{ operation: op, reply: { isWrong: true } }] }),
     details: quote === null ? [] : [quote],
     at: op.time,
     operations: [op.index],
+  };
+}
+
+function describeQuotedViolation(op: Operation, node: string): Pick<FindingCase, "headline" | "because"> {
+  const message = op.exception?.message ?? "";
+  const type = readQuotedRequest(message)?.type;
+  const reply = readQuotedReply(message);
+  if (typeof type === "string" && reply !== null && reply.type !== `${type}_ok`) {
+    return {
+      headline: phrase("reply-has-wrong-type", { node, type, found: bodyValue(reply.type) }),
+      because: [phrase("advice-reply-type"), UNUSABLE],
+    };
+  }
+  const violation = parseMaelstromViolation(message);
+  const hasWrongFields = violation !== null && violation.problem !== "wrong-value";
+  return {
+    headline: phrase("malformed-reply-in-history", { node, type: op.f, violation }),
+    because: hasWrongFields ? [phrase("advice-reply-has-schema-fields"), UNUSABLE] : [UNUSABLE],
   };
 }
 

@@ -2,5 +2,7 @@
 
 export const EXCEPTION_WORDING = {
   "advice-read-cannot-be-checked": "So this read cannot be checked.",
-  "detail-exception": (p: { name: string; text: string }): string => `${p.name}: ${p.text}`,
+  "client-threw": (p: { name: string }): string => `The client threw ${p.name}.`,
+  "detail-exception": (p: { name: string; text: string }): string =>
+    p.text === "" ? p.name : `${p.name}: ${p.text}`,
 } as const;

@@ -114,9 +114,9 @@ export const REPLY_WORDING = {
       `${p.node} replied to ${withArticle(p.type)} request with ${renderer.phrase({ id: "error-reply", params: p.error })}`,
     ),
   "ended-in-exception": (p: NodeRequest): string =>
-    `${capitalize(withArticle(p.type))} request to ${p.node} ended with an error that this workload does not expect.`,
+    `${capitalize(withArticle(p.type))} request ended with an error that this workload does not expect.`,
   /** `excerpt` is the start of the exception's message. */
-  "client-reported": (p: { node: string; excerpt: string }): string => `${capitalize(p.excerpt)}.`,
+  "client-reported": (p: { node: string; excerpt: string }): string => endSentence(capitalize(p.excerpt)),
 
   // Replies that a client could not match to its request
   "reply-addresses-not-swapped": (p: NodeRequest): string =>
