@@ -143,7 +143,14 @@ export { createMemoryFiles } from "./run-store/memory-files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";
 export type { JournalEvent } from "./run-store/read-journal.ts";
 export { readLines } from "./run-store/read-lines.ts";
-export { isAbortedRun, isRun, operationError, readStoredRun, type StoredRun } from "./run-store/read-run.ts";
+export {
+  findHistoryFileName,
+  isAbortedRun,
+  isRun,
+  operationError,
+  readStoredRun,
+  type StoredRun,
+} from "./run-store/read-run.ts";
 export { lacksPollResult } from "./run-store/restore-polls.ts";
 export { StoreError } from "./run-store/store-error.ts";
 export type { TestCrash } from "./run-store/test-crash.ts";

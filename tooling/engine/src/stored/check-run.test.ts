@@ -85,8 +85,10 @@ test("registers that are named by :key are checked separately", () => {
   expect(check([...writes, call("read", "nil", "1", ':key "b"')]).valid).toBe(false);
 });
 
-test("an unknown field gets a warning", () => {
-  expect(headlineIds(check([call("write", "1", "1", ':register "a"')]))).toEqual(["fields-ignored"]);
+test("an unknown field gets a warning, and leaves the history valid", () => {
+  const checked = check([call("write", "1", "1", ':register "a"')]);
+  expect(headlineIds(checked)).toEqual(["fields-ignored"]);
+  expect(checked.valid).toBe(true);
 });
 
 test("an exception on an :info in a history file gets no warning", () => {

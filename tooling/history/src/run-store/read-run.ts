@@ -56,9 +56,14 @@ const START_FILES = ["jepsen.log", "test.jepsen"];
  */
 const MIN_NODE_LOG_CHARS = 2 ** 19;
 
+/** Returns the name of the history file in a folder, or null if it has none. */
+export function findHistoryFileName(directory: string, files: Files): string | null {
+  return HISTORY_FILES.find((name) => files.isFile(joinPath(directory, name))) ?? null;
+}
+
 /** Whether a folder contains a trace or a history. */
 export function hasHistory(directory: string, files: Files): boolean {
-  return findTraceFile(directory, files) !== null || findFirstFile(directory, HISTORY_FILES, files) !== null;
+  return findTraceFile(directory, files) !== null || findHistoryFileName(directory, files) !== null;
 }
 
 /** Whether a folder contains a Maelstrom run that started but stored no history. */

@@ -27,6 +27,41 @@ it("the stored run of a failed part names the part, and explains its numbers", a
   expect(out).toMatch(/^Numbers +"operation N" refers to entry N .*history\.edn/m);
 });
 
+/** Maelstrom's checker accepts this read of nil after a write. */
+const LOST_WRITE = [
+  { type: "invoke", f: "write", value: [0, 4] },
+  { type: "ok", f: "write", value: [0, 4] },
+  { type: "invoke", f: "read", value: [0, null] },
+  { type: "ok", f: "read", value: [0, null] },
+].map((entry, index) => JSON.stringify({ ...entry, process: 0, time: index }));
+
+async function checkLostWrite(results: string): Promise<string> {
+  const folder = createProject({ "run/history.json": LOST_WRITE.join("\n"), "run/results.edn": results });
+  return (await glomers(folder, "check", "run")).out.replace(/\s+/g, " ");
+}
+
+it("Maelstrom's verdict is given for a run of Maelstrom, but not for another Jepsen test", async () => {
+  const maelstrom = await checkLostWrite("{:valid? true, :net {:valid? true}}");
+  expect(maelstrom).toMatch(/Maelstrom misses this bug .* add --maelstrom-compat\./);
+  const jepsen = await checkLostWrite("{:valid? true}");
+  expect(jepsen).toMatch(/^INVALID/);
+  expect(jepsen).not.toContain("Maelstrom");
+});
+
+it("operation numbers refer to the history file that the run has", async () => {
+  expect(await checkLostWrite("{:valid? true}")).toContain("entry N (from 0) of history.json,");
+});
+
+it("operation numbers refer to the log if the run stored no history", async () => {
+  const entries = ["0\t:invoke\t:generate\tnil", "0\t:ok\t:generate\t1"];
+  const lines = [...entries, ...entries].map(
+    (entry) => `2024-01-01 00:00:00,000{GMT}\tINFO\t[jepsen worker 0] jepsen.util: ${entry}\n`,
+  );
+  const folder = createProject({ "run/jepsen.log": lines.join("") });
+  const { out } = await glomers(folder, "check", "run", "-w", "unique-ids");
+  expect(out).toContain("entry N (from 0) of the history in jepsen.log,");
+});
+
 it.each([
   [
     "a requirement that its valid run broke",

@@ -38,11 +38,11 @@ export const RESULT_WORDING = {
     `By the definition, this history is ${formatValidity(valid)}; omit --maelstrom-compat to see why.`,
   "stricter-than-maelstrom": "Maelstrom misses this bug and accepts this history.",
   "maelstrom-overlooks": ({ oversight }: { readonly oversight: Oversight }): string =>
-    `It ${OVERSIGHTS[oversight]}. To see Maelstrom's verdict, run "glomers check --maelstrom-compat".`,
+    `It ${OVERSIGHTS[oversight]}. To see Maelstrom's verdict, add --maelstrom-compat.`,
   "maelstrom-would-mute": ({ node }: { readonly node: string }): string =>
     `However, Maelstrom would ignore all later output of ${node}, which may fail the run.`,
   "maelstrom-verdict": (p: { verdict: MaelstromVerdict; isOriginalOnly: boolean }): string =>
     `(Maelstrom ${p.verdict} ${p.isOriginalOnly ? "the original" : "this"} run.)`,
   "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>
-    `Maelstrom ${formatMaelstromVerdict(valid)} this history, as "glomers check --maelstrom-compat" shows.`,
+    `Maelstrom ${formatMaelstromVerdict(valid)} this history. To see its verdict, add --maelstrom-compat.`,
 } as const;
