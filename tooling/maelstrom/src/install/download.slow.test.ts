@@ -149,6 +149,20 @@ describe("a proxy", () => {
     expect(proxy.requests.map(({ url }) => url)).toEqual([site.url]);
   });
 
+  it("gets a user name that has no password", async () => {
+    const proxy = await serveRefusingProxy("HTTP/1.1 403 No\r\ncontent-length: 0\r\n\r\n");
+    const env = { HTTPS_PROXY: `http://token@${proxy.host}` };
+    await expect(fetchFrom(`https://${await findClosedHost()}/`, { env })).rejects.toThrow("403");
+    expect(proxy.requests[0]?.headers["proxy-authorization"]).toBe(`Basic ${btoa("token:")}`);
+  });
+
+  it("is named if it refuses plain HTTP, or cannot be reached", async () => {
+    const site = await serve(send(archive));
+    for (const host of [(await serve(sendStatus(403))).host, await findClosedHost()]) {
+      await expect(fetchFrom(site.url, { env: { HTTP_PROXY: host } })).rejects.toThrow(`the proxy ${host}`);
+    }
+  });
+
   it("is bypassed for the hosts in NO_PROXY", async () => {
     const site = await serve(send(archive));
     const proxy = await serve(sendStatus(403));

@@ -55,7 +55,11 @@ export async function download(url: URL, path: string, context: DownloadContext)
     const response = await fetch(redactUrl(url), { dispatcher, headers: createHeaders(url), signal });
     if (!response.ok) {
       const advice = "check the version, the mirror and any firewall, or choose another source with --from";
-      throw createDownloadError(url, `${new URL(response.url).host} answered ${response.status}; ${advice}`);
+      const answered = new URL(response.url);
+      // A forwarding proxy's own answer looks like the host's.
+      const proxy = answered.protocol === "http:" ? findProxy(answered, env) : null;
+      const sender = proxy === null ? answered.host : `${answered.host} or the proxy ${proxy.host}`;
+      throw createDownloadError(url, `${sender} answered ${response.status}; ${advice}`);
     }
     const total = Number(response.headers.get("content-length")) || null;
     async function* readBody(): AsyncIterable<Uint8Array> {
@@ -84,13 +88,17 @@ export function redactUrl(url: URL): string {
   return url.href.replace(/^(\w+:\/\/)[^/@]*@/, "$1");
 }
 
-function createHeaders({ username, password }: URL): Record<string, string> {
+function createHeaders(url: URL): Record<string, string> {
   // The checksum is that of the published bytes, so they must not be re-encoded in transit.
   const headers = { "user-agent": "glomers", "accept-encoding": "identity" };
-  if (username === "" && password === "") return headers;
   // `fetch` rejects credentials in a URL. It does not forward this header to another host.
-  const credentials = Buffer.from(percentDecode(`${username}:${password}`)).toString("base64");
-  return { ...headers, authorization: `Basic ${credentials}` };
+  const authorization = formatCredentials(url);
+  return authorization === null ? headers : { ...headers, authorization };
+}
+
+function formatCredentials({ username, password }: URL): string | null {
+  if (username === "" && password === "") return null;
+  return `Basic ${Buffer.from(percentDecode(`${username}:${password}`)).toString("base64")}`;
 }
 
 /** Returns the proxy that the environment sets for a URL's scheme. undici does not know ALL_PROXY. */
@@ -107,7 +115,9 @@ function findProxy({ protocol, host }: URL, env: NodeJS.ProcessEnv): URL | null 
 }
 
 function createProxyAgent(target: URL, env: NodeJS.ProcessEnv, fail: (problem: string) => void): Dispatcher {
-  const proxy = findProxy(target, env)?.href ?? "";
+  const proxy = findProxy(target, env);
+  // undici sends a proxy's credentials only if they include a password.
+  const token = proxy && formatCredentials(proxy);
   const noProxy = env.no_proxy || env.NO_PROXY || "";
   // undici would reconnect without end to a proxy that hangs up instead of answering.
   const clientFactory = (origin: URL, options: object): Dispatcher =>
@@ -121,8 +131,9 @@ function createProxyAgent(target: URL, env: NodeJS.ProcessEnv, fail: (problem: s
   try {
     // Plain HTTP is forwarded rather than tunnelled, because proxies usually allow tunnels only to port 443.
     return new EnvHttpProxyAgent({
-      httpProxy: proxy,
-      httpsProxy: proxy,
+      httpProxy: proxy?.href ?? "",
+      httpsProxy: proxy?.href ?? "",
+      ...(token !== null && { token }),
       noProxy,
       proxyTunnel: false,
       clientFactory,
@@ -171,6 +182,9 @@ function describeFailure(error: Error, target: URL, env: NodeJS.ProcessEnv): str
     return `the connection to ${host} broke off; try again, or choose another source with --from`;
   if (code === "UND_ERR_REQ_RETRY" && "statusCode" in cause)
     return `${host} answered ${cause.statusCode}; try again later, or choose another source with --from`;
+  const proxy = findProxy(target, env);
+  if (proxy !== null)
+    return `the request to ${host} failed (${reason}); check the proxy ${proxy.host}, or choose another source with --from`;
   return `the request to ${host} failed (${reason}).${ALTERNATIVES}`;
 }
 

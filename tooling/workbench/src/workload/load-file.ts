@@ -5,6 +5,7 @@
  * node_modules, as under `npx glomers`. So we resolve and compile each file like a node's source, convert it
  * to strict-mode CommonJS, and supply our own `require`.
  */
+import { readFileSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { resolve } from "node:path";
 import { compileFunction } from "node:vm";
@@ -22,13 +23,14 @@ import {
   type Workload,
   WorkloadError,
 } from "@gossip-glomers/engine/data";
-import { findProgramFolder, readGuestLimits, readProgramFile } from "@gossip-glomers/guests/node";
+import { findProgramFolder, readGuestLimits } from "@gossip-glomers/guests/node";
 import {
   compileTypeScript,
   followCompilerMap,
   isTypeScript,
   searchSpecifier,
 } from "@gossip-glomers/guests/typescript";
+import { decodeText, InvalidTextError } from "@gossip-glomers/history";
 import { isRegularFile } from "@gossip-glomers/history/file-system";
 import { transform } from "sucrase";
 import { type EndlessLoopHandler, watchWorkloads } from "../process/watchdog.ts";
@@ -117,7 +119,7 @@ class ModuleLoader {
   }
 
   #compile(path: string): ReturnType<typeof compileFunction> {
-    const text = readProgramFile(path);
+    const text = this.#read(path);
     this.#sources.add(path, text);
     try {
       const script = isTypeScript(path)
@@ -129,6 +131,20 @@ class ModuleLoader {
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
       throw this.#explainSyntaxError(path, error);
+    }
+  }
+
+  #read(path: string): string {
+    try {
+      return decodeText(readFileSync(path));
+    } catch (error) {
+      if (!(error instanceof InvalidTextError)) throw error;
+      this.#sources.add(path, "");
+      throw createWorkloadError(() => this.#sources.locateLine(path, 1), {
+        role: this.#role,
+        part: [],
+        problem: `cannot be read: ${error.message}; ${error.advice}`,
+      });
     }
   }
 

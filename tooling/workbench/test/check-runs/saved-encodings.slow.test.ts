@@ -15,6 +15,15 @@ const CONFIG = `{
 }
 `;
 
+const WORKLOAD = `import { defineWorkload, t } from "glomers/workload";
+export default defineWorkload({
+  name: "accents",
+  messages: { echo: { request: { text: t.string }, reply: { echo: t.json } } },
+  generate: () => ({ type: "echo", text: "a" }),
+  invariant: (history) => [{ message: "The accent in è is kept", calls: history }],
+});
+`;
+
 type Encode = (text: string) => Buffer;
 
 const toCrlf = (text: string): string => text.replaceAll("\n", "\r\n");
@@ -28,10 +37,11 @@ const ENCODINGS: readonly (readonly [string, Encode])[] = [
 describe.each([
   { file: "history.edn", text: HISTORY, command: "check history.edn -w echo", shown: "è" },
   { file: "runs/a.edn", text: HISTORY, command: "check runs -w echo", shown: "è" },
+  { file: "accents.ts", text: WORKLOAD, command: "check history.edn -w ./accents.ts", shown: "in è is" },
   { file: "glomers.json", text: CONFIG, command: "challenges --list", shown: "écho.mjs" },
 ])("$command", ({ file, text, command, shown }) => {
   function runOn(bytes: Buffer) {
-    const folder = createFolder({ [file]: "", "écho.mjs": "" });
+    const folder = createFolder({ "history.edn": HISTORY, [file]: "", "écho.mjs": "" });
     writeFileSync(join(folder, file), bytes);
     const { code, out, err } = glomers(folder, command);
     return { code, text: `${out}${err}`.replaceAll(folder, "") };
@@ -45,7 +55,9 @@ describe.each([
 
   it("names the file and the cause if it was saved in a code page", () => {
     const result = runOn(Buffer.from(text, "latin1"));
-    expect(result.text.replace(/\s+/g, " ")).toContain(`${file} cannot be read: it is neither UTF-8`);
+    expect(result.text.replace(/\s+/g, " ")).toMatch(
+      new RegExp(`${file}.* cannot be read: it is neither UTF-8`),
+    );
     expect(result.code).toBe(254);
   });
 });

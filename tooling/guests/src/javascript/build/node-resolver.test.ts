@@ -37,6 +37,15 @@ it.each([{ exports: {} }, { exports: { "./x": "./x.js" } }, { exports: { ".": { 
   },
 );
 
+it("resolves a package and an import if package.json has a byte order mark", async () => {
+  const folder = createPackage({});
+  const path = join(folder, "main.js");
+  writeFileSync(join(folder, "package.json"), '\ufeff{ "main": "main.js" }');
+  writeFileSync(path, "");
+  expect(await resolveMainModule(folder)).toEqual({ path, exists: true });
+  expect(searchWithoutAliases(join(folder, "a.js"), "./main.js")).toBe(realpathSync(path));
+});
+
 it("resolves a package and an import in a folder whose name contains #", async () => {
   const folder = createPackage({ main: "main.js" }, "Challenge #1");
   const path = join(folder, "main.js");

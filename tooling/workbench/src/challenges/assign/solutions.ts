@@ -6,7 +6,6 @@
  * `glomers`. The workbench never imports a solution, so editing one solution cannot affect another's verdict.
  */
 
-import { readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { OptionError, PART_IDS, PARTS, type Part } from "@gossip-glomers/engine";
 import { findMainModule } from "@gossip-glomers/guests/node";
@@ -15,6 +14,7 @@ import { isFile } from "@gossip-glomers/history/store";
 import { getCliName } from "../../cli/cli-name.ts";
 import type { Context } from "../../cli/context.ts";
 import { displayPath } from "../../files.ts";
+import { readManifest } from "../../program/files/read-manifest.ts";
 import { readSource } from "../../program/files/source-tree.ts";
 import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
 import { CONFIG_FILE, findEntry } from "../../program/find/config/config.ts";
@@ -210,13 +210,4 @@ async function findProgram(
 function findPackageFolder(name: string, directory: string): string | null {
   const candidates = listAncestors(directory).map((folder) => join(folder, name));
   return candidates.find((candidate) => isFile(join(candidate, "package.json"))) ?? null;
-}
-
-/** @throws {OptionError} if the file is not valid JSON. Reporting "no bin" instead would mislead. */
-function readManifest(path: string): unknown {
-  try {
-    return JSON.parse(readFileSync(path, "utf8"));
-  } catch (error) {
-    throw new OptionError(`${path} cannot be read: ${error instanceof Error ? error.message : error}`);
-  }
 }

@@ -1,6 +1,8 @@
 /** Classifies a project's files as sources, manifests or executables. */
-import { readFileSync, statSync } from "node:fs";
+
+import { statSync } from "node:fs";
 import { basename, extname, join } from "node:path";
+import { readProgramFile } from "@gossip-glomers/guests/node";
 import { hasExecuteBit } from "@gossip-glomers/history/file-system";
 
 const SOURCE_EXTENSIONS: ReadonlySet<string> = new Set(
@@ -60,7 +62,7 @@ function isExecutable(path: string): boolean {
 export function readSource({ root }: Pick<SourceTree, "root">, path: string): string {
   try {
     const stats = statSync(join(root, path));
-    return stats.isFile() && stats.size <= MAX_SOURCE_BYTES ? readFileSync(join(root, path), "utf8") : "";
+    return stats.isFile() && stats.size <= MAX_SOURCE_BYTES ? readProgramFile(join(root, path)) : "";
   } catch {
     return "";
   }

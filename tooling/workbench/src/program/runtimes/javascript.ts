@@ -2,6 +2,7 @@
  * The runtime for JavaScript or TypeScript programs that use stdin and stdout. For server modules, see
  * `server.ts`.
  */
+
 import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { runInThisContext } from "node:vm";
@@ -13,12 +14,12 @@ import {
   isJavaScriptProgram,
   type JavaScriptProgram,
   mayBeJavaScript,
-  readProgramFile,
 } from "@gossip-glomers/guests/node";
 import { hasExecuteBit, readHead } from "@gossip-glomers/history/file-system";
 import { displayPath } from "../../files.ts";
 import { detectNodeVersion, stripsTypes } from "../../new/node-version.ts";
 import { isCommandLine } from "../command-line.ts";
+import { readManifest } from "../files/read-manifest.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
 import { findBin, GENERATED_NODES } from "../find/package-manifest.ts";
 import { mayHaveBuildTool } from "./build-tools.ts";
@@ -96,7 +97,7 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
 async function findEntry(path: string): Promise<string> {
   if (!statSync(path).isDirectory()) return path;
   const manifestPath = join(path, "package.json");
-  const manifest: unknown = existsSync(manifestPath) ? JSON.parse(readProgramFile(manifestPath)) : null;
+  const manifest: unknown = existsSync(manifestPath) ? readManifest(manifestPath) : null;
   // Skip the slow-loading resolver if there is no manifest or index.js for it to find.
   const mayHaveMain = manifest !== null || existsSync(join(path, "index.js"));
   const main = mayHaveMain ? await findMainModule(path) : null;
