@@ -32,8 +32,9 @@ const MISSING_FILE =
 
 /** Advises on an exit of unknown cause, but only if its status or its output calls for that. */
 export function adviseOnExit(code: number | null, stderr: readonly string[]): readonly Phrase[] {
-  if (stderr.some((line) => MISSING_FILE.test(line))) return [phrase("advice-working-directory")];
-  return code === 0 ? [phrase("advice-run-until-killed")] : [];
+  const advice: Phrase[] = code === 0 ? [phrase("advice-run-until-killed")] : [];
+  if (stderr.some((line) => MISSING_FILE.test(line))) advice.push(phrase("advice-working-directory"));
+  return advice;
 }
 
 /** Says why a node's own code never ran, or returns null if its stderr does not show that. */

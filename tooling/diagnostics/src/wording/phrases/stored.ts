@@ -39,7 +39,7 @@ export const STORED_RUN_WORDING = {
   // Setup failures, in our runs or Maelstrom's
   "advice-run-until-killed": "A node must run until it is killed.",
   "advice-working-directory":
-    "Nodes run in the temporary directory, so relative paths do not find your files.",
+    "If the missing file has a relative path, note that nodes run in the temporary directory.",
   "exited-before-setup-message": (p: { node: string; type: string }): string =>
     `${p.node} had not received its ${p.type} message yet.`,
   "no-line-on-stdout":
