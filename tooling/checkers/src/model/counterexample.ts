@@ -43,15 +43,12 @@ export function deferCounterexample(
   const { entries, skippedCount } = partition;
   return lazily(() => {
     const { entries: witness, assumedCount } = findWitness(model, entries, blocked);
-    // A report says that no order of the assumed operations explains a lone witness, so count them all.
-    const assumesAll = witness.length === 1 && skippedCount + assumedCount > 0;
-    const earlierCount = entries.filter(({ completedAt }) => completedAt < blocked.completedAt).length;
     const hasMergedStates = deadEnd.hasMoreStates && model.leadsTo !== undefined;
     const unmerged = hasMergedStates ? searchWithoutMerging(model, partition, blocked) : null;
     return {
       deadEnd: unmerged ?? deadEnd,
       witness: witness.map(describeEntry),
-      assumedCount: skippedCount + (assumesAll ? earlierCount : assumedCount),
+      assumedCount: skippedCount + assumedCount,
       suspectFailures: findSuspectFailures(model, calls, partition, blocked),
     };
   });

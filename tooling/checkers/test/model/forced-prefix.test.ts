@@ -55,12 +55,6 @@ test("a late mistake is found, and the report counts the skipped operations", ()
   expect(witness.at(-1)).toEqual(deadEnd.blocked);
 });
 
-test("a result that no operation explains is set against all earlier operations", () => {
-  const dequeued = values.with(LENGTH - 3, -1);
-  const { counterexample } = check([...callEach("enqueue", values), ...callEach("dequeue", dequeued)]);
-  expect(counterexample?.()).toMatchObject({ witness: { length: 1 }, assumedCount: 2 * LENGTH - 3 });
-});
-
 const [firstInvocation, firstCompletion] = call("enqueue", -1, 1);
 
 test.each<[string, readonly Event[], readonly number[]]>([

@@ -62,7 +62,7 @@ export const MODEL_WORDING = {
       : `These ${p.count} operations contradict each other, whichever others took effect.`,
   "model-witness-with-earlier": (p: { count: number; earlierCount: number }): string =>
     p.count === 1
-      ? `No order of the ${pluralize(p.earlierCount, "earlier operation")} explains it.`
+      ? "No order of the earlier operations explains it."
       : `These ${p.count} operations contradict each other, given the ${pluralize(p.earlierCount, "operation")} before them.`,
   "model-refuses-unknown-outcome": (p: { call: string }): string =>
     `But ${p.call} has an unknown outcome, and the model did not let it take effect.`,
