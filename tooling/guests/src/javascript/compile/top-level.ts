@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { AnyNode, Comment, Program, parse } from "acorn";
 import type { transform } from "sucrase";
 import { isTypeScript } from "./file-kinds.ts";
+import { runCompiler } from "./tsc.ts";
 
 /**
  * The search for programs is synchronous, so it cannot import the parsers on demand. A static import would slow
@@ -14,6 +15,12 @@ const PARSERS_PATH = fileURLToPath(new URL("./parsers.cjs", import.meta.url));
 interface Parsers {
   readonly parse: typeof parse;
   readonly transform: typeof transform;
+}
+
+interface ParsedFile {
+  readonly program: Program;
+  /** Without types and comments. */
+  readonly code: string;
 }
 
 export interface TopLevel {
@@ -29,6 +36,12 @@ export interface TopLevel {
 
 const TYPE_DECLARATION = /\b(type|interface)\s/;
 
+/** Matches the head of a namespace that may contain values. */
+const NAMESPACE = /(?<!\bdeclare[ \t]+)\b(export[ \t]+)?(namespace|module)[ \t]+[\w$.]+\s*\{/g;
+
+/** Sucrase drops the contents of a namespace, so we first turn it into a block with this label. */
+const NAMESPACE_LABEL = "__namespace";
+
 /** Constructing one of these runs no code of the user's. */
 const INERT_CLASSES = /^(Map|Set|WeakMap|TextDecoder|TextEncoder)$/;
 
@@ -36,7 +49,7 @@ const INERT_CLASSES = /^(Map|Set|WeakMap|TextDecoder|TextEncoder)$/;
 export function readTopLevel(text: string, path: string): TopLevel | null {
   const parsed = parseFile(text, path);
   if (parsed === null) return null;
-  const statements = parsed.program.body.map(unwrapExport);
+  const statements = parsed.program.body.flatMap(unwrapStatement);
   const isVariable = ({ type }: AnyNode): boolean => type === "VariableDeclaration";
   const hasValue = statements.some(({ type }) => /^(Variable|Function|Class)Declaration$/.test(type));
   return {
@@ -47,20 +60,43 @@ export function readTopLevel(text: string, path: string): TopLevel | null {
   };
 }
 
-function parseFile(text: string, path: string): { readonly program: Program; readonly code: string } | null {
-  const { parse, transform }: Parsers = createRequire(import.meta.url)(PARSERS_PATH);
+function parseFile(text: string, path: string): ParsedFile | null {
+  const parsers: Parsers = createRequire(import.meta.url)(PARSERS_PATH);
+  const code = isTypeScript(path) ? removeTypes(text, parsers) : text;
+  if (code === null) return null;
+  // CommonJS allows what strict mode forbids, such as a variable named `package`.
+  return parseAs("module", code, parsers) ?? parseAs("commonjs", code, parsers);
+}
+
+function parseAs(sourceType: "module" | "commonjs", code: string, { parse }: Parsers): ParsedFile | null {
   const comments: Comment[] = [];
   try {
-    const { code } = isTypeScript(path)
-      ? transform(text, { transforms: ["typescript"], disableESTransforms: true })
-      : { code: text };
     const program = parse(code, {
       ecmaVersion: "latest",
-      sourceType: "module",
+      sourceType,
       allowReturnOutsideFunction: true,
+      allowImportExportEverywhere: true,
       onComment: comments,
     });
     return { program, code: removeComments(code, comments) };
+  } catch {
+    return null;
+  }
+}
+
+function removeTypes(text: string, { transform }: Parsers): string | null {
+  const withBlocks = text.replace(NAMESPACE, `${NAMESPACE_LABEL}: {`);
+  try {
+    return transform(withBlocks, { transforms: ["typescript"], disableESTransforms: true }).code;
+  } catch {
+    return removeTypesWithCompiler(withBlocks);
+  }
+}
+
+/** The compiler is slow, but knows the syntax that Sucrase lacks, such as a decorator on a parameter. */
+function removeTypesWithCompiler(text: string): string | null {
+  try {
+    return runCompiler(text, "module.ts", { target: "esnext", module: "preserve" }).code;
   } catch {
     return null;
   }
@@ -71,8 +107,11 @@ function removeComments(code: string, comments: readonly Comment[]): string {
   return starts.map((start, index) => code.slice(start, comments[index]?.start)).join(" ");
 }
 
-function unwrapExport(node: AnyNode): AnyNode {
-  return "declaration" in node && node.declaration ? node.declaration : node;
+/** Replaces an export with its declaration, and a namespace with its statements. */
+function unwrapStatement(node: AnyNode): readonly AnyNode[] {
+  const isNamespace = node.type === "LabeledStatement" && node.label.name === NAMESPACE_LABEL;
+  if (isNamespace && node.body.type === "BlockStatement") return node.body.body.flatMap(unwrapStatement);
+  return ["declaration" in node && node.declaration ? node.declaration : node];
 }
 
 /** Sucrase compiles an enum to `(function (Name) { … })(Name || (Name = {}))`. */

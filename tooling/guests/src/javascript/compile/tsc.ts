@@ -46,7 +46,8 @@ function parseEntry(bytes: Uint8Array | null): Compiled | null {
   }
 }
 
-function runCompiler(text: string, fileName: string, options: object): Compiled {
+/** Like `transpile`, but with any compiler options and without the cache. */
+export function runCompiler(text: string, fileName: string, options: object): Compiled {
   const ts: typeof TypeScript = createRequire(import.meta.url)(COMPILER_PATH);
   const { options: compilerOptions } = ts.convertCompilerOptionsFromJson(options, ".");
   const output = ts.transpileModule(text, { fileName, compilerOptions, reportDiagnostics: true });

@@ -22,6 +22,21 @@ describe("a file that nothing imports", () => {
     "export enum Code { Timeout = 0 }",
     "const open = /[(]/;\nconst text = `${open.source}(`;",
     'const TYPES = ["init"];\nexport class Node { reader = process.stdin.on("data", f); }',
+    'export class Node { @on("init") init() {} @log [key]() {} @a.b.c() static async *run() {} @(a[0]) b = 1 }',
+    "export class Node { constructor(@inject(Log) private log: Log) {} run(@body() body: Body) {} }",
+    "export class Node { @on<Init>('init') private async init(): Promise<void> {} @field() readonly id!: string }",
+    "export namespace Wire { export class Node { run(@body() body: Body) {} } }",
+    "@sealed export class A {}\nexport @sealed class B {}\nconst C = @sealed class {};",
+    "export default @sealed class {}\nconst a = 1;",
+    "export class Node { accessor id = 1; static accessor #count: number; @log accessor [key]; accessor = 1 }",
+    "export async function run() { using a = open(); await using b = open(); }",
+    'import a from "./a.json" with { type: "json" };\nexport const b = a;',
+    'import a from "./a.json" assert { type: "json" };\nexport const b = a;',
+    "export const a = 1;\nexport namespace Wire.V1 { export const b = 1; export function f() { run(); } }",
+    "export enum A { B }\nexport enum A { C = 1 }\nexport namespace A { export type D = 1; }",
+    "declare global { namespace NodeJS { const a: 1; } }\nexport declare namespace A { const b: 1; }\nlet c;",
+    'import wire = require("./wire");\nconst a = <const T,>(b: T) => <T>b satisfies T;\nexport = { a, wire };',
+    "export abstract class A<in out T> { abstract f(): T; declare b: 1; g(): void; g() {} [key: string]: unknown }",
   ])("is no program if it only declares: %j", (text) =>
     expect(listEntries({ "a.ts": NODE + text })).toEqual([]),
   );
@@ -42,10 +57,23 @@ describe("a file that nothing imports", () => {
     "const handle = (node) => {};\nexport { handle as server };",
     "const open = /[(]/; run();",
     "const a = 1;\nmodule.exports = { node: start() };",
+    'class Node { @on("init") init() {} }\nnew Node().run();',
+    "class Node { run(@body() body: Body) {} }\nnamespace Main { export const a = 1; new Node().run(); }",
+    "@serve() export class Node {}",
+    "namespace Main { interface Body {} run(); }",
+    "using node = new Node(process.stdin);",
     "function halfEdited( {",
   ])("is a program if it may run something: %j", (text) =>
     expect(listEntries({ "a.ts": NODE + text })).toEqual(["a.ts"]),
   );
+
+  it.each([
+    "function reply(package) { return package.id; }",
+    "var mode = 0644, await = 1;",
+    "function read(body) { with (body) return type; }",
+  ])("may be CommonJS that strict mode forbids: %j", (text) => {
+    expect(listEntries({ "a.js": NODE + text, "b.cjs": `${NODE + text} run();` })).toEqual(["b.cjs"]);
+  });
 
   it("is a program if it loads a file that runs something", () => {
     const files = {
