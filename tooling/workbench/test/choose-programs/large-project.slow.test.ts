@@ -109,29 +109,67 @@ it("a command that must search a large project reads each file once", async () =
 describe("a watch in a large project", () => {
   const PROGRAMS: Files = {
     "computed.mjs": "await import(process.argv[2]);",
-    "node.py": "import wire",
+    "node.py": "#!/usr/bin/env python3\nimport wire",
     "shared/wire.py": "from deep import codec",
     "shared/deep/codec.py": "",
+    "shared/settings.json": "{}",
+    "dev.json": "{}",
+    ".gitignore": "private.js\n*.db",
+    "private.js": "",
+    "store/passed.json": "{}",
     "go.mod": "module example",
+    "cmd/suffix.dat": "",
+    "cmd/hash.c": "",
     "cmd/main.go": "package main\nfunc main() {}",
   };
 
-  it.each([
-    ["server.mjs", "server.mjs lib/repeat.mjs limits.json", "unrelated/0/tool0.js node.py"],
-    ["computed.mjs", "unrelated/0/tool0.js lib/new.mjs", "node.py"],
-    ["node.py", "node.py shared/wire.py shared/deep/codec.py", "unrelated/1/tool1.py server.mjs"],
-    ["cmd", "cmd/main.go cmd/new.go go.mod unrelated/2/tool2.go", "node.py"],
-  ])("of %s notices edits of %s, but not of %s", async (file, noticed, ignored) => {
-    const folder = createLargeProject(PROGRAMS);
+  /** Enough reads to check every batch of the project. */
+  const READ_COUNT = 6;
+
+  /** Returns a function that makes a change, and counts the reruns that it would cause. */
+  async function watch(file: string, folder: string): Promise<(change: () => void) => number> {
     const scope = await findInputScope({ kind: "module", file, args: [] }, join(folder, "store"), folder);
     const watcher = new InputWatcher([scope]);
-    function isNoticed(path: string): boolean {
-      watcher.read();
-      const before = JSON.stringify(watcher.read());
-      fs.appendFileSync(join(folder, path), "\n");
-      return JSON.stringify(watcher.read()) !== before;
-    }
-    expect(`${noticed} ${ignored}`.split(" ").filter(isNoticed)).toEqual(noticed.split(" "));
+    const readStates = () => Array.from({ length: READ_COUNT }, () => JSON.stringify(watcher.read()));
+    let states = readStates();
+    return (change) => {
+      const before = states.at(-1);
+      change();
+      states = readStates();
+      return new Set([before, ...states]).size - 1;
+    };
+  }
+
+  it.each([
+    ["server.mjs", "server.mjs lib/repeat.mjs limits.json dev.json unrelated/9/tool999.ts private.js"],
+    ["computed.mjs", "unrelated/0/tool0.js lib/new.mjs lib/new.txt"],
+    ["node.py", "node.py shared/wire.py shared/deep/codec.py shared/settings.json unrelated/3/new.sh"],
+    ["cmd", "cmd/main.go cmd/new.go go.mod cmd/suffix.dat cmd/hash.c"],
+  ])("of %s reruns once for each edit of %s, but not for output", async (file, inputs) => {
+    const folder = createLargeProject(PROGRAMS);
+    const countReruns = await watch(file, folder);
+    const edit = (path: string) => () => fs.appendFileSync(join(folder, path), "\n");
+    for (const path of inputs.split(" ")) expect(countReruns(edit(path)), path).toBe(1);
+    for (const path of ["n0.log", "n0.db", "store/passed.json"])
+      expect(countReruns(edit(path)), path).toBe(0);
+  });
+
+  it("reruns for a removed source, but not for one that keeps being written unchanged", async () => {
+    const folder = createLargeProject();
+    const countReruns = await watch("server.mjs", folder);
+    const path = join(folder, "unrelated/0/tool0.js");
+    expect(countReruns(() => fs.writeFileSync(path, "generated"))).toBe(1);
+    expect(countReruns(() => fs.utimesSync(path, 1, 1))).toBe(0);
+    expect(countReruns(() => fs.rmSync(path))).toBe(1);
+  });
+
+  it("notices at once an edit of a source that an imported Python module names", async () => {
+    const folder = createLargeProject({ ...PROGRAMS, "shared/wire.py": 'open("unrelated/9/tool999.ts")' });
+    const subject = { kind: "module", file: "node.py", args: [] } as const;
+    const watcher = new InputWatcher([await findInputScope(subject, join(folder, "store"), folder)]);
+    const before = watcher.read();
+    writeFiles(folder, { "unrelated/9/tool999.ts": "edited again" });
+    expect(watcher.read().code).not.toBe(before.code);
   });
 
   it("reads no unrelated file after a save", async () => {
@@ -139,7 +177,8 @@ describe("a watch in a large project", () => {
     const subject = { kind: "module", file: "server.mjs", args: [] } as const;
     const watcher = new InputWatcher([await findInputScope(subject, join(folder, "store"), folder)]);
     watcher.read();
-    writeFiles(folder, { "server.mjs": `${SERVER}\n` });
+    writeFiles(folder, { "server.tmp": `${SERVER}\n` });
+    fs.renameSync(join(folder, "server.tmp"), join(folder, "server.mjs"));
     expect(await traceReads(async () => watcher.read())).toEqual({ files: [], folders: new Set() });
   });
 });

@@ -3,7 +3,7 @@ import { type Dirent, readFileSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { TsconfigCache } from "@gossip-glomers/guests/node";
 import { getOrAdd } from "@gossip-glomers/history";
-import { ifAccessible } from "@gossip-glomers/history/file-system";
+import { ifAccessible, statIfPresent } from "@gossip-glomers/history/file-system";
 import { listCodeFiles, selectLiveFiles } from "../files/code-files.ts";
 import { listEntries, listProjectFiles } from "../files/project-files.ts";
 import { createSourceTree, readSource } from "../files/source-tree.ts";
@@ -114,6 +114,15 @@ export class DiskCache {
 
 function resolveLinks(path: string): string {
   return ifAccessible(() => realpathSync(path)) ?? path;
+}
+
+/**
+ * Returns the path with its size and modification time. A folder's time changes when an entry is added or
+ * removed.
+ */
+export function stampFile(path: string): string {
+  const stats = statIfPresent(path);
+  return `${path} ${stats?.size} ${stats?.mtimeMs}`;
 }
 
 export function hashFile(path: string): string {

@@ -1,6 +1,7 @@
 /** Classifies the files around a program. */
 import { basename, extname } from "node:path";
 import { hasExecuteBit, readHead } from "@gossip-glomers/history/file-system";
+import { isSource } from "../files/source-tree.ts";
 
 /** Config files that tools read implicitly from a program's folder and its ancestors. */
 export const SETTINGS =
@@ -19,6 +20,14 @@ export const KERNEL_FOLDERS = /^\/(proc|sys|dev)(\/|$)/;
  * if the program has a build step.
  */
 export const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
+
+/** Logs and backups. These are not inputs, because they change without the user editing them. */
+export const BY_PRODUCTS = /(\.log|~)$/;
+
+/** Git may ignore a source because it is private or generated. Build output is no input. */
+export function isIgnoredSource(name: string): boolean {
+  return isSource(name) && !OUTPUT_FOLDERS.test(name);
+}
 
 export function isCompiled(path: string): boolean {
   if (extname(path) !== "") return /\.(o|hi|class|beam)$/.test(path);

@@ -6,9 +6,10 @@
  */
 import { dirname } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { statIfPresent } from "@gossip-glomers/history/file-system";
+import { getOrAdd } from "@gossip-glomers/history";
 import { isWithin } from "../files/project-files.ts";
-import { DiskCache } from "./disk-cache.ts";
+import { DiskCache, stampFile } from "./disk-cache.ts";
+import { LargeFolder } from "./large-folder.ts";
 import { listInputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";
 import { selectOwnInputs } from "./select-inputs.ts";
@@ -32,8 +33,9 @@ export interface WatchedState {
 export class InputWatcher {
   readonly #scopes: readonly InputScope[];
   readonly #otherCode: readonly string[];
+  readonly #largeFolders = new Map<string, LargeFolder>();
   /** When any of these files or folders changes, we list the inputs again. */
-  #sentinels: readonly string[] = [];
+  #sentinels: ReadonlySet<string> = new Set();
   #sentinelStamps: string | null = null;
   #dataFiles: readonly string[] = [];
   #code = "";
@@ -44,12 +46,26 @@ export class InputWatcher {
     this.#otherCode = otherCode;
   }
 
+  /** In a large folder, an edit of a source that the program does not import may show only some reads later. */
   read(): WatchedState {
+    // Check all folders, so that a file that the nodes create never looks like an edit after their run.
+    for (const folder of this.#largeFolders.values()) folder.checkFolders();
+    return this.#poll();
+  }
+
+  #poll(): WatchedState {
     // Take the stamps before listing, so that the next poll detects a file added in between.
-    const stamps = stampFiles(this.#sentinels);
+    const stamps = stampFiles([...this.#sentinels]);
     if (stamps !== this.#sentinelStamps) this.#listAgain();
     this.#sentinelStamps = stamps;
-    return { code: this.#code + stampFiles(this.#otherCode), data: stampFiles(this.#dataFiles) };
+    const largeFolders = [...this.#largeFolders.values()];
+    for (const folder of largeFolders) folder.checkNextBatch();
+    const editCounts = largeFolders.map(({ editCount }) => editCount);
+    const otherData = largeFolders.flatMap(({ dataFiles }) => dataFiles);
+    return {
+      code: [this.#code, stampFiles(this.#otherCode), ...editCounts].join("\n"),
+      data: stampFiles([...this.#dataFiles, ...otherData.filter((file) => !this.#sentinels.has(file))]),
+    };
   }
 
   /**
@@ -60,7 +76,7 @@ export class InputWatcher {
     let unsettledCode: string | null = null;
     while (!signal.aborted) {
       const scanStart = performance.now();
-      const state = this.read();
+      const state = this.#poll();
       const isChanged = hasChanged(state);
       if (isChanged && state.code === unsettledCode) return;
       unsettledCode = isChanged ? state.code : null;
@@ -90,8 +106,13 @@ export class InputWatcher {
       const folders = own.folders.flatMap((folder) => disk.listFiles(folder).folders);
       for (const folder of folders.filter((path) => !isWithin(path, scope.store))) sentinels.add(folder);
       for (const file of own.listData()) data.add(file);
+      const isPolled = (file: string): boolean => this.#sentinels.has(file) || this.#otherCode.includes(file);
+      const options = { store: scope.store, isCommand: comparesContent, isPolled };
+      for (const folder of own.largeFolders) {
+        getOrAdd(this.#largeFolders, `${folder} ${comparesContent}`, () => new LargeFolder(folder, options));
+      }
     }
-    this.#sentinels = [...sentinels];
+    this.#sentinels = sentinels;
     this.#dataFiles = [...data];
     this.#code = versions.join("\n");
   }
@@ -99,13 +120,4 @@ export class InputWatcher {
 
 function stampFiles(paths: readonly string[]): string {
   return paths.map(stampFile).join("\n");
-}
-
-/**
- * Returns the path with its size and modification time. A folder's time changes when an entry is added or
- * removed.
- */
-function stampFile(path: string): string {
-  const stats = statIfPresent(path);
-  return `${path} ${stats?.size} ${stats?.mtimeMs}`;
 }

@@ -23,6 +23,7 @@ import { CONFIG_FILE } from "../find/config/config.ts";
 import type { DiskCache } from "./disk-cache.ts";
 import {
   isCompiled,
+  isIgnoredSource,
   KERNEL_FOLDERS,
   MANIFESTS,
   NOTES,
@@ -51,6 +52,8 @@ export interface Inputs {
   readonly ownMentions: readonly Mentions[];
   /** The folders whose entire contents are inputs. */
   readonly folders: readonly string[];
+  /** The folders that were too large to add whole. */
+  readonly largeFolders: readonly string[];
   /**
    * The entry files of the project's other nodes. `files` excludes them, unless this program may import them.
    */
@@ -67,11 +70,6 @@ function isTooLarge(root: string, disk: DiskCache): boolean {
   return root === homedir() || isLargeProject(root) || !disk.listFiles(root).isComplete;
 }
 
-/** Git may ignore a source because it is private or generated. Build output is no input. */
-function isIgnoredSource(name: string): boolean {
-  return isSource(name) && !OUTPUT_FOLDERS.test(name);
-}
-
 class InputSearch {
   readonly #scope: InputScope;
   readonly #disk: DiskCache;
@@ -86,10 +84,11 @@ class InputSearch {
   readonly #files = new Set<string>();
   /** The files to scan for references to other files. */
   readonly #texts = new Set<string>();
+  /** The texts that have been scanned. */
+  readonly #mentions = new Map<string, Mentions>();
   readonly #namedPaths = new Set<string>();
   readonly #compilerFiles = new Set<string>();
   readonly #folders = new Set<string>();
-  /** The folders that were too large to add whole. */
   readonly #largeFolders = new Set<string>();
   readonly #isRootTooLarge: boolean;
   #isComplete: boolean;
@@ -127,17 +126,15 @@ class InputSearch {
       this.#addNamed(resolve(directory, word));
     }
 
-    const mentions = [command];
-    const ownMentions = [command];
-    // The iterator also visits the files that the loop adds.
-    for (const text of this.#texts) {
-      if (mentions.length > MAX_SOURCES) break;
-      const found = this.#followMentions(text);
-      mentions.push(found);
-      if (text === path || isInProject(text, this.#scope)) ownMentions.push(found);
-      this.#followImports(text);
-    }
+    this.#followTexts();
     this.#addLoadableCode();
+    this.#followTexts();
+
+    const mentions = [command, ...this.#mentions.values()];
+    const ownMentions = [command];
+    for (const [text, found] of this.#mentions) {
+      if (text === path || isInProject(text, this.#scope)) ownMentions.push(found);
+    }
     const files = [...this.#files].sort();
     return {
       files,
@@ -146,9 +143,20 @@ class InputSearch {
       mentions,
       ownMentions,
       folders: [...this.#folders],
+      largeFolders: [...this.#largeFolders],
       otherEntries,
       isComplete: this.#isComplete && this.#texts.size <= MAX_SOURCES,
     };
+  }
+
+  #followTexts(): void {
+    // The iterator also visits the files that the loop adds.
+    for (const text of this.#texts) {
+      if (this.#mentions.size >= MAX_SOURCES) break;
+      if (this.#mentions.has(text)) continue;
+      this.#mentions.set(text, this.#followMentions(text));
+      this.#followImports(text);
+    }
   }
 
   #addSetting(path: string): void {
@@ -193,7 +201,10 @@ class InputSearch {
       return names.filter((name) => isSource(name) || isManifest(name)).map((name) => `${folder}/${name}`);
     });
     const loaded = hasUnreadCode ? code : this.#loadable.select(code);
-    for (const path of loaded.slice(0, MAX_FILES)) this.#addFile(path, false);
+    const isFollowed = loaded.length <= MAX_SOURCES;
+    for (const path of loaded.slice(0, MAX_FILES)) {
+      this.#addFile(path, isFollowed && (this.#hasBuild || !TASK_FILES.test(path)));
+    }
   }
 
   #addUnnamed(path: string, isCode: boolean): void {

@@ -9,20 +9,17 @@ import { listNamedFiles } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
 import { createSourceTree, isManifest, isSource } from "../files/source-tree.ts";
 import type { DiskCache } from "./disk-cache.ts";
-import { getStem, isFolderModule } from "./file-kinds.ts";
+import { BY_PRODUCTS, getStem, isFolderModule } from "./file-kinds.ts";
 import { listImportedPackages } from "./go-imports.ts";
 import type { Inputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";
-
-/** Logs and backups. These are not inputs, because they change without the user editing them. */
-const BY_PRODUCTS = /(\.log|~)$/;
 
 const IMPORT_KEYWORD = /\b(import|require|require_relative|include|use|mod|load|source)\b/;
 
 /**
  * Limits how many data files we poll for changes. A script's folder may be the user's entire home directory.
  */
-const MAX_DATA_FILES = 1_000;
+export const MAX_DATA_FILES = 1_000;
 
 /** All paths are absolute. */
 export interface OwnInputs {
@@ -37,6 +34,8 @@ export interface OwnInputs {
   listData(): readonly string[];
   /** A new file in one of these folders would also be an input. Empty for a compiled executable. */
   readonly folders: readonly string[];
+  /** The folders that would be in `folders`, if they were small enough. */
+  readonly largeFolders: readonly string[];
 }
 
 export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCache): OwnInputs {
@@ -80,7 +79,10 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
       .filter(isData)
       .slice(0, MAX_DATA_FILES);
   }
-  return { code: [...code], neighbours, listData, folders };
+  const largeFolders = inputs.largeFolders.filter(
+    (folder) => folder === codeRoot || (subject.kind === "module" && !isGo && !isWithin(folder, root)),
+  );
+  return { code: [...code], neighbours, listData, folders, largeFolders };
 }
 
 /**
