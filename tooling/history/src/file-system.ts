@@ -70,7 +70,7 @@ export function readIfPresent(path: string): string {
 export function readBytes(path: string, maxBytes: number, start: number | null = null): Buffer {
   const file = openSync(path, "r");
   try {
-    const buffer = Buffer.alloc(maxBytes);
+    const buffer = Buffer.allocUnsafe(maxBytes);
     return buffer.subarray(0, readSync(file, buffer, 0, maxBytes, start));
   } finally {
     closeSync(file);

@@ -206,7 +206,7 @@ describe("a malformed archive", () => {
     ["a symbolic link that escapes", [{ name: "maelstrom", type: "symlink", linkname: "../../.." }, ...good]],
     [
       "a hard link that escapes",
-      [...good, { name: "maelstrom/x", type: "link", linkname: "../../../outside" }],
+      [...good, { name: "maelstrom/x", type: "link", linkname: join("../../..", "outside") }],
     ],
   ])("with %s writes nothing outside the installation", async (_, entries) => {
     const { from, release } = await sandbox.archiveFile(entries);

@@ -114,13 +114,17 @@ const TEST_ROWS: readonly Row[] = [
     (size) => test("g-counter", 2_000, `--node-count 1 --concurrency ${size}`),
     2_000,
   ),
-  createRow("test echo: clones with shared parts", valid, (size) =>
-    glomers(
-      "test -w echo --node-count 1 --rate 5 --time-limit 1 --seed 1 --module",
-      SHARED_PARTS,
-      "--",
-      `--width=${size}`,
-    ),
+  createRow(
+    "test echo: clones with shared parts",
+    valid,
+    (size) =>
+      glomers(
+        "test -w echo --node-count 1 --rate 5 --time-limit 1 --seed 1 --module",
+        SHARED_PARTS,
+        "--",
+        `--width=${size}`,
+      ),
+    90_000,
   ),
   createRow("sweep: seeds", valid, (size) => sweep(size, "1"), 1_000),
   createRow("sweep: failing seeds", invalid, (size) => sweep(size, "3"), 100),
@@ -211,7 +215,7 @@ const STORE_ROWS: readonly Row[] = [
   createStoreRow("check: long run", invalid, OPERATIONS, storeLongRun, "check store/latest --json"),
   createStoreRow("open: long run", valid, OPERATIONS, storeLongRun, "open"),
   createStoreRow("shrink: long run", invalid, OPERATIONS, storeLongRun, "shrink"),
-  createStoreRow("debug: long run", valid, OPERATIONS / 2, storeRealTimeRun, "debug --dry-run"),
+  createStoreRow("debug: long run", valid, OPERATIONS, storeRealTimeRun, "debug --dry-run"),
   createManyRunsRow("check: many runs", invalid, 500, "check store"),
   createManyRunsRow("failures: many runs", invalid, 2_000, "failures"),
   createManyRunsRow("clean: many runs", valid, 2_000, "clean --keep 1 --delete"),

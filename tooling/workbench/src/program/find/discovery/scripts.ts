@@ -10,7 +10,6 @@ import { basename, extname, join } from "node:path";
 import { readRuntimeSigns, readTopLevel } from "@gossip-glomers/guests/node";
 import { getOrAdd } from "@gossip-glomers/history";
 import { hasExecuteBit } from "@gossip-glomers/history/file-system";
-import { MAX_SOURCES } from "../../files/large-project.ts";
 import { readSource, type SourceTree } from "../../files/source-tree.ts";
 import { expandAliases } from "./aliases.ts";
 import { type Candidate, createLaunch, joinWords, toOperand } from "./candidate.ts";
@@ -55,7 +54,10 @@ const READS_INPUT = /stdin|readline|readSync|readFile|of console/i;
  */
 const UNKNOWN_PACKAGE = /\b(from|require)[\s(]*["'](?!\.|(npm:)?(zod|valibot|effect|arktype|@sinclair)\b)/;
 
-/** What loading one JavaScript file does. */
+/** Parsing more scripts than this would take longer than testing a part. */
+const MAX_PARSED_SCRIPTS = 100;
+
+/** The effects of loading one JavaScript file. */
 interface Effects {
   readonly hasDeclaration: boolean;
   readonly runsStatement: boolean;
@@ -91,9 +93,9 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
     return !JAVASCRIPT.test(script.path) || isMarkedAsProgram(script) ? "program" : "unimported";
   }
 
-  // A large project has thousands of tools, which we would never run unasked. Keep a script with a shebang,
+  // A large project has many tools, which we would never run unasked. Keep a script with a shebang,
   // because it may start a node.
-  const isLarge = tree.sources.length > MAX_SOURCES;
+  const isLarge = scripts.length > MAX_PARSED_SCRIPTS;
   const wanted = scripts.filter((script) => !isLarge || isNode(script) || isMarkedAsProgram(script));
   const kinds = new Map(wanted.map((script) => [script, classify(script)]));
   const idle = wanted.filter((script) => kinds.get(script) === "unimported" && isIdle(getEffects(script)));
