@@ -32,7 +32,7 @@ interface Project {
   readonly workingDirectory: string;
 }
 
-/** What the process has set up since it left the user's folder. */
+/** The workers and project copies that were created since the process left the user's folder. */
 interface Absence {
   readonly userDirectory: string;
   readonly workers: Set<GuestWorker>;

@@ -145,6 +145,14 @@ function isPlainObject(value: object): boolean {
   return prototype === Object.prototype || prototype === null;
 }
 
+test("a stored preemption keeps the fields that are no longer recorded", () => {
+  const source = { file: "main.go", line: 7, text: "s.mu.Lock()" };
+  const gap = { mutex: "s.mu", unlock: source, lock: source };
+  const preemption = { age: 9, duration: 5, source, message: 3, overtakenBy: [4], gap, mayBeInGap: true };
+  const stored = { kind: "preempt", at: 20, node: "n0", preemption };
+  expect(parseTrace(`${JSON.stringify(HEADER)}\n${JSON.stringify(stored)}\n`).events).toEqual([stored]);
+});
+
 test("a message keeps the line that sent it, and a malformed one is rejected", () => {
   const source = { file: "main.go", line: 41 };
   const send: TraceEvent = { kind: "send", at: 0, id: 1, src: "n0", dest: "n1", body: {}, source };

@@ -27,7 +27,7 @@ import {
 
 const ORIGINS = ["own", "solution", "link"] as const;
 
-/** What the user started from. `own` includes the starter code. */
+/** The code that the user started from. `own` includes the starter code. */
 export type Origin = (typeof ORIGINS)[number];
 
 /** Code that the user typed. */
