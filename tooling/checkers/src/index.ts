@@ -40,7 +40,6 @@ export type { RegisterResult } from "./linearizability/check-register.ts";
 export type { ClientRegisterOp } from "./linearizability/client-ops.ts";
 export { effectOf, type RegisterOp } from "./linearizability/register-op.ts";
 export { searchLinearization } from "./linearizability/strategy.ts";
-export { findWitnessAmongWrites } from "./linearizability/witness.ts";
 export { comparableKafkaResult, comparableLinKvResult } from "./maelstrom/comparable-results.ts";
 export { checkKafka, type KafkaAnalysis } from "./maelstrom/kafka.ts";
 export type { MaelstromFailure, MaelstromFailureKind } from "./maelstrom/kafka-failures.ts";
@@ -70,6 +69,7 @@ export type {
 export { ModelError } from "./model/model-error.ts";
 export { findRegisterDeadEnd, findRegisterWitness } from "./model/register-model.ts";
 export { freezeDeeply, isMutationError, printCanonically, toJson } from "./model/values.ts";
+export { findWitnessAmongWrites } from "./model/witness-among-writes.ts";
 export { countServerBytes } from "./net/server-bytes.ts";
 export { CLIENT_TIMEOUT_NS } from "./node-faults/busy-machine.ts";
 export { findInterleavedLine } from "./node-faults/interleaved-output.ts";

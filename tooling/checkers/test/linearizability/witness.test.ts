@@ -1,9 +1,9 @@
 import { type Operation, pairCalls, runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import type { ClientRegisterOp } from "../../src/linearizability/client-ops.ts";
-import { findWitnessAmongWrites } from "../../src/linearizability/witness.ts";
 import { checkLinearizableByKey } from "../../src/maelstrom/lin-kv.ts";
 import { findRegisterWitness } from "../../src/model/register-model.ts";
+import { findWitnessAmongWrites } from "../../src/model/witness-among-writes.ts";
 import { isLinearizable } from "./oracle.ts";
 import { simulateRegister } from "./simulated-register.ts";
 

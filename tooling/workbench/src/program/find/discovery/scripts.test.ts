@@ -1,6 +1,5 @@
 import { createProject, type Files } from "@gossip-glomers/test-utils/create-project";
 import { describe, expect, it } from "vitest";
-import { MAX_SOURCES } from "../../files/large-project.ts";
 import { createSourceTree } from "../../files/source-tree.ts";
 import { findScripts } from "./scripts.ts";
 
@@ -103,7 +102,7 @@ describe("a script with a statement stays a program if only its types are import
   );
 });
 
-it("in a large project, a script counts only if it reaches the protocol or has a shebang", () => {
+it("among over 100 scripts, one counts only if it reaches the protocol or has a shebang", () => {
   const files = {
     "wire.py": '"init_ok"',
     "node.py": "import wire",
@@ -111,6 +110,6 @@ it("in a large project, a script counts only if it reaches the protocol or has a
     "plot.py": "print(1)",
   };
   expect(listEntries(files)).toEqual(["node.py", "start.sh", "plot.py"]);
-  const others = Array.from({ length: MAX_SOURCES }, (_, index) => `${index}.c`);
+  const others = Array.from({ length: 100 }, (_, index) => `${index}.js`);
   expect(listEntries(files, others)).toEqual(["node.py", "start.sh"]);
 });

@@ -1,14 +1,14 @@
 /**
- * Finds contradictory operations among many concurrent writes, where ../model/witness.ts runs out of steps.
+ * Finds contradictory operations among many concurrent writes, where witness.ts runs out of steps.
  *
  * That search lets every other operation be omitted, which multiplies the states by two for each. This one
  * treats every other update as an indeterminate write, which the register search tries only if somebody reads
  * its value. That allows more orders, so it finds a witness mainly if the values are unique.
  */
 import { identityOf } from "../datum/identity.ts";
-import { minimize } from "../model/witness.ts";
-import type { RegisterOp } from "./register-op.ts";
-import { searchLinearization } from "./strategy.ts";
+import type { RegisterOp } from "../linearizability/register-op.ts";
+import { searchLinearization } from "../linearizability/strategy.ts";
+import { minimize } from "./witness.ts";
 
 /** Only this many of the latest operations may be part of the witness. */
 const MAX_CANDIDATES = 200;
