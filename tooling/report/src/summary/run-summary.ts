@@ -88,7 +88,7 @@ export function countDeclaredErrors(results: DatumRecord): number {
 export function describeOperations(results: DatumRecord, history: readonly Operation[] = []): string {
   const { total: completed, ok } = countOperations(results);
   const total = Math.max(completed, countInvocations(history));
-  if (total === 0) return "there were no operations";
+  if (total === 0) return "no operation of this workload was found";
   // Avoid the word "succeeded" in two cases. In an invalid run, some `ok` replies were wrong. In a run with
   // declared errors, some error replies were correct.
   const isMisleading = (results["valid?"] === false && ok > 0) || countDeclaredErrors(results) > 0;
